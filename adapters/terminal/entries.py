@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+from threading import Event
 from typing import NamedTuple, Protocol
 
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\u202a-\u202e]")
@@ -82,3 +84,6 @@ class Screen(Protocol):
 
     async def read(self, prompt: str, completions: Completions) -> str:
         """Returns the next line. Raises `EOFError` at the end, and `Refusal` if the line is no text."""
+
+    def watch_interrupt(self) -> AbstractContextManager[Event]:
+        """While it is open, Ctrl+C may set the event instead of ending the program."""

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import signal
 from collections.abc import Iterator
+from contextlib import contextmanager
+from threading import Event
 
 from prompt_toolkit import PromptSession, print_formatted_text
 from prompt_toolkit.completion import CompleteEvent, Completer, Completion
@@ -58,3 +61,12 @@ class InteractiveScreen:
             return await self._session.prompt_async(styled, completer=_LineCompleter(completions))
         except KeyboardInterrupt:
             return Directive.CANCEL
+
+    @contextmanager
+    def watch_interrupt(self) -> Iterator[Event]:
+        interrupt = Event()
+        previous = signal.signal(signal.SIGINT, lambda *_: interrupt.set())
+        try:
+            yield interrupt
+        finally:
+            signal.signal(signal.SIGINT, previous)

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+from contextlib import AbstractContextManager, nullcontext
+from threading import Event
 from typing import BinaryIO, TextIO
 
 from adapters.terminal.entries import Completions, Entry
@@ -33,6 +35,10 @@ class ScriptScreen:
             return line.decode("utf-8-sig").rstrip("\r\n")
         except UnicodeDecodeError:
             raise not_text from None
+
+    def watch_interrupt(self) -> AbstractContextManager[Event]:
+        """Ctrl+C ends a script."""
+        return nullcontext(Event())
 
 
 def _write_json(entry: Entry) -> str:

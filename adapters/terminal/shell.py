@@ -199,8 +199,13 @@ class Shell:
     async def _wait(self, words: str) -> None:
         now = self._stage.now
         end = directives.read_end_of_wait(words, now, self._transcript.zone) if words else now + YEAR
-        with self._progress.measure(self._l10n.words("Moving the clock"), end):
-            await self._stage.move(end, lambda: not words and bool(self._list_unread()))
+
+        def is_enough() -> bool:
+            return interrupt.is_set() or (not words and bool(self._list_unread()))
+
+        label = self._l10n.words("Moving the clock")
+        with self._screen.watch_interrupt() as interrupt, self._progress.measure(label, end):
+            await self._stage.move(end, is_enough)
         self._transcript.show_messages(self._list_unread(), are_dated=True, are_unedited=True)
         time = self._l10n.words("It is now {time}.", time=self._transcript.write_now())
         self._transcript.show_note((Fragment(Look.MUTED, time),))

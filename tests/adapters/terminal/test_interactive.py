@@ -6,6 +6,7 @@ import os
 import pty
 import re
 import select
+import signal
 import subprocess
 import termios
 from collections.abc import Iterator
@@ -94,6 +95,19 @@ def test_it_has_progress_completion_history_and_colour(tmp_path: Path) -> None:
         assert terminal.process.wait(PATIENCE) == 0
         assert COLOUR.search(terminal.output)
     assert list(tmp_path.iterdir()) == []
+
+
+def test_ctrl_c_stops_the_clock_and_the_chat_goes_on(tmp_path: Path) -> None:
+    with open_terminal(tmp_path) as terminal:
+        terminal.expect_prompt()
+        terminal.type(f":wait 2027-04-20{ENTER}")
+        terminal.expect("Moving the clock")
+
+        terminal.process.send_signal(signal.SIGINT)
+
+        terminal.expect("It is now")
+        terminal.expect_prompt()
+        assert "Apr" not in terminal.output.rpartition("It is now")[2]
 
 
 def test_no_color_holds(tmp_path: Path) -> None:
