@@ -16,9 +16,10 @@ from adapters.terminal.entries import Fragment, Look, Row, Screen
 from adapters.terminal.forms import FormFiller
 from adapters.terminal.messenger import CardMessenger, Message
 from adapters.terminal.progress import Progress
+from adapters.terminal.render import get_label
 from adapters.terminal.transcript import Transcript
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.spelling import read_number
+from bot.domain.spelling import fold_text, read_number
 from bot.phrases import Localizer
 from bot.requests import ConversationKey, Reply
 from bot.service.dispatch import Dispatcher
@@ -27,6 +28,9 @@ from bot.views import Button, Form, plain
 LATEST = 5
 """How many messages `:show` prints."""
 ANSWER_PROMPT = "> "
+COMMENT = "# "
+ENDINGS = ("exit", "quit", "/quit")
+"""They end other shells, so they end this one too."""
 
 
 class FormLeft(Exception):
@@ -95,11 +99,21 @@ class Shell:
         elif line.startswith(":") and line[1:2].isalpha():
             remedy = phrase("To see what you can do, type {line}", line=Directive.HELP)
             raise Refusal("I do not know this command.", remedy=remedy)
-        elif line.isdecimal():
-            await self._press(line)
-        elif line:
+        elif line.casefold() in ENDINGS:
+            raise EOFError
+        elif number := self._find_button_number(line):
+            await self._press(number)
+        elif line and not line.startswith(COMMENT):
             client = self._make_client(self._transcript.conversation)
             await self._show_reply(client, await client.say(line))
+
+    def _find_button_number(self, line: str) -> str:
+        """Reads “2”, “[2]”, or the label of exactly one button."""
+        if (number := line.removeprefix("[").removesuffix("]")).isdecimal():
+            return number
+        labels = (fold_text(get_label(button)) for button, _ in self._transcript.buttons)
+        numbers = [str(number) for number, label in enumerate(labels, 1) if label == fold_text(line)]
+        return numbers[0] if line and len(numbers) == 1 else ""
 
     async def _press(self, word: str) -> None:
         number = read_number(word)

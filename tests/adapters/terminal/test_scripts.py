@@ -179,6 +179,18 @@ def test_a_refused_line_gives_code_1_and_the_script_goes_on(tmp_path: Path, line
     assert "Welcome to Training" in conversation.output
 
 
+@pytest.mark.parametrize("ending", ["exit", "Quit"])
+def test_it_reads_labels_brackets_comments_and_the_usual_endings(tmp_path: Path, ending: str) -> None:
+    script = f"# vote 2\n/wg poll Lunch? Pizza, Curry\ncurry\n[1]\n{ending}\n/wg vote 99 yes\n"
+
+    conversation = run_script(tmp_path, script)
+
+    assert conversation.after("# vote 2") == ""
+    assert re.search(r"Curry.*Wei Lin", conversation.after("curry"))
+    assert re.search(r"Pizza.*Wei Lin", conversation.after("[1]"))
+    assert conversation.code == 0
+
+
 def test_wrong_directives_say_what_is_possible(tmp_path: Path) -> None:
     conversation = run_script(tmp_path, ":as a\n:in #cooking\n:wait soon\n:wait 60 weeks\n:wiat\n:wait\n")
 
