@@ -18,6 +18,8 @@ from bot.views import Button, Choice, Form, Input, Line, Paragraph, Ranking, Sev
 
 NOTHING = "-"
 """The answer that empties an input."""
+GAP = "."
+"""Stands for an empty line within a text, because a real one ends it."""
 _HOW_TO_LEAVE = phrase("To leave the form, type {line}", line=Directive.CANCEL)
 Answers = dict[str, str]
 
@@ -75,6 +77,9 @@ class FormFiller:
                 self.dialogue.show_refusal(refusal)
 
     async def _ask(self, question: Input) -> None:
+        if isinstance(question, Choice) and len(question.options) == 1 and not question.optional:
+            self._choose_only_option(question)
+            return
         labels = [] if isinstance(question, Line | Paragraph) else [label for _, label in question.options]
         optional = f" ({self.l10n.words('optional')})" if question.optional else ""
         title = (Fragment(Look.STRONG, question.label), Fragment(Look.MUTED, optional))
@@ -87,12 +92,20 @@ class FormFiller:
             except Refusal as refusal:
                 self.dialogue.show_refusal(refusal)
 
+    def _choose_only_option(self, question: Choice) -> None:
+        value, label = question.options[0]
+        self.answers[question.name] = value
+        title = (Fragment(Look.STRONG, question.label), Fragment(Look.PLAIN, f" · {label}"))
+        self.dialogue.show_question([title], [])
+
     def _list_hints(self, question: Input) -> list[str]:
         l10n = self.l10n
         hints = [question.hint]
         match question:
             case Paragraph():
-                hints.append(l10n.words("End your text with an empty line."))
+                hints.append(
+                    l10n.words("End your text with an empty line. Put a line with . between paragraphs.")
+                )
             case Several():
                 hints.append(l10n.words("Type one or more numbers: 1 3"))
             case Ranking():
@@ -132,7 +145,7 @@ class FormFiller:
         if isinstance(question, Paragraph):
             lines = [typed]
             while (line := await self.dialogue.read_answer()).strip():
-                lines.append(line)
+                lines.append("" if line.strip() == GAP else line)
             typed = "\n".join(lines)
         return _read_fields(question, typed)
 

@@ -48,6 +48,8 @@ def make_form(*inputs: Input, folded: tuple[str, ...] = (), others: tuple[Button
         (Line("x", "Name", "Ana"), [""], {"x": "Ana"}),
         (Line("x", "Name", "Ana", optional=True), ["-"], {"x": ""}),
         (Paragraph("x", "Text"), ["One", "- two", ""], {"x": "One\n- two"}),
+        (Paragraph("x", "Text"), ["One", ".", "Two", ""], {"x": "One\n\nTwo"}),
+        (Choice("x", "Fruit", OPTIONS[:1]), [], {"x": "a"}),
         (Choice("x", "Fruit", OPTIONS), ["2"], {"x": "b"}),
         (Choice("x", "Fruit", OPTIONS), [" apples"], {"x": "a"}),
         (Several("x", "Fruit", OPTIONS), ["3, 1"], {"x": "a,c"}),
