@@ -85,8 +85,9 @@ def test_a_member_answers_a_poll_on_its_page(script: Script) -> None:
     poll = post_poll(script)
     member = script.site.member(MEMBER)
 
-    member.press(member.get(f"/polls/{poll.id}"), "Curry")
+    page = member.press(member.get(f"/polls/{poll.id}"), "Curry")
 
+    assert page.text.count("You chose") == 1
     assert list(script.site.run(lambda tx: tx.quick_polls.answers(poll.id)).values()) == [(2,)]
 
 
