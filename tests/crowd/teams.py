@@ -230,7 +230,10 @@ class TeamsChat:
         """Teams shows a returned card to one person, also if it is the channel's new card for everybody."""
         screen = self._read(person, message)
         reply = self._world.exchanges[-1].reply
-        return replace(screen, is_shared=screen.is_shared or (reply.public and reply.replaces))
+        is_in_channel = message.place.channel in self._channels.values()
+        keeps_channel_card = is_in_channel and reply.pressed_card is not None
+        is_channel_card = keeps_channel_card or (reply.public and reply.replaces)
+        return replace(screen, is_shared=screen.is_shared or is_channel_card)
 
     def _read_card(self, person: Person, shown: Message | Dialog, card: Json) -> Screen:
         text, title = text_of(card), card["fallbackText"].partition("\n")[0]
