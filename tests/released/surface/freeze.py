@@ -56,6 +56,7 @@ JSON = """\
 plenary doctor --json
 PLENARY_DATABASE_URL=sqlite:///missing plenary doctor --json
 plenary report --weeks 104 --json
+plenary chat --json < samples/chat.txt
 plenary count samples/ballots.blt --method stv-scottish --json
 plenary count samples/ballots.blt --method stv --lot 1./ --json
 plenary count samples/ballots.csv --seats 1 --method irv --json

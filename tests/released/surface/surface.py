@@ -11,6 +11,7 @@ import json
 import os
 import re
 import shlex
+import subprocess
 import sys
 import warnings
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
@@ -192,6 +193,8 @@ def _programs(name: str, command: Any) -> Iterator[tuple[str, Tree]]:
 def printed(line: str, environment: Mapping[str, str]) -> str:
     """The output of a shell line: `plenary` with arguments, perhaps after variables."""
     words = shlex.split(line)
+    if "<" in words:
+        return _pipe(words[1:-2], Path(words[-1]))
     own = dict(word.split("=", 1) for word in words if word.startswith("PLENARY_"))
     # Ignores a developer's own settings. They may name platforms, which `plenary doctor` would contact.
     others = {name: None for name in os.environ if name.startswith(("PLENARY_", "SLACK_", "MICROSOFT_"))}
@@ -202,6 +205,13 @@ def printed(line: str, environment: Mapping[str, str]) -> str:
         raise done.exception
     print(done.stderr, end="", file=sys.stderr)  # the reason for a refusal
     return done.stdout
+
+
+def _pipe(arguments: list[str], script: Path) -> str:
+    """Runs in its own process, because a chat takes over standard input and the signals."""
+    return subprocess.check_output(
+        [sys.executable, "-m", "bot", *arguments], input=script.read_text("utf-8"), cwd=CHECKOUT, text=True
+    )
 
 
 def _json(answer: str) -> Tree:
