@@ -77,6 +77,12 @@ def _parse_activity() -> None:
     parse_activity({"type": "message", "from": {"id": "1"}})
 
 
+def _complete_line() -> None:
+    from adapters.terminal.screen import complete_line
+
+    complete_line({":help": ""}, ":h")
+
+
 LAZY_LIBRARIES = (
     Library("linkify-it-py", "texts with links or emphasis", lambda: list(find_addresses(_URL))),
     Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_URL}")),
@@ -86,6 +92,7 @@ LAZY_LIBRARIES = (
     Library("segno", "the QR code on the room's screen", partial(draw_qr_code, _URL)),
     Library("pillow", "members' pictures", _shrink_picture),
     Library("botbuilder-core", "messages from Teams", _parse_activity),
+    Library("prompt_toolkit", "plenary chat", _complete_line),
     Library("alembic", "upgrades of the database", run_first_migration),
     Library("psycopg", "PostgreSQL", load_postgres_driver),
     Library("greenlet", "PostgreSQL", switch_greenlet),

@@ -30,15 +30,20 @@ _STYLE = Style.from_dict(
 """The terminal's own colours, which suit its background. With `NO_COLOR`, prompt_toolkit leaves them out."""
 
 
+def complete_line(completions: Completions, typed: str) -> list[Completion]:
+    return [
+        Completion(line, -len(typed), display_meta=explanation)
+        for line, explanation in completions.items()
+        if strip_accents(line).startswith(strip_accents(typed))
+    ]
+
+
 class _LineCompleter(Completer):
     def __init__(self, completions: Completions) -> None:
         self._completions = completions
 
     def get_completions(self, document: Document, complete_event: CompleteEvent) -> Iterator[Completion]:  # noqa: ARG002
-        typed = document.text_before_cursor
-        for line, explanation in self._completions.items():
-            if strip_accents(line).startswith(strip_accents(typed)):
-                yield Completion(line, -len(typed), display_meta=explanation)
+        yield from complete_line(self._completions, document.text_before_cursor)
 
 
 class InteractiveScreen:

@@ -27,6 +27,7 @@ ENTRY_POINTS = {
     "linkify-it-py": "linkify_it.LinkifyIt.__init__",
     "markdown-it-py": "markdown_it.MarkdownIt.parseInline",
     "pillow": "PIL.Image.Image.save",
+    "prompt_toolkit": "prompt_toolkit.completion.Completion.__init__",
     "psycopg": "psycopg.adapt.AdaptersMap.__init__",
     "python-docx": "docx.document.Document.save",
     "segno": "segno.make_qr",
