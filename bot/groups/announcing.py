@@ -2,24 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import datetime
-
 from bot.commands.context import AGAIN, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
-from bot.domain.people.people import Member
-from bot.domain.prompts.daytime import find_next_decent
-from bot.facts.channels import list_outside_channels, show_in_channels
+from bot.facts.channels import show_in_channels
 from bot.facts.prompts import NEWS_FOR
 from bot.files.attaching import attach_offered_files
 from bot.groups.cards.updates import render_announcement
-from bot.notifications.audience import Way, choose_audience, list_people_in, list_recipients
+from bot.notifications.audience import list_people_in
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw, Timing
+from bot.notifications.reach import Reach, find_reach
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -45,34 +40,15 @@ class AnnouncementPosted(Notification):
         return [expect(tx.updates.get(subject_id)).group_id]
 
 
-@dataclass(frozen=True, slots=True)
-class Reach:
-    """How an announcement would get to its audience. Only `size` includes a sender outside the channels."""
-
-    size: int
-    in_channels: int
-    in_private: int
-    last_at: datetime
-    """when the last person's hours let them get it"""
-    unreached: Sequence[Member]
-    has_newcomers: bool
-    """whether some of the unreached have no account"""
-
-
-def find_reach(tx: Transaction, group: Group, sender_id: int, *, mails: bool) -> Reach:
-    people = list_people_in(tx, group.id)
-    outside = list_outside_channels(tx, group.id, people)
-    recipients = list_recipients(tx, outside - {sender_id})
-    audience = choose_audience(tx, AnnouncementPosted, recipients, mails=mails)
-    reached = [one.member for one, way in audience if way.arrives]
-    clocks = {(member.zone, member.hours) for member in reached}
-    return Reach(
-        size=len(people),
-        in_channels=len(people - outside),
-        in_private=len(reached),
-        last_at=max((find_next_decent(tx.now, zone, hours) for zone, hours in clocks), default=tx.now),
-        unreached=[one.member for one, way in audience if not way.arrives],
-        has_newcomers=any(way is Way.NOT_HERE for _, way in audience),
+def find_announcement_reach(ctx: Context, group: Group) -> Reach:
+    return find_reach(
+        ctx.tx,
+        AnnouncementPosted,
+        list_people_in(ctx.tx, group.id),
+        group.id,
+        deadline=ctx.now + NEWS_FOR,
+        mails=ctx.mails,
+        sender_id=ctx.member.id,
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.command import Param, Takes
@@ -14,14 +14,14 @@ from bot.domain.groups.groups import OVER, Group
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.spelling import fold_text
-from bot.groups.announcing import Reach, find_reach, post_announcement
+from bot.groups.announcing import find_announcement_reach, post_announcement
 from bot.groups.commands.new_update import show_posted
+from bot.notifications.audience import list_people_in
+from bot.notifications.reach import render_reach
 from bot.requests import Reply
-from bot.views import Form, Spans, Style, join_sentences
+from bot.views import Form
 
 router = Router()
-
-MOST_NAMED = 8
 
 
 def _list_groups(ctx: Context) -> list[Group]:
@@ -114,52 +114,24 @@ def announce(ctx: Context) -> Reply:
 
 def _ask_first(ctx: Context, group: Group, text: str) -> None:
     l10n = ctx.l10n
-    reach = find_reach(ctx.tx, group, ctx.member.id, mails=ctx.mails)
+    reach = find_announcement_reach(ctx, group)
+    size = len(list_people_in(ctx.tx, group.id))
     if group.kind is GroupKind.PLENARY:
-        title = l10n.count_words(
-            "Send this to {count} member?", "Send this to all {count} members?", reach.size
-        )
+        title = l10n.count_words("Send this to {count} member?", "Send this to all {count} members?", size)
     else:
         title = l10n.count_words(
             "Send this to {count} person in {group}?",
             "Send this to the {count} people in {group}?",
-            reach.size,
+            size,
             group=group,
         )
-    ways = join_sentences(*_describe_reach(ctx, group, reach))
     ctx.exact |= {"group": group.slug, "text": text}
     ctx.confirm(
         title,
         l10n.prose(text),
-        l10n.paragraph(*ways, style=Style.MUTED) if ways else None,
+        render_reach(reach, l10n, ctx.member.zone),
+        ctx.muted("People must sign in before I can send them announcements.")
+        if reach.has_newcomers
+        else None,
         yes=l10n.words("Send it"),
     )
-
-
-def _describe_reach(ctx: Context, group: Group, reach: Reach) -> Iterator[Spans]:
-    l10n = ctx.l10n
-    if reach.in_channels:
-        names = (
-            known.entrance.name or l10n.words("a channel") for known in ctx.tx.rosters.list_known(group.id)
-        )
-        channels = ", ".join(dict.fromkeys(names))
-        yield l10n.count(
-            "{count} reads it in {channels}.",
-            "{count} read it in {channels}.",
-            reach.in_channels,
-            channels=channels,
-        )
-    if reach.last_at > ctx.now:
-        yield l10n.count(
-            "{count} gets a message, {at}.",
-            "{count} get a message, the last {at}.",
-            reach.in_private,
-            at=reach.last_at,
-        )
-    elif reach.in_private:
-        yield l10n.count("{count} gets a message now.", "{count} get a message now.", reach.in_private)
-    if reach.unreached:
-        named = [member.name for member in reach.unreached[:MOST_NAMED]]
-        yield l10n.say("I cannot reach {names}.", names=l10n.join_some(named, len(reach.unreached)))
-    if reach.has_newcomers:
-        yield l10n.say("People must sign in before I can send them announcements.")
