@@ -11,7 +11,8 @@ from sqlalchemy import ColumnElement, Integer, Select, bindparam, func, select
 
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.ports.outgoing import SentMessage
+from bot.ports.messenger import BY_MAIL
+from bot.ports.outgoing import AS_INVITATION, SentMessage
 from store.deliveries import read_prompt
 from store.schema.meetings import meeting_moves, meetings
 from store.schema.outgoing import SENT, deliveries
@@ -26,6 +27,18 @@ class Messages(Subject):
     def list_readers(self, kinds: Collection[str], subject_id: int) -> Sequence[int]:
         """The members who got a message of these kinds about a subject."""
         return [row.sent_to for row in self._sql.rows(_readers, kinds=tuple(kinds), subject=subject_id)]
+
+    def find_mail_times(self, kinds: Collection[str], subject_id: int) -> Mapping[int, datetime]:
+        """The members who got an email of these kinds about a subject, each with the time of the latest.
+
+        An email that still waits does not count, and neither does the short one for invited people.
+        """
+        row = deliveries.c
+        platform, tenant = BY_MAIL
+        about = row.kind.in_(kinds), row.subject_id == subject_id, row.sent_to.is_not(None)
+        by_mail = row.platform == platform.value, row.tenant == tenant, row.reason != AS_INVITATION
+        query = select(row.sent_to, row.sent_at).where(*about, *by_mail).order_by(row.sent_at)
+        return {sent.sent_to: sent.sent_at for sent in self._sql.execute(query)}
 
     def get(self, number: int, reader_id: int) -> SentMessage | None:
         return next(

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
 
@@ -200,6 +200,22 @@ def test_the_fresh_invitation_works_once_and_leads_to_the_meeting(inviting: Invi
     assert inviting.follows(mail) == (True, "/meetings/1")
     assert not inviting.follows(mail)[0]
     assert inviting.do(lambda tx: tx.mailboxes.get(tx.people.find_by_address(AMINA)[0].id).address) == AMINA
+
+
+def test_only_a_whole_email_that_has_gone_out_counts_as_mailed(inviting: Inviting) -> None:
+    def find_mail_times(tx: Transaction) -> Mapping[int, datetime]:
+        return tx.messages.find_mail_times(SignUpReminder.list_names(), 1)
+
+    bo = find_id(inviting, "bo")
+    inviting.do(lambda tx: tx.mailboxes.confirm(bo, "bo@example.org"))
+    assert inviting.do(find_mail_times) == {}
+
+    inviting.until(BEGINS - 6 * DAY)
+
+    asked = {mail.user: mail.at for mail in inviting.mail.sent if QUESTION in mail.text}
+    assert asked.keys() == {AMINA, "bo"}
+    assert inviting.got("ben", QUESTION)
+    assert inviting.do(find_mail_times) == {bo: asked["bo"]}
 
 
 def test_no_mail_follows_a_bounce(inviting: Inviting) -> None:

@@ -15,7 +15,7 @@ from bot.people.cards.code_mails import InvitationMail, add_invitation
 from bot.people.code_mails import issue_link, make_link
 from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
-from bot.ports.outgoing import PromptState
+from bot.ports.outgoing import Delivery, PromptState
 from bot.prompts.kinds import KINDS, load_notification
 from bot.sending import OutgoingMessage
 from bot.views import Card
@@ -34,12 +34,14 @@ class FreshInvitation:
         if any(member.mail == self.member.mail for member in tx.people.list_by_ids([self.member.id])):
             issue_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
 
-    def track(self, outgoing: OutgoingMessage) -> OutgoingMessage:
+    def track(self, outgoing: OutgoingMessage, parts: Sequence[Delivery]) -> OutgoingMessage:
         """Makes the message also record its fate as an invitation, so that a bounce ends the mails."""
 
         def mark_sent(tx: Transaction, reference: str) -> None:
             outgoing.sent(tx, reference)
             tx.deliveries.record(self.prompt, PromptState.SENT)
+            for delivery in parts:
+                tx.deliveries.mark_as_invitation(delivery)
 
         def park(tx: Transaction, refused: Undelivered) -> None:
             outgoing.park(tx, refused)
