@@ -12,6 +12,7 @@ from bot.facts.prompts import NEWS_FOR
 from bot.files.attaching import attach_offered_files
 from bot.groups.cards.updates import render_announcement
 from bot.notifications.audience import list_people_in
+from bot.notifications.invited import render_invited_teaser
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw, Timing
 from bot.notifications.reach import Reach, find_reach
@@ -34,6 +35,9 @@ class AnnouncementPosted(Notification):
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_announcement(ctx.tx, expect(ctx.tx.updates.get(self.update_id)), ctx.l10n, ctx.url)
+
+    def render_for_invited(self, ctx: RenderContext) -> Card:
+        return render_invited_teaser(ctx, ctx.l10n.words("New announcement"), f"/updates/{self.update_id}")
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:

@@ -33,7 +33,7 @@ class Reach:
     """the members who get a message, each with its time"""
     unreached: Sequence[Member]
     has_newcomers: bool
-    """whether some of the unreached have no account"""
+    """whether some of the unreached lack only an account or an invitation"""
 
     @property
     def delays(self) -> list[datetime]:
@@ -74,7 +74,7 @@ def find_reach(
         in_channels={*people} - outside - arrivals.keys(),
         arrivals=arrivals,
         unreached=[member for member, _ in missed],
-        has_newcomers=any(way is Way.NOT_HERE for _, way in missed),
+        has_newcomers=any(way is Way.NOT_HERE and not member.has_stopped_mail for member, way in missed),
     )
 
 

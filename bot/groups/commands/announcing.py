@@ -19,7 +19,7 @@ from bot.groups.commands.new_update import show_posted
 from bot.notifications.audience import list_people_in
 from bot.notifications.reach import render_reach
 from bot.requests import Reply
-from bot.views import Form
+from bot.views import Form, Text
 
 router = Router()
 
@@ -130,8 +130,12 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
         title,
         l10n.prose(text),
         render_reach(reach, l10n, ctx.member.zone),
-        ctx.muted("People must sign in before I can send them announcements.")
-        if reach.has_newcomers
-        else None,
+        _explain_newcomers(ctx) if reach.has_newcomers else None,
         yes=l10n.words("Send it"),
     )
+
+
+def _explain_newcomers(ctx: Context) -> Text:
+    if ctx.mails:
+        return ctx.muted("People must sign in or get an invitation by email before I can write to them.")
+    return ctx.muted("People must sign in before I can send them announcements.")

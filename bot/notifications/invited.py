@@ -1,0 +1,12 @@
+"""The email about a vote or an announcement for people who were invited and have never signed in."""
+
+from __future__ import annotations
+
+from bot.notifications.notification import RenderContext
+from bot.views import Card, Style, link_button
+
+
+def render_invited_teaser(ctx: RenderContext, title: str, path: str) -> Card:
+    """The title must name only the kind of thing, because nobody has proven the address yet."""
+    accept = link_button(ctx.l10n.words("Accept and read it"), f"{ctx.url}{path}", Style.PRIMARY)
+    return ctx.l10n.card(title, accept)
