@@ -23,6 +23,8 @@ FURTHEST = 20
 """How many dates to try, because some may have been cancelled or moved."""
 _TODAY = timedelta(days=1)
 """Dates that are so little past still count, so that an earlier hour does not take tonight's meeting away."""
+_WEEKEND = timedelta(days=4)
+"""An invitation can move forward by so much, to the morning before somebody's weekend."""
 _PERIODS = ("%Y-%m", "%G-%V", "%Y-%m-%d")
 """A month, a week and a day."""
 
@@ -54,7 +56,8 @@ def compare_calendar(tx: Transaction, community: Community, occurrences: Occurre
         if meeting.dropped_at is None and meeting.starts_at > tx.now
     }
     taken = _find_taken_dates(dates, stored, {key: stored[key] for key in stored if key not in movable})
-    free = [one for one in dates if one.key not in taken and one.key not in begun][:AHEAD]
+    ahead = _count_ahead(community, [one for one in dates if one.key not in begun])
+    free = [one for one in dates if one.key not in taken and one.key not in begun][:ahead]
 
     displaced = [key for key in movable if all(key != one.key for one in free)]
     following = []
@@ -68,7 +71,7 @@ def compare_calendar(tx: Transaction, community: Community, occurrences: Occurre
         following, [movable[key] for key in displaced if all(key != one.key for one in dates)]
     )
     for one in dates:
-        if len(plan.coming) + len(plan.missing) == AHEAD:
+        if len(plan.coming) + len(plan.missing) == ahead:
             break
         if meeting := taken.get(one.key):
             if meeting.is_ahead(tx.now):
@@ -77,6 +80,15 @@ def compare_calendar(tx: Transaction, community: Community, occurrences: Occurre
             plan.missing.append(one)
     plan.coming.extend(meeting.id for meeting, _ in following if meeting.id not in plan.coming)
     return plan
+
+
+def _count_ahead(community: Community, coming: Sequence[Occurrence]) -> int:
+    """How many meetings to plan. It includes all whose notice is due before the next meeting has ended."""
+    notices = [max(rule.before) for rule in community.prompts if rule.is_notice]
+    if not (notices and coming):
+        return AHEAD
+    limit = coming[0].sittings[-1].ends_at + max(notices) + _WEEKEND
+    return max(AHEAD, sum(one.starts_at <= limit for one in coming))
 
 
 def _find_taken_dates(

@@ -41,6 +41,8 @@ class Owed:
     earliest: datetime
     latest: datetime
     meeting_start: datetime
+    has_notice: bool
+    """whether the first time is a notice that the community has set"""
 
 
 def list_owed(tx: Transaction, member_ids: set[int]) -> list[Owed]:
@@ -98,12 +100,21 @@ class _Preparation:
                 moments = (due,)
             else:
                 earliest = self._find_beginning()
-                moments = tuple(list_moments(due, rule.before, earliest))
+                moments = tuple(list_moments(due, rule.before, earliest, has_notice=rule.is_notice))
             latest = min(start, moments[-1] + 6 * DAY) if kind == NEWS else start
             for member_id in sorted(member_ids & self.readers.keys()):
                 member = self.readers[member_id]
                 yield Owed(
-                    kind, subject_id, member_id, member.zone, member.hours, moments, earliest, latest, start
+                    kind,
+                    subject_id,
+                    member_id,
+                    member.zone,
+                    member.hours,
+                    moments,
+                    earliest,
+                    latest,
+                    start,
+                    rule.is_notice,
                 )
 
     def _list_groups_without_report(self) -> list[Group]:

@@ -126,7 +126,8 @@ def _find_due(owed: Owed, since: datetime, sent: list[datetime]) -> datetime:
     moments = list(owed.moments)
     if any(at < owed.earliest for at in sent):
         # Another meeting was planned in between. The request that waits for its end may be sent already.
-        moments = [moment for moment in moments if moment > owed.earliest]
+        notice = moments[:1] if owed.has_notice else []
+        moments = [moment for moment in moments if moment > owed.earliest or moment in notice]
     hours = owed.hours
     person = Person("", "", "", Platform.WEB, "", owed.zone, hours.start, hours.end, hours.weekends)
     matter = Matter(
@@ -137,6 +138,7 @@ def _find_due(owed: Owed, since: datetime, sent: list[datetime]) -> datetime:
         concerns=lambda at: since <= at < owed.latest,
         begins=owed.earliest,
         changes=(since,),
+        has_notice=owed.has_notice,
         asked=sent,
     )
     return Reader(person).find_due(matter)

@@ -44,8 +44,16 @@ class Date:
         return (self.start.astimezone(ROME) - weeks * WEEK).astimezone(UTC)
 
 
-def list_moments(due: datetime, befores: Iterable[timedelta], held: datetime) -> list[datetime]:
-    """The times of a request. Those before `held` become one, unless another follows soon."""
+def list_moments(
+    due: datetime, befores: Iterable[timedelta], held: datetime, *, has_notice: bool = False
+) -> list[datetime]:
+    """The times of a request. Those before `held` become one, unless another follows soon.
+
+    If the community has set a notice, the first time stays as it is.
+    """
+    if has_notice:
+        notice, *others = sorted(befores, reverse=True)
+        return [due - notice, *list_moments(due, others, held)]
     planned = sorted(due - before for before in befores)
     left = [at for at in planned if at >= held]
     soon = held + (5 if len(left) > 1 else 3) * DAY

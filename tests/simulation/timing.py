@@ -65,6 +65,8 @@ class Matter:
     """a message at this time or before comes unplanned, so that no other can move to it"""
     is_loose: bool = False
     """whether it comes earlier on its day, with another message"""
+    has_notice: bool = False
+    """whether its first time is a notice that the community has set, which comes in the morning"""
     asked: list[datetime] = field(default_factory=list)
     done: int = -1
     """index of the last time at which they were asked"""
@@ -170,7 +172,11 @@ class Reader:
         kept: list[datetime] = []
         for at in matter.moments:
             decent_at = last_before(at, self.person)
-            if decent_at < matter.begins:
+            if matter.has_notice and at == matter.moments[0]:
+                here = decent_at.astimezone(ZoneInfo(self.person.zone))
+                midnight = here.replace(hour=0, minute=0, second=0, microsecond=0)
+                decent_at = first_after(midnight.astimezone(UTC), self.person)
+            elif decent_at < matter.begins:
                 later = first_after(matter.begins, self.person)
                 decent_at = later if matter.deadline - later >= HALF_AN_HOUR else at
             moved.append(decent_at)

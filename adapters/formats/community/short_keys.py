@@ -105,7 +105,8 @@ def _move_invitations(community: Community, reminders: RemindersShape) -> Commun
     def move(rule: PromptRule) -> PromptRule:
         times = tuple(dict.fromkeys(moves.get(time, time) for time in rule.before))
         if rule is invitation:
-            return replace(rule, before=tuple(time for time in times if min(last, first) <= time <= first))
+            before = tuple(time for time in times if min(last, first) <= time <= first)
+            return replace(rule, before=before, is_notice=reminders.notice is not None)
         comes_along = community.is_of_people and rule.about in _WITH_INVITATION
         return replace(rule, before=times) if comes_along else rule
 

@@ -61,7 +61,7 @@ def build_tree(community: Community) -> dict[str, Any]:
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
         "calendar": _write_calendar(community.calendar, community.phases) if community.calendar else None,
-        "reminders": None if community.calendar else _write_reminders(community),
+        "reminders": _write_reminders(community),
         "record": _write_record(record) if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
@@ -198,9 +198,12 @@ def _write_calendar(calendar: CalendarRule, phases: PhasePlan) -> dict[str, Any]
 
 
 def _write_reminders(community: Community) -> dict[str, timedelta] | None:
-    """Without a calendar, only the short keys can say when reports and the briefing are due."""
+    """Only the short keys can set a notice, or say without a calendar when reports and briefing are due."""
     periods = collect_periods(community)
-    stated = (setting for setting in (Setting.REPORTS, Setting.BRIEFING) if setting in community.stated)
+    phases = () if community.calendar else (Setting.REPORTS, Setting.BRIEFING)
+    stated = [setting for setting in phases if setting in community.stated]
+    if any(rule.is_notice for rule in community.prompts):
+        stated.insert(0, Setting.NOTICE)
     return {setting.key: periods[setting] for setting in stated} or None
 
 

@@ -69,6 +69,13 @@ def find_next_decent(at: datetime, zone: str, hours: Hours) -> datetime:
     return at
 
 
+def find_first_decent_of_day(at: datetime, zone: str, hours: Hours) -> datetime:
+    """The first suitable instant of the last day that has one up to `at`."""
+    latest = find_latest_decent(at, zone, hours)
+    midnight = min(_list_instants((MIDNIGHT,), latest, zone, 0))
+    return min(find_next_decent(midnight, zone, hours), latest)
+
+
 def _list_instants(walls: tuple[time, ...], at: datetime, zone: str, day: int) -> Iterator[datetime]:
     """The UTC instants of local times, `day` days after `at`. When clocks change, a time can have two."""
     here = ZoneInfo(zone)

@@ -10,7 +10,12 @@ from functools import lru_cache
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.keys import join_key
 from bot.domain.people.hours import Hours
-from bot.domain.prompts.daytime import TIME_TO_ACT, find_latest_decent, find_next_decent
+from bot.domain.prompts.daytime import (
+    TIME_TO_ACT,
+    find_first_decent_of_day,
+    find_latest_decent,
+    find_next_decent,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,6 +87,8 @@ class SendTime:
     """when the reminder goes out. `schedule_reader` moves it into a reader's working hours"""
     is_last: bool = False
     """whether it is a reader's last one, which needs no distance from the one before"""
+    is_notice: bool = False
+    """whether it invites to a meeting with the notice that the community has set. It is never held back"""
 
     @classmethod
     def nominal(cls, name: str, at: datetime) -> SendTime:
@@ -96,6 +103,12 @@ class SendTime:
 def list_send_times(rule: PromptRule, deadline: Deadline) -> tuple[SendTime, ...]:
     """The times at which a rule sends reminders about a deadline, in order."""
     planned = sorted(_iterate_send_times(rule, deadline), key=lambda time: (time.at, not time.is_opening))
+    if rule.is_notice and planned:
+        return (replace(planned[0], is_notice=True), *_merge_held(planned[1:], deadline))
+    return _merge_held(planned, deadline)
+
+
+def _merge_held(planned: Sequence[SendTime], deadline: Deadline) -> tuple[SendTime, ...]:
     held = [time for time in planned if time.at < deadline.held_until]
     left = planned[len(held) :]
     wait = WORTH_WAITING if len(left) > 1 else CLOSE
@@ -133,7 +146,7 @@ def schedule_reader(
 
     Without `hours`, any time of the day suits.
     """
-    moved = [replace(one, at=find_decent(one.at, deadline, zone, hours)) if hours else one for one in times]
+    moved = [replace(one, at=find_decent(one, deadline, zone, hours)) if hours else one for one in times]
     moved.sort(key=lambda time: (time.at, time.nominal_at))
     kept: list[SendTime] = []
     for time in moved:
@@ -170,8 +183,14 @@ def may_remind(rule: PromptRule, deadline: Deadline, time: SendTime, ignored: Co
 
 
 @lru_cache(maxsize=10_000)
-def find_decent(at: datetime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
-    """The nearest time in the reader's working hours, earlier if possible. Unchanged if none is left."""
+def find_decent(time: SendTime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
+    """The nearest time in the reader's working hours, earlier if possible. Unchanged if none is left.
+
+    A notice comes when those hours begin, so that it keeps its day after an outage.
+    """
+    at = time.at
+    if time.is_notice:
+        return find_first_decent_of_day(at, zone, hours)
     earlier = find_latest_decent(at, zone, hours)
     earliest = max(deadline.runs_from, deadline.held_until)
     if earlier >= earliest:
