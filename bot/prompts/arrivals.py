@@ -33,7 +33,7 @@ def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None
         why = None
     if why or posted.fate is PromptState.PARKED:
         return Arrival(Stage.UNREACHED, prompt.due_at, why)
-    at = max(prompt.due_at, find_delivery_time(tx, prompt, member))
+    at = max(prompt.due_at, find_delivery_time(tx, prompt, member, tx.now))
     return Arrival(Stage.WAITS if at > tx.now else Stage.UNDER_WAY, at)
 
 

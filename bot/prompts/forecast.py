@@ -8,7 +8,6 @@ from datetime import datetime
 
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
-from bot.domain.prompts.daytime import choose_send_time
 from bot.meetings.sign_up_reminders import SignUpReminder
 from bot.notifications.audience import Recipient, find_return
 from bot.notifications.reminder import History
@@ -18,10 +17,12 @@ from bot.prompts.planning import (
     Schedule,
     add_end_of_pause,
     can_come_at,
+    find_delivery_time,
     find_history,
     list_audience,
     list_needed,
     list_schedules,
+    plan_prompt,
     schedule_readers,
 )
 
@@ -70,18 +71,36 @@ def _forecast_schedule(
         sent = unanswered.setdefault(recipient.member.id, [])
         sent += [time.at for time in times if tx.now < time.at <= until]
     for recipient, times in list_own_times(unanswered):
-        start = find_return(schedule.kind, recipient.member, tx.now) or tx.now
         ignored = {*history.get(recipient.member.id, ())}
-        for time in _list_left(start, schedule, times, history, recipient):
-            snoozed = None if time.is_opening else recipient.member.snoozed_until
-            wanted = rules.find_wanted_time(snoozed, deadline.due_at, max(time.at, start))
-            at = choose_send_time(wanted, deadline.at, recipient.member.zone, recipient.member.hours)
+        for time, at in _list_deliveries(tx, schedule, times, history, recipient):
             if at <= until and rules.may_remind(rule, deadline, time, ignored - {at}):
                 ignored.add(at)
                 yield ForecastPrompt(
                     at, recipient.member, rule.slug, time.name, rule.about,
                     deadline.subject_id, deadline.at, recipient.stored_data,
                 )  # fmt: skip
+
+
+def _list_deliveries(
+    tx: Transaction,
+    schedule: Schedule,
+    times: tuple[rules.SendTime, ...],
+    history: History,
+    recipient: Recipient,
+) -> Iterator[tuple[rules.SendTime, datetime]]:
+    """A reader's coming reminders, each with the time at which it arrives."""
+    member = recipient.member
+    start = find_return(schedule.kind, member, tx.now) or tx.now
+    delayed: list[datetime] = []
+    for time in _list_left(start, schedule, times, history, recipient):
+        due = max(time.at, start)
+        at = find_delivery_time(tx, plan_prompt(schedule, recipient, time, due), member, due)
+        # A reminder that a pause has delayed stands for those that come with it, or soon after it.
+        if delayed and (at == delayed[-1] or time not in list_needed(schedule, times, delayed)):
+            continue
+        if at > due:
+            delayed = [at]
+        yield time, at
 
 
 def _list_left(

@@ -58,15 +58,32 @@ def show_reminders(ctx: Context) -> Reply:
         if len(rows) >= _FEW:
             break
     rows = sorted([*rows, *_list_requests(ctx, reader)])
-    buttons = (ctx.button("Fewer messages", "unsubscribe"), ctx.button("Settings", "settings"))
+    pause = _describe_pause(ctx)
+    buttons = (
+        ctx.button("Resume reminders", "snooze", "back") if pause else None,
+        ctx.button("Fewer messages", "unsubscribe"),
+        ctx.button("Settings", "settings"),
+    )
     if not rows:
-        return ctx.show(l10n.words("No reminders are planned"), *buttons)
+        return ctx.show(l10n.words("No reminders are planned"), pause, *buttons)
     return ctx.show(
         l10n.words("The next reminders for everybody") if is_secretary else l10n.words("Your next reminders"),
+        pause,
         *_render_days(ctx, rows[:_MOST], has_counts=is_secretary),
         ctx.muted("More follow after these.") if len(rows) > _MOST else None,
         ctx.muted("I leave out what is no longer needed by then."),
         *buttons,
+    )
+
+
+def _describe_pause(ctx: Context) -> Text | None:
+    end = ctx.member.snoozed_until
+    if end is None or end <= ctx.now:
+        return None
+    return ctx.l10n.text(
+        "Your reminders are paused until {at}. I still tell you when a vote opens, and what ends within "
+        "24 hours.",
+        at=end,
     )
 
 
