@@ -199,22 +199,29 @@ def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit |
     return next((unit for unit in tx.rolls.of_vote(vote.id) if unit.id in represented), None)
 
 
-def list_people_on_roll(tx: Transaction, vote: Vote) -> list[Member]:
-    """Everybody on the roll: the voters of its units, and the representatives who may object for them."""
-    voters = (m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id))
-    members = {m: tx.people.member(m) for m in voters}
-    for membership in tx.memberships.of_group(vote.group_id):
-        member = tx.people.member(membership.member_id)
-        if member.id not in members and find_represented_unit(tx, vote, member):
-            members[member.id] = member
-    return list(members.values())
+def list_people_on_roll(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None) -> list[Member]:
+    """Everybody on the roll: the voters of its units, and the representatives who may object for them.
+
+    A draft has no roll yet, so its `units` must be given.
+    """
+    units = tx.rolls.of_vote(vote.id) if units is None else units
+    member_ids = [member_id for unit in units for member_id, _ in tx.voters.of_unit(vote, unit.id)]
+    if vote.rule.body == Body.GROUP:
+        unit_ids = {unit.id for unit in units}
+        organisations = tx.organisations.by_id()
+        for held in tx.memberships.of_group(vote.group_id):
+            top = find_top_organisation(held.organisation_id, organisations)
+            if held.role is Role.REPRESENTATIVE and organisation_unit(top.id) in unit_ids:
+                member_ids.append(held.member_id)
+    return [tx.people.member(member_id) for member_id in dict.fromkeys(member_ids)]
 
 
-def list_asked(tx: Transaction, vote: Vote) -> set[int]:
-    """The ids of the people who are asked by now to vote, or to object to a consensus call."""
+def list_asked(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None) -> set[int]:
+    """The ids of the people who are asked by now to vote, or to object. `units` are those of a draft."""
+    units = tx.rolls.of_vote(vote.id) if units is None else units
     if vote.rule.kind is Kind.CONSENSUS:
-        return {member.id for member in list_people_on_roll(tx, vote)}
-    voters = (voter for unit in tx.rolls.of_vote(vote.id) for voter in list_voters(tx, vote, unit.id))
+        return {member.id for member in list_people_on_roll(tx, vote, units)}
+    voters = (voter for unit in units for voter in list_voters(tx, vote, unit.id))
     return {member.id for member, since in voters if since <= tx.now}
 
 

@@ -9,9 +9,11 @@ from datetime import datetime, timedelta
 from bot.domain.instants import to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import choose_send_time
+from bot.domain.prompts.prompts import find_wanted_time
 from bot.facts.channels import list_outside_channels
 from bot.notifications.audience import Way, choose_audience, list_recipients
 from bot.notifications.notification import Notification
+from bot.notifications.reminder import Reminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, Style, Text, join_sentences
@@ -26,7 +28,7 @@ class Reach:
     at: datetime
     """when it is sent"""
     channel_names: Sequence[str]
-    """empty for a channel whose name we do not know"""
+    """empty for a channel whose name we do not know, or must not show"""
     in_channels: Collection[int]
     """the members who only see it in a channel"""
     arrivals: Mapping[int, datetime]
@@ -34,6 +36,8 @@ class Reach:
     unreached: Sequence[Member]
     has_newcomers: bool
     """whether some of the unreached lack only an account or an invitation"""
+    always_names_channels: bool = False
+    """whether the preview names the channels even if nobody depends on them"""
 
     @property
     def delays(self) -> list[datetime]:
@@ -61,21 +65,32 @@ def find_reach(
     audience = choose_audience(tx, kind, list_recipients(tx, addressed), mails=mails)
 
     def find_arrival(member: Member) -> datetime:
-        if member.id in awake or not kind.timing.waits_for_working_hours:
+        if not kind.timing.waits_for_working_hours:
             return tx.now
-        return choose_send_time(tx.now, deadline, member.zone, member.hours)
+        paused_until = member.snoozed_until if issubclass(kind, Reminder) else None
+        wanted = find_wanted_time(paused_until, deadline, tx.now)
+        return wanted if member.id in awake else choose_send_time(wanted, deadline, member.zone, member.hours)
 
     arrivals = {one.member.id: find_arrival(one.member) for one, way in audience if way.arrives}
     missed = [(one.member, way) for one, way in audience if not way.arrives and one.member.id in outside]
-    channels = () if group_id is None else tx.rosters.list_known(group_id)
     return Reach(
         at=tx.now,
-        channel_names=[channel.entrance.name or "" for channel in channels],
+        channel_names=[] if group_id is None else name_channels(tx, group_id, sender_id),
         in_channels={*people} - outside - arrivals.keys(),
         arrivals=arrivals,
         unreached=[member for member, _ in missed],
         has_newcomers=any(way is Way.NOT_HERE and not member.has_stopped_mail for member, way in missed),
     )
+
+
+def name_channels(tx: Transaction, group_id: int, reader_id: int | None) -> list[str]:
+    """The names of a group's channels. Only the people in a private channel learn its name."""
+    readers = () if reader_id is None else (reader_id,)
+    names = []
+    for channel in tx.rosters.list_known(group_id):
+        is_hidden = channel.entrance.is_private and not tx.rosters.list_inside([channel], readers)
+        names.append("" if is_hidden else channel.entrance.name or "")
+    return names
 
 
 def render_reach(reach: Reach, l10n: Localizer, zone: str, *, has_names: bool = True) -> Text | None:
@@ -89,15 +104,14 @@ def render_reach(reach: Reach, l10n: Localizer, zone: str, *, has_names: bool = 
 
 
 def _say_channels(reach: Reach, l10n: Localizer) -> Spans:
-    if not reach.in_channels:
-        return ()
-    names = dict.fromkeys(name or l10n.words("a channel") for name in reach.channel_names)
-    return l10n.count(
-        "{count} sees it in {channels}.",
-        "{count} see it in {channels}.",
-        len(reach.in_channels),
-        channels=", ".join(names),
-    )
+    names = ", ".join(dict.fromkeys(name or l10n.words("a channel") for name in reach.channel_names))
+    if count := len(reach.in_channels):
+        return l10n.count(
+            "{count} sees it in {channels}.", "{count} see it in {channels}.", count, channels=names
+        )
+    if names and reach.always_names_channels:
+        return l10n.say("It will appear in {channels}.", channels=names)
+    return ()
 
 
 def _say_messages(reach: Reach, l10n: Localizer, zone: str) -> Iterator[Spans]:

@@ -39,6 +39,7 @@ from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_handed_in, is_private, may_change, may_open
 from bot.votes.missing_file import warn_of_missing_file
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
+from bot.votes.reach import render_draft_reach
 from bot.votes.switching import find_switch_obstacle
 
 
@@ -136,19 +137,19 @@ def preview_draft(
     opening = offer_opening(ctx, vote)
     buttons = [opening] if isinstance(opening, Button) else []
     buttons = [*instead, *buttons] if prefers_other else [*buttons, *instead]
-    buttons = _add_hand_in(ctx, vote, buttons)
-    buttons += _offer_newer_version(ctx, vote)
+    buttons = [*_add_hand_in(ctx, vote, buttons), *_offer_newer_version(ctx, vote)]
     if ctx.tx.vote_history.rerun_of(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     missing, add = _offer_missing_people(ctx, vote)
     if add:
         buttons = _put_first(add, buttons)
-    if not (add and ctx.is_brief):
+    is_short = add is not None and ctx.is_brief
+    if not is_short:
         buttons.append(ctx.button("Keep as a draft", "drafts"))
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     who = () if isinstance(why_not, Button) else (why_not,)
-    notes = _render_file_notes(ctx, vote)
+    notes = (render_draft_reach(ctx, vote, units, is_short=is_short), *_render_file_notes(ctx, vote))
     discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
     about = (ctx.tx, vote, units, without, ctx.l10n, ctx.url)
     if not ctx.is_brief:
@@ -159,7 +160,7 @@ def preview_draft(
     else:
         details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
         title = name_question(vote.rule, ctx.l10n)
-        plan = drafts.render_plan(*about, is_short=add is not None)
+        plan = drafts.render_plan(*about, is_short=is_short)
         card = ctx.l10n.card(title, *news, *plan, *notes, missing, *who, *buttons, details, discard)
     return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
 

@@ -20,7 +20,7 @@ from bot.ports import Transaction
 from bot.views import Card, Spans, Text, join_sentences
 from bot.votes.cards.consensus import say_call_end
 from bot.votes.cards.consensus_notices import ConsensusCallOpened
-from bot.votes.cards.notice_bases import ExpiringVoteNotice
+from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_invited_vote
 from bot.votes.cards.own_ballots import render_own_view
 from bot.votes.cards.questions import build_details_button, name_question, say_who_decides
 from bot.votes.reminders import VoteReminder
@@ -47,8 +47,7 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         tx = ctx.tx
         vote = facts.read_vote(tx, ctx.deadline.subject_id)
         people = list_people_in(tx, vote.group_id) - {facts.find_opener(tx, vote)}
-        kinds = (cls.name, *VoteReminder.list_names(), *ConsensusCallOpened.list_names())
-        people -= {*tx.messages.list_readers(kinds, vote.id)}
+        people -= list_told(tx, vote.id)
         if not people:
             return []
         if vote.rule.kind is Kind.CONSENSUS:
@@ -87,9 +86,18 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
             build_details_button(vote, l10n),
         )
 
+    def render_for_invited(self, ctx: RenderContext) -> Card:
+        return render_invited_vote(ctx, self.vote_id)
+
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(facts.read_vote(ctx.tx, self.vote_id).group_id)
         return ctx.l10n.text("You get this because you take part in {community}.", community=group)
+
+
+def list_told(tx: Transaction, vote_id: int) -> set[int]:
+    """The members who have had a request or a notice about a vote."""
+    kinds = (GroupVoteOpened.name, *VoteReminder.list_names(), *ConsensusCallOpened.list_names())
+    return {*tx.messages.list_readers(kinds, vote_id)}
 
 
 def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:

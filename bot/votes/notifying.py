@@ -25,16 +25,17 @@ from bot.votes.reminders import VoteReminder
 
 
 def ask_for_objections(tx: Transaction, vote: Vote) -> None:
-    """Tells everybody on the roll of a consensus call once. Silence means consent, so no rule can stop it.
-
-    The person who has sent the minutes round needs no message about it.
-    """
+    """Tells everybody on the roll of a consensus call once. Silence means consent, so no rule stops it."""
     if vote.rule.kind is Kind.CONSENSUS:
         key = join_key(ConsensusCallOpened.name, vote.id)
         ends_at = facts.find_call(tx, vote).ends_at
-        senders = {vote.mover_id} if tx.minutes.find_by_call(vote.id) else set()
-        readers = facts.list_asked(tx, vote) - senders
+        readers = facts.list_asked(tx, vote) - {find_minutes_sender(tx, vote)}
         ConsensusCallOpened(vote.id).send(tx, readers, key=key, deadline=ends_at)
+
+
+def find_minutes_sender(tx: Transaction, vote: Vote) -> int | None:
+    """The person who has sent the minutes round with this call. They need no message about it."""
+    return vote.mover_id if tx.minutes.find_by_call(vote.id) else None
 
 
 def send_result(tx: Transaction, vote: Vote) -> None:

@@ -27,7 +27,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Card, Link, Style, Text, join_sentences
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import name_choice
-from bot.votes.cards.notice_bases import VoteNotice, render_vote_state
+from bot.votes.cards.notice_bases import VoteNotice, render_invited_vote, render_vote_state
 from bot.votes.cards.own_ballots import render_own_view, render_request, say_not_voted, say_voted
 from bot.votes.cards.questions import (
     build_details_button,
@@ -115,6 +115,9 @@ class VoteOpened(BallotRequest):
 
     name = "opening"
 
+    def render_for_invited(self, ctx: RenderContext) -> Card:
+        return render_invited_vote(ctx, self.vote_id)
+
     def explain(self, ctx: RenderContext) -> Text:
         if name := self._name_organisation(ctx.tx):
             return ctx.l10n.text("You get this because you vote for {organisation}.", organisation=name)
@@ -177,10 +180,15 @@ def find_last_extension(tx: Transaction, vote: Vote) -> datetime:
 def list_in_session(tx: Transaction, vote_id: int) -> Collection[int]:
     """The people who take part in a session of the vote's meeting now."""
     vote = tx.votes.get(vote_id)
-    if vote is None or vote.meeting_id is None:
+    return list_sitting(tx, vote.meeting_id if vote else None)
+
+
+def list_sitting(tx: Transaction, meeting_id: int | None) -> Collection[int]:
+    """The people who take part in a session of this meeting now."""
+    if meeting_id is None:
         return ()
-    is_sitting = any(session.admits(tx.now) for session in tx.sessions.of_meeting(vote.meeting_id))
-    return list_attendees(tx, read_meeting(tx, vote.meeting_id)) if is_sitting else ()
+    is_sitting = any(session.admits(tx.now) for session in tx.sessions.of_meeting(meeting_id))
+    return list_attendees(tx, read_meeting(tx, meeting_id)) if is_sitting else ()
 
 
 def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> Card | None:

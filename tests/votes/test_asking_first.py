@@ -12,6 +12,7 @@ from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Result, VoteState
 from bot.requests import Args, split_command
 from bot.views import Choice, Form
+from tests.crowd.screens import read_view
 from tests.rigs.guessing import guess, save
 from tests.rigs.office import Office, as_card, as_form, read_untouched
 from tests.rigs.timely import Timely
@@ -31,7 +32,8 @@ def test_a_typed_open_asks_before_five_people_are_asked_and_the_button_does_not(
 
     question = timely.asks("clerk", *split_command("open 1"))
 
-    assert "people get a message" in repr(question)
+    assert read_view(question.view).count("get a message") == 1
+    assert "5 get a message now." in read_view(question.view)
     assert get_vote(timely).state is VoteState.DRAFT
     timely.asks("clerk", "open", Args.from_button("1"))
     assert get_vote(timely).state is VoteState.OPEN

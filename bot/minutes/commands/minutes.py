@@ -30,7 +30,7 @@ from bot.facts.minutes import (
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.votes import is_open
+from bot.facts.votes import is_open, read_vote
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
 from bot.minutes.cards.steps import build_sending_button, build_step_buttons, find_next_step, render_unsent
@@ -47,6 +47,7 @@ from bot.minutes.content import read_content
 from bot.minutes.readers import find_members_version, list_rounds
 from bot.minutes.sent_content import preview_content
 from bot.minutes.versions import draft_minutes, publish_minutes, send_corrections
+from bot.notifications.reach import render_reach
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Style, Text
@@ -55,6 +56,7 @@ from bot.votes.cards.minutes_news import say_corrections
 from bot.votes.cards.questions import say_numbered_question
 from bot.votes.finality import make_final
 from bot.votes.opening import open_vote
+from bot.votes.reach import find_vote_reach
 
 router = Router()
 
@@ -245,7 +247,7 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     if is_being_written(ctx.tx, minutes.meeting_id):
         minutes = _open_call(ctx, minutes)
         again = ctx.l10n.text("The minutes were agreed, so this starts a new round.")
-        ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes)
+        _confirm_call(ctx, minutes, question, names, again, _render_window(ctx), *warnings, yes=yes)
     else:
         ctx.propose(question, names, *warnings, yes=yes)
     return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections are sent."), names)
@@ -267,7 +269,9 @@ def _circulate(ctx: Context) -> Reply:
     refuse_awaited_votes(ctx, draft)
     meeting = read_meeting(ctx.tx, draft.meeting_id)
     sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id))
-    ctx.confirm(
+    _confirm_call(
+        ctx,
+        sent,
         ctx.l10n.words("Send the minutes of {meeting} round?", meeting=meeting),
         _render_window(ctx),
         *render_replaced(read_content(sent.latest.content), ctx.l10n),
@@ -275,6 +279,15 @@ def _circulate(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Send it round"),
     )
     return _show_minutes(ctx, sent, ctx.l10n.text("Sent round to all voters."))
+
+
+def _confirm_call(
+    ctx: Context, minutes: Minutes, title: str, *body: Element | Button | None, yes: str
+) -> None:
+    """Asks before the consensus call that has just been opened goes out, and says whom it reaches."""
+    reach = find_vote_reach(ctx, read_vote(ctx.tx, minutes.calls[-1]))
+    who = render_reach(reach, ctx.l10n, ctx.member.zone)
+    ctx.confirm(title, *body, who, yes=yes, readers=len(reach.arrivals))
 
 
 def _render_window(ctx: Context) -> Text:

@@ -80,10 +80,12 @@ def _list_messages(ctx: Context) -> list[Prompt]:
 
 def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
     """How many people get a message. Secretaries do not count, because reading it is their job."""
+    if proposal and proposal.readers is not None:
+        return proposal.readers
     readers = {prompt.member_id for prompt in _list_messages(ctx)} - {None, ctx.member.id}
     if len(readers) >= MANY:
         readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}
-    return len(readers) + (proposal.later if proposal else 0)
+    return len(readers)
 
 
 def _propose_values(ctx: Context) -> Proposal:
@@ -131,10 +133,12 @@ def _describe_places(ctx: Context) -> Iterator[Element]:
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
+    if proposal.readers is not None:
+        return
     messages = preview_messages(ctx, _list_messages(ctx))
     if proposal.is_warning and messages:
         yield from name_readers(ctx, messages)
-    elif count := len({reader for message in messages for reader in message.readers}) + proposal.later:
+    elif count := len({reader for message in messages for reader in message.readers}):
         yield ctx.l10n.count_text(
             "{count} person gets a message.", "{count} people get a message.", count, Style.MUTED
         )

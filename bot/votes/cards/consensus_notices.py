@@ -28,7 +28,7 @@ from bot.votes.cards.consensus import (
     render_stopped_clock,
 )
 from bot.votes.cards.minutes_news import add_corrections
-from bot.votes.cards.notice_bases import ExpiringVoteNotice
+from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_invited_vote
 from bot.votes.reminders import list_in_session
 
 
@@ -61,6 +61,9 @@ class ConsensusCallOpened(ExpiringVoteNotice):
             l10n.text("If you agree, there is nothing to do.", Style.MUTED),
         )
         return _render_message(tx, vote, l10n, ctx.url, *body)
+
+    def render_for_invited(self, ctx: RenderContext) -> Card:
+        return render_invited_vote(ctx, self.vote_id)
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:

@@ -7,13 +7,14 @@ from typing import Self
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
+from bot.notifications.invited import render_invited_teaser
 from bot.notifications.notification import Notification, RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element
 from bot.votes.cards import history, votes
 from bot.votes.cards.consensus import render_stopped_clock
-from bot.votes.cards.questions import build_details_button, name_question
+from bot.votes.cards.questions import build_details_button, name_question, name_vote
 from bot.votes.cards.result_bars import render_final_bars
 from bot.votes.cards.results import say_outcome
 
@@ -54,6 +55,12 @@ class OfficerRequest(Notification):
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
         return cls(subject_id, is_asked=data == _ASKED)
+
+
+def render_invited_vote(ctx: RenderContext, vote_id: int) -> Card:
+    """Says only which kind of vote has opened, for somebody who must accept their invitation first."""
+    name = name_vote(facts.read_vote(ctx.tx, vote_id), ctx.l10n)
+    return render_invited_teaser(ctx, ctx.l10n.words("{vote} is open", vote=name), f"/votes/{vote_id}")
 
 
 def render_vote_state(ctx: RenderContext, vote_id: int) -> Card | None:

@@ -1,0 +1,98 @@
+"""Whom a vote reaches when it opens, for its previews."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.commands.context import Context
+from bot.domain.community import Milestone
+from bot.domain.profiles import Kind
+from bot.domain.votes.votes import Unit, Vote
+from bot.facts.channels import list_outside_channels
+from bot.facts.prompts import NEWS_FOR
+from bot.facts.votes import list_asked
+from bot.notifications.audience import list_people_in
+from bot.notifications.reach import Reach, find_reach, name_channels, render_reach
+from bot.notifications.reminder import Reminder
+from bot.ports import Transaction
+from bot.views import Text
+from bot.votes.cards.consensus_notices import ConsensusCallOpened
+from bot.votes.cards.drafts import find_close, opens_later
+from bot.votes.group_notices import GroupVoteOpened
+from bot.votes.notifying import find_minutes_sender
+from bot.votes.opening import choose_meeting_id
+from bot.votes.reminders import VoteOpened, VoteReminder, list_sitting
+
+
+def render_draft_reach(
+    ctx: Context, draft: Vote, units: Sequence[Unit], *, is_short: bool = False
+) -> Text | None:
+    """Whom a draft would reach if it opened now; nothing if it waits for a meeting.
+
+    A short preview says it only if somebody cannot be reached.
+    """
+    closes_at = find_close(ctx.tx, draft)
+    if opens_later(ctx.tx, draft) or closes_at <= ctx.now:
+        return None
+    vote = replace(draft, closes_at=closes_at, meeting_id=choose_meeting_id(ctx.tx, draft, draft.rule))
+    reach = find_vote_reach(ctx, vote, units)
+    if is_short and not reach.unreached:
+        return None
+    return render_reach(reach, ctx.l10n, ctx.member.zone)
+
+
+def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = None) -> Reach:
+    """The requests to the voters and the notices to the rest of the group. `units` are those of a draft.
+
+    Voters get their request even if they are in a channel, and also if they open the vote themselves.
+    """
+    tx = ctx.tx
+    asked = list_asked(tx, vote, units)
+    others = list_people_in(tx, vote.group_id) - asked
+    requests = _find_requests(ctx, vote, asked)
+    notices = _find_notices(ctx, vote, others)
+    timely_notices = {reader: at for reader, at in notices.arrivals.items() if at < vote.closes_at}
+    arrivals = {**requests.arrivals, **timely_notices}
+    without_message = (asked | others) - arrivals.keys()
+    return replace(
+        requests,
+        channel_names=name_channels(tx, vote.group_id, ctx.member.id),
+        in_channels=without_message - list_outside_channels(tx, vote.group_id, without_message),
+        arrivals=arrivals,
+        unreached=[*requests.unreached, *notices.unreached],
+        has_newcomers=requests.has_newcomers or notices.has_newcomers,
+        always_names_channels=True,
+    )
+
+
+def _find_requests(ctx: Context, vote: Vote, asked: set[int]) -> Reach:
+    is_consensus = vote.rule.kind is Kind.CONSENSUS
+    is_sent = is_consensus or _comes_at_opening(ctx.tx, VoteReminder)
+    return find_reach(
+        ctx.tx,
+        ConsensusCallOpened if is_consensus else VoteOpened,
+        asked if is_sent else (),
+        vote.group_id,
+        deadline=vote.closes_at,
+        mails=ctx.mails,
+        sender_id=find_minutes_sender(ctx.tx, vote),
+        awake=list_sitting(ctx.tx, vote.meeting_id),
+    )
+
+
+def _find_notices(ctx: Context, vote: Vote, others: set[int]) -> Reach:
+    is_sent = vote.group_id != ctx.tx.groups.plenary.id and _comes_at_opening(ctx.tx, GroupVoteOpened)
+    return find_reach(
+        ctx.tx,
+        GroupVoteOpened,
+        others if is_sent else (),
+        vote.group_id,
+        deadline=vote.closes_at + NEWS_FOR,
+        mails=ctx.mails,
+        sender_id=ctx.member.id,
+    )
+
+
+def _comes_at_opening(tx: Transaction, kind: type[Reminder]) -> bool:
+    return any(rule.about == kind.name and Milestone.OPENING in rule.at for rule in tx.community.prompts)
