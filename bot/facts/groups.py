@@ -68,6 +68,16 @@ def is_in_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
     return poll.asker_id == member.id or poll.group_id in {group.id for group in list_groups_of(tx, member)}
 
 
+def list_polled_ids(tx: Transaction, group: Group) -> set[int]:
+    """Everybody whom a poll to a group asks. These are the people for whom `list_groups_of` has it."""
+    if group.kind is GroupKind.PLENARY:
+        everybody = tx.people.list_by_ids(tx.people.list_ids_in_community())
+        return {member.id for member in everybody if member.organisation_id is not None}
+    seats = (seat for seat in tx.seats.all() if seat.group_id == group.id)
+    holders = {one for seat in seats for one in (seat.holder_id, seat.stand_in_id) if one is not None}
+    return list_member_ids(tx, group.id) | holders
+
+
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     """The last representative of each listed organisation that has none at the moment."""
     if not has_organisations(tx):

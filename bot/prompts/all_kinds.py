@@ -111,8 +111,8 @@ from bot.votes.cards.officers import (
 )
 from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
 from bot.votes.cards.version_choice import NewerVersionPublished
-from bot.votes.date_polls import DatePollClosed, DatePollOpened
 from bot.votes.group_notices import GroupVoteOpened
+from bot.votes.poll_notices import DatePollClosed, PollOpened
 from bot.votes.reminders import VoteOpened, VoteReminder
 
 REMINDER_KINDS: tuple[type[Reminder], ...] = (
@@ -173,7 +173,6 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     ConnectionCut,
     ConsensusCallOpened,
     DatePollClosed,
-    DatePollOpened,
     DelegateChanged,
     ElectionCalled,
     ElectionCancelled,
@@ -212,6 +211,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     OrganisationUnrepresented,
     OwnVoteResult,
     PersonLeft,
+    PollOpened,
     PublishMinutesNotice,
     RemarkCut,
     RemarkFileNotShared,

@@ -28,7 +28,7 @@ def test_a_poll_of_a_group_is_for_its_people(office: Office) -> None:
     office.members("ana", "ben", "eve")
     for name in ("ana", "ben"):
         office.says(name, "join training")
-    assert "Tea?" in office.says("ana", "askgroup training Tea? Green, Black")
+    assert "Tea?" in office.confirms("ana", "askgroup training Tea? Green, Black")
 
     assert "You chose" in office.says("ben", "answer 1 2")
     assert "There is no such poll" in office.says("eve", "answer 1 2")

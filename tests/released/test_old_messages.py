@@ -46,6 +46,7 @@ _ASKS_FIRST = frozenset(
         "void",
     }  # final
     | {"ask for news", "call", "call-election", "freeze", "open", "review"}  # they reach many people
+    | {"askgroup", "repoll"}  # they send private messages
 )
 """Commands that acted at once in a released version and now ask first."""
 _AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")

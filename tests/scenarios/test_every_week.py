@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from functools import partial
 
 import pytest
 
 from tests.rigs.waiting import until
 from tests.scenarios.circle import GROUP, Circle
 from tests.scenarios.mail_person import MailPerson, enter
-from tests.scenarios.people import do, told
+from tests.scenarios.people import do, sure, told
 from tests.scenarios.town import Town
 from tests.standins.mail import MailHost
 
@@ -29,15 +28,10 @@ def mai(town: Town, circle: Circle, mailboxes: MailHost) -> MailPerson:
 
 
 def test_a_poll_is_corrected_and_deleted_from_each_platform(circle: Circle) -> None:
-    """In chat, the poll itself is the only answer to the command."""
-    in_slack = partial(circle.slack.client.command, circle.slack.user, "/wg")
-    in_teams = partial(circle.teams.client.message, circle.teams.user)
-    for author, ask in (
-        (circle.slack, in_slack),
-        (circle.teams, in_teams),
-        (circle.web, circle.web.says),
-    ):
-        ask(f"askgroup {GROUP} “Shushi for lunch?” “Yes” “No”")
+    """In chat, the poll itself is the only answer to its preview."""
+    for author in (circle.slack, circle.teams, circle.web):
+        author.says(f"askgroup {GROUP} “Shushi for lunch?” “Yes” “No”")
+        sure(author, "")
         until(lambda: circle.in_slack("Shushi") and circle.in_teams("Shushi"))
 
         author.presses("Edit", "Shushi")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import Role
 from bot.domain.votes.quick_polls import QuickPoll
 from tests.crowd.screens import read_view
 from tests.rigs.office import Office, as_card, as_form, read_untouched
@@ -128,6 +129,9 @@ def test_the_preview_shows_the_settings_and_its_form_has_what_was_understood(tea
 
 @pytest.mark.parametrize("question", ["When do we meet?", "Training call?"])
 def test_a_poll_that_sends_private_messages_asks_first(team: Office, question: str) -> None:
+    team.member("Noa")  # she is not in the channel
+    team.joins("Noa", Role.REPRESENTATIVE)
+
     preview = as_card(slash(team, "Lea", f"poll {question} Thursday 10:00, Friday 15:00").reply.view)
 
     assert find_new_poll(team) is None

@@ -94,11 +94,11 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
     assert "tie" not in led.told("ana")
 
 
-def test_a_member_asks_a_group_for_a_date_without_messages(led: Timely) -> None:
-    led.says("ben", POLL.replace("poll", "askgroup training"))
+def test_a_member_asks_a_group_for_a_date_too(led: Timely) -> None:
+    led.confirms("ben", POLL.replace("poll", "askgroup training"))
 
     assert led.do(lambda tx: tx.quick_polls.get(1))
-    assert "answer" not in led.told("cleo")
+    assert "[answer 1 2]" in led.told("cleo")
 
 
 @pytest.mark.parametrize("line", ["poll Where? Rome, Lima", POLL.replace("poll", "poll training")])
@@ -106,7 +106,7 @@ def test_the_draft_of_a_straw_poll_offers_to_ask_everybody_instead(led: Timely, 
     draft = led.chats("ana", line)
     assert list_labels(draft)[:2] == ["Open the vote", "Ask everybody"]
 
-    asked = led.presses("ana", draft, "Ask everybody")
+    asked = led.presses("ana", led.presses("ana", draft, "Ask everybody"), "Post it")
 
     assert asked.title == draft.title
     assert expect(led.do(lambda tx: tx.quick_polls.get(1))).dates is ("15:00" in line)
@@ -132,7 +132,7 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
 def test_the_poll_in_place_of_a_draft_keeps_its_settings(led: Timely) -> None:
     draft = led.chats("ana", "poll Where? Rome, Lima closes in 5d --several")
 
-    led.presses("ana", draft, "Ask everybody")
+    led.presses("ana", led.presses("ana", draft, "Ask everybody"), "Post it")
 
     poll = expect(led.do(lambda tx: tx.quick_polls.get(1)))
     assert (poll.several, (poll.closes_at - led.now).days) == (True, 5)
@@ -188,6 +188,6 @@ def test_for_weekdays_the_first_button_asks_everybody(led: Timely) -> None:
     draft = led.chats("ana", "poll When do we call? Tuesday, Wednesday")
     assert list_labels(draft)[:2] == ["Ask everybody", "Open the vote"]
 
-    led.presses("ana", draft, "Ask everybody")
+    led.presses("ana", led.presses("ana", draft, "Ask everybody"), "Post it")
 
     assert "[answer 1 2]" in led.told("ben")

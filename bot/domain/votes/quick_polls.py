@@ -21,6 +21,12 @@ MOST_NAMES = 5
 NOTICE = timedelta(days=1)
 """How long before its first date a poll closes, if there is enough time."""
 
+BETWEEN_SENDINGS = timedelta(days=1)
+"""How long a plain member waits until another poll of theirs may send private messages."""
+
+POLL_OPENED_KIND = "date-asked"
+"""The stored name of the private message that asks a poll, whatever its options are."""
+
 REMOVED = ""
 """Takes the place of a removed option, so that the others keep their numbers."""
 

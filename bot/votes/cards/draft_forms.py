@@ -62,7 +62,7 @@ def build_vote_form(choices: Choices, values: Mapping[str, str], l10n: Localizer
 
 
 def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Localizer) -> Form:
-    """Asks the people of a group at once, without a draft."""
+    """Asks the people of a group, without a draft."""
     asked = [(group.slug, group.title_in(l10n.language)) for group in groups]
     return Form(
         l10n.words("Ask quickly"),
@@ -81,7 +81,10 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
         l10n.language,
         intro=(
             l10n.text(
-                "The group sees it at once. For a decision, ask the lead or the secretariat.", Style.MUTED
+                "The group sees it in its channels and on the web. "
+                "If anybody gets a message, you see a preview first. "
+                "For a decision, ask the lead or the secretariat.",
+                Style.MUTED,
             ),
         ),
         folded=tuple(name for name in ("several", "limit", "anonymous", "additions") if not values.get(name)),

@@ -10,7 +10,7 @@ from bot.commands.access import Asker
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.people.people import Member
 from bot.domain.votes.drafts import split_link
-from bot.domain.votes.quick_polls import MOST_OPTIONS, QuickPoll, Tally
+from bot.domain.votes.quick_polls import MOST_OPTIONS, POLL_OPENED_KIND, QuickPoll, Tally
 from bot.facts.people import add_via, say_via
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -96,8 +96,8 @@ def render_options(poll: QuickPoll, l10n: Localizer) -> views.Text:
 
 
 def render_private(tx: Transaction, poll: QuickPoll, l10n: Localizer, reader: int) -> views.Card:
-    """A request for a date has no numbers before the close, or each answer would change everybody's copy."""
-    is_request = poll.dates and poll.group_id is not None and reader != poll.asker_id
+    """A group's poll has no numbers before the close, or each answer would change everybody's copy."""
+    is_request = poll.group_id is not None and reader != poll.asker_id
     return render_poll(tx, poll, l10n, reader, has_counts=not (is_request and poll.is_open(tx.now)))
 
 
@@ -153,12 +153,20 @@ def _build_menu(
     return tuple(buttons)
 
 
+def is_in_channel(tx: Transaction, poll: QuickPoll) -> bool:
+    """Whether a poll is posted in a channel of its group, or was asked in another one."""
+    if poll.group_id is not None and tx.conversations.followers(poll.group_id):
+        return True
+    asked_in = tx.conversations.get_by_id(poll.conversation_id)
+    return asked_in is not None and not asked_in.key.personal
+
+
 def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Localizer) -> views.Spans:
-    """Who asks whom. Without a channel or a lead's messages, only people on the web see the poll."""
+    """Who asks whom. Without a channel or private messages, only people on the web see the poll."""
     if poll.group_id is None:
         return l10n.say("{person} asks", person=asker)
     group = tx.groups.get(poll.group_id).name_in(l10n.language)
-    if tx.conversations.followers(poll.group_id) or (poll.dates and may_plan(tx, poll, poll.asker_id)):
+    if is_in_channel(tx, poll) or tx.deliveries.find_first_planned([POLL_OPENED_KIND], poll.id):
         return l10n.say("{person} asks {group}", person=asker, group=group)
     return l10n.say("{person} asks {group}, on the web only", person=asker, group=group)
 

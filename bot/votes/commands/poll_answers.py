@@ -17,7 +17,8 @@ from bot.requests import Reply
 from bot.views import Card
 from bot.votes.cards.poll_options import render_note
 from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
-from bot.votes.commands.quick_polls import check_may_ask, find_conversation, list_just_asked, post_poll
+from bot.votes.commands.quick_polls import check_may_ask, find_conversation, list_just_asked
+from bot.votes.poll_posting import post_poll
 
 router = Router()
 

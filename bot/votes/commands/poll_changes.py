@@ -24,9 +24,10 @@ from bot.votes.cards.poll_options import name_addition, name_options
 from bot.votes.commands.motions import CLOSES, OPTIONS, QUESTION, read_question
 from bot.votes.commands.poll_additions import add_typed_options
 from bot.votes.commands.poll_answers import POLL, describe_poll, find_open_poll, list_latest_polls
-from bot.votes.commands.quick_polls import ADDITIONS, check_may_ask, plan_close, read_close
+from bot.votes.commands.quick_polls import ADDITIONS, check_may_ask, read_close
 from bot.votes.date_options import write_instants
-from bot.votes.date_polls import DatePollOpened
+from bot.votes.poll_notices import PollOpened
+from bot.votes.poll_posting import plan_close
 
 router = Router()
 
@@ -84,7 +85,7 @@ def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
 
 def _was_mailed(ctx: Context, poll: QuickPoll) -> bool:
     """The links in a mail name the options by their numbers, and cannot be changed."""
-    readers = ctx.tx.messages.list_readers(DatePollOpened.list_names(), poll.id)
+    readers = ctx.tx.messages.list_readers(PollOpened.list_names(), poll.id)
     return not all(reads_in_chat(ctx.tx, reader) for reader in ctx.tx.people.list_by_ids(readers))
 
 

@@ -27,7 +27,8 @@ from bot.votes.commands.poll_answers import (
     may_see_poll,
     show_poll_again,
 )
-from bot.votes.commands.quick_polls import plan_close, read_close
+from bot.votes.commands.quick_polls import read_close
+from bot.votes.poll_posting import plan_close
 from bot.votes.poll_rights import check_may_reopen, may_end_poll
 
 router = Router()

@@ -16,7 +16,6 @@ from bot.domain.counting.motion import NO, YES
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import ACTIVE_STATES, Group, require_active
 from bot.domain.instants import read_instant
-from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
@@ -31,12 +30,9 @@ from bot.domain.votes.quick_polls import (
 )
 from bot.domain.votes.rule import draft_rule
 from bot.phrases import gettext_noop
-from bot.ports.timers import TimerKind
 from bot.requests import Args, Reply
-from bot.views import Button, Form, Strong
-from bot.votes.cards import quick_polls as cards
+from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
-from bot.votes.cards.poll_options import name_options
 from bot.votes.closing import void_vote
 from bot.votes.commands.motions import (
     CLOSES,
@@ -48,17 +44,17 @@ from bot.votes.commands.motions import (
     refuse_unable,
 )
 from bot.votes.date_options import are_dates, are_days, list_starts, write_instants
-from bot.votes.date_polls import ask_for_date
 from bot.votes.drafting import accept_as_draft, create_draft, list_drafts, preview_draft
 from bot.votes.new_votes import list_askable_groups, list_profiles
 from bot.votes.options import build_options, limit_to_one_answer
+from bot.votes.poll_posting import post_poll, say_seen_here, show_posted_poll
 from bot.votes.poll_wording import is_yes_no_question
 
 router = Router()
 
 
 def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group | None = None) -> Reply:
-    """Asks the people of this conversation, or those of a group. The poll appears at once."""
+    """Asks the people of this conversation, or those of a group."""
     if group:
         check_may_ask(ctx, group)
     dates = write_instants(ctx, options)
@@ -77,7 +73,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         has_flags = flags == (several, most_choices, anonymous, allows_additions)
         is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
         if is_alike and ctx.may_repeat(earlier.via) and content == (question, checked, group_id, here):
-            return _show_posted(ctx, earlier)
+            return show_posted_poll(ctx, earlier)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
@@ -92,35 +88,16 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         group_id=group_id,
         via=ctx.via,
     )
-    sends_messages = group is not None and _is_led_by_reader(ctx, group) and are_days(ctx, options)
-    if sends_messages:
-        ask_for_date(ctx.tx, poll)
-    _preview_poll(ctx, poll, options, group, must_ask=sends_messages and not ctx.request.args.fields)
+    _keep_wording(ctx, poll, options)
     return post_poll(ctx, poll)
 
 
-def _preview_poll(
-    ctx: Context, poll: QuickPoll, options: Sequence[str], group: Group | None, *, must_ask: bool
-) -> None:
-    """Words the question before a poll is posted. `options` are as they were typed."""
+def _keep_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
+    """Makes the button of a preview send the same poll. `options` are as they were typed."""
     if is_group_asked_about(ctx, ctx.text("question")):
         ctx.exact["group"] = ctx.words["group"]  # it is also the first word of the question
     else:
         ctx.exact |= {"question": poll.question, "options": "\n".join(options)}
-    ask = ctx.confirm if must_ask else ctx.propose
-    ask(
-        ctx.l10n.words("Ask {group} in a quick poll?", group=group)
-        if group
-        else ctx.l10n.words("Ask this as a quick poll?"),
-        ctx.l10n.paragraph(Strong(poll.question)),
-        ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
-        ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
-        ctx.muted("Several answers allowed") if poll.several and not poll.limit else None,
-        ctx.muted("Anonymous") if poll.anonymous else ctx.muted("Names are shown"),
-        ctx.muted("Anybody may add an option") if poll.allows_additions else None,
-        ctx.muted("It closes {at}.", at=poll.closes_at),
-        yes=ctx.l10n.words("Post it"),
-    )
 
 
 def list_just_asked(ctx: Context) -> list[QuickPoll]:
@@ -149,25 +126,6 @@ def check_may_ask(ctx: Context, group: Group) -> None:
 
 def find_conversation(ctx: Context) -> int:
     return expect(ctx.tx.conversations.get(ctx.request.conversation)).id
-
-
-def plan_close(ctx: Context, poll: QuickPoll) -> None:
-    """Sets the poll's timer, also if that has fired before the poll was reopened."""
-    key = join_key("quick-poll", poll.id)
-    ctx.tx.timers.cancel(key)
-    ctx.tx.timers.hasten(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
-
-
-def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
-    channels = ctx.tx.conversations.followers(poll.group_id) if poll.group_id is not None else ()
-    plan_close(ctx, poll)
-    for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
-        ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
-    return _show_posted(ctx, poll)
-
-
-def _show_posted(ctx: Context, poll: QuickPoll) -> Reply:
-    return Reply(cards.render_poll(ctx.tx, poll, ctx.l10n), posted=True, created=Key.POLL.of(poll.id))
 
 
 @name_parameter("closes")
@@ -201,7 +159,9 @@ SETTINGS = (SEVERAL, LIMIT, ANONYMOUS, ADDITIONS)
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """The form for the people of this conversation, or for a straw poll if it has a group."""
     if not values.get("group"):
-        return build_form(ctx, replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, *SETTINGS)), values)
+        command = replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, *SETTINGS))
+        is_shared = not ctx.request.conversation.personal
+        return build_form(ctx, command, values, (say_seen_here(ctx),) if is_shared else ())
     options = replace(OPTIONS, optional=not values.get("question"))
     flags = (flag for flag in SETTINGS if values.get(flag.name))
     command = replace(

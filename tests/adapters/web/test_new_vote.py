@@ -118,12 +118,14 @@ def test_an_error_stands_beside_its_field_and_is_corrected_there(
     assert len(asking(prepared_site, question)) == 1
 
 
-def test_a_member_asks_a_group_at_once_and_everybody_answers_once(prepared_site: Website) -> None:
+def test_a_member_asks_a_group_after_a_preview_and_everybody_answers_once(prepared_site: Website) -> None:
     asker = prepared_site.member(MEMBER)
     lead = prepared_site.member(LEAD)
 
     page = asker.get("/start/ask?group=training")
-    asked = asker.fills(page, "question", group="training", question="Which day?", options="Mon\nFri")
+    preview = asker.fills(page, "question", group="training", question="Which day?", options="Mon\nFri")
+    assert re.search("gets? a message", preview.text)
+    asked = asker.press(preview, "Post it")
     assert "Which day?" in asked.text
 
     for day in ("Mon", "Fri", "Fri"):
@@ -146,7 +148,8 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Websi
     form = asker.says("poll Which hotel? Ibis, Novotel --several --anonymous")
     before_fold = form.html.partition("<summary>More<")[0]
     assert all(label in before_fold for label in ("Several answers allowed", "Show no names"))
-    answered = asker.press(asker.fills(form, "question", group="training"), "Ibis")
+    asked = asker.press(asker.fills(form, "question", group="training"), "Post it")
+    answered = asker.press(asked, "Ibis")
     answered = asker.press(answered, "Novotel")
 
     assert "Ibis 1 Choose Novotel 1 Choose" in answered.text
@@ -167,7 +170,8 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
     wrong = member.fills(member.get("/start/ask"), "question", **whole | {field: value})
 
     assert said in wrong.error_at(field)
-    _, second = member.fills(wrong, "question", **whole).form("press").buttons[1]
+    asked = member.press(member.fills(wrong, "question", **whole), "Post it")
+    _, second = asked.form("press").buttons[1]
     assert second["aria-label"] == "Nairobi"
 
 

@@ -1,14 +1,15 @@
-"""Private messages about a group's poll for a date: its question, and its result for the person who asked."""
+"""Private messages about a group's poll: its question, and the date that it has found."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
 
+from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.votes.quick_polls import QuickPoll
-from bot.facts.groups import is_in_poll, list_member_ids
+from bot.domain.votes.quick_polls import POLL_OPENED_KIND, QuickPoll
+from bot.facts.groups import is_in_poll
 from bot.facts.prompts import NEWS_FOR
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
@@ -18,8 +19,8 @@ from bot.views import Card, Text
 from bot.votes.cards.quick_polls import render_private
 
 
-class DatePollNotice(Notification):
-    """A poll for a date as a private message."""
+class PollNotice(Notification):
+    """A poll as a private message."""
 
     topic = gettext_noop("Quick poll")
     timing = Timing.IN_WORKING_HOURS
@@ -34,10 +35,10 @@ class DatePollNotice(Notification):
         return replace(render_private(ctx.tx, poll, ctx.l10n, ctx.reader.id), own=None)
 
 
-class DatePollOpened(DatePollNotice):
-    """Asks a group's people for a date, until they have answered or the poll closes."""
+class PollOpened(PollNotice):
+    """Asks the people outside a group's channels, until they have answered or the poll closes."""
 
-    name = "date-asked"
+    name = POLL_OPENED_KIND
 
     def render(self, ctx: RenderContext) -> Card | None:
         poll = ctx.tx.quick_polls.get(self.poll_id)
@@ -53,15 +54,20 @@ class DatePollOpened(DatePollNotice):
         return self._render_poll(ctx)
 
     def explain(self, ctx: RenderContext) -> Text:
-        group = ctx.tx.groups.get(_get_group_id(ctx.tx, self.poll_id))
-        return ctx.l10n.text("You are in {group}, which is looking for a date.", group=group)
+        poll = expect(ctx.tx.quick_polls.get(self.poll_id))
+        group = ctx.tx.groups.get(expect(poll.group_id))
+        if group.kind is GroupKind.PLENARY:
+            return ctx.l10n.text("This poll asks all members.")
+        if poll.dates:
+            return ctx.l10n.text("You are in {group}, which is looking for a date.", group=group)
+        return ctx.l10n.text("This poll asks everybody in {group}.", group=group)
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
-        return (_get_group_id(tx, subject_id),)
+        return (expect(expect(tx.quick_polls.get(subject_id)).group_id),)
 
 
-class DatePollClosed(DatePollNotice):
+class DatePollClosed(PollNotice):
     """Tells the person who asked for a date the result, when the time has run out."""
 
     name = "date-found"
@@ -74,16 +80,6 @@ class DatePollClosed(DatePollNotice):
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return self._render_poll(ctx)
-
-
-def _get_group_id(tx: Transaction, poll_id: int) -> int:
-    return expect(expect(tx.quick_polls.get(poll_id)).group_id)
-
-
-def ask_for_date(tx: Transaction, poll: QuickPoll) -> None:
-    """Sends a poll to the people of its group who are in none of its channels."""
-    people = list_member_ids(tx, expect(poll.group_id)) - {poll.asker_id}
-    DatePollOpened(poll.id).send(tx, people, key=Key.POLL.of(poll.id, "asked"), deadline=poll.closes_at)
 
 
 def tell_date(tx: Transaction, poll: QuickPoll) -> None:

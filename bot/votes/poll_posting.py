@@ -1,0 +1,124 @@
+"""Posts a new poll: its preview, its messages in channels, and the private messages to everybody else."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.domain.community import GroupKind
+from bot.domain.groups.groups import Group
+from bot.domain.keys import Key, join_key
+from bot.domain.policy import Action
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME
+from bot.domain.refusal import Refusal, phrase, to_type
+from bot.domain.votes.quick_polls import BETWEEN_SENDINGS, QuickPoll
+from bot.facts.groups import list_polled_ids
+from bot.notifications.reach import find_reach, render_reach
+from bot.ports.timers import TimerKind
+from bot.requests import Reply
+from bot.views import Strong, Text
+from bot.votes.cards.poll_options import name_options
+from bot.votes.cards.quick_polls import is_in_channel, render_poll
+from bot.votes.poll_notices import PollOpened
+
+
+def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
+    """Shows a poll to the people whom it asks. It asks first if any of them gets a private message."""
+    group = None if poll.group_id is None else ctx.tx.groups.get(poll.group_id)
+    channels = ctx.tx.conversations.followers(group.id) if group else ()
+    if group is None:
+        _preview_poll(ctx, poll, say_seen_here(ctx))
+    elif group.kind is GroupKind.PLENARY and not ctx.is_allowed(Action.ADMINISTER):
+        _preview_poll(ctx, poll, _say_seen_without_messages(ctx, poll))
+    else:
+        _send_poll(ctx, poll, group)
+    plan_close(ctx, poll)
+    for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
+        ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
+    return show_posted_poll(ctx, poll)
+
+
+def show_posted_poll(ctx: Context, poll: QuickPoll) -> Reply:
+    return Reply(render_poll(ctx.tx, poll, ctx.l10n), posted=True, created=Key.POLL.of(poll.id))
+
+
+def plan_close(ctx: Context, poll: QuickPoll) -> None:
+    """Sets the poll's timer, also if that has fired before the poll was reopened."""
+    key = join_key("quick-poll", poll.id)
+    ctx.tx.timers.cancel(key)
+    ctx.tx.timers.hasten(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+
+
+def say_seen_here(ctx: Context) -> Text:
+    return ctx.muted("Only the people in this conversation will see it.")
+
+
+def _say_seen_without_messages(ctx: Context, poll: QuickPoll) -> Text:
+    if is_in_channel(ctx.tx, poll):
+        return ctx.muted("Members will see it in the channel and on the web. Nobody gets a message.")
+    return ctx.muted("Members will see it on the web only. Nobody gets a message.")
+
+
+def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
+    """The preview comes before the messages are planned, or it would also list their readers."""
+    people = list_polled_ids(ctx.tx, group)
+    reach = find_reach(
+        ctx.tx,
+        PollOpened,
+        people,
+        group.id,
+        deadline=poll.closes_at,
+        mails=ctx.mails,
+        sender_id=poll.asker_id,
+    )
+    where = render_reach(reach, ctx.l10n, ctx.member.zone)
+    if not reach.arrivals:
+        _preview_poll(ctx, poll, where or _say_seen_without_messages(ctx, poll))
+        return
+    check_daily_limit(ctx)
+    _preview_poll(ctx, poll, where, must_ask=ctx.request.token is None)
+    key = Key.POLL.of(poll.id, "asked")
+    PollOpened(poll.id).send(ctx.tx, people - {poll.asker_id}, key=key, deadline=poll.closes_at)
+
+
+def check_daily_limit(ctx: Context) -> None:
+    """Refuses a plain member if a poll of theirs has begun to send private messages in the last day."""
+    if ctx.actor.leads or ctx.is_allowed(Action.ADMINISTER):
+        return
+    since = ctx.now - BETWEEN_SENDINGS
+    asked = ctx.tx.quick_polls.list_asked(ctx.member.id, BEGINNING_OF_TIME)
+    recent = (poll for poll in asked if poll.group_id is not None and poll.closes_at > since)
+    starts = (ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) for poll in recent)
+    latest = max((start for start in starts if start), default=since)
+    if latest <= since:
+        return
+    if ctx.in_chat:
+        remedy = phrase(
+            "You can send the next one from {at}. Until then, ask your group’s lead to send it, "
+            "or ask in a channel: {command}",
+            at=latest + BETWEEN_SENDINGS,
+            command=to_type("poll"),
+        )
+    else:
+        remedy = phrase(
+            "You can send the next one from {at}. Until then, ask your group’s lead to send it.",
+            at=latest + BETWEEN_SENDINGS,
+        )
+    raise Refusal("You can send one poll a day as a private message.", remedy=remedy)
+
+
+def _preview_poll(ctx: Context, poll: QuickPoll, where: Text | None, *, must_ask: bool = False) -> None:
+    """Words the question before a poll is posted. `where` says who will see it."""
+    ask = ctx.confirm if must_ask else ctx.propose
+    ask(
+        ctx.l10n.words("Ask this as a quick poll?")
+        if poll.group_id is None
+        else ctx.l10n.words("Ask {group} in a quick poll?", group=ctx.tx.groups.get(poll.group_id)),
+        ctx.l10n.paragraph(Strong(poll.question)),
+        ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
+        ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
+        ctx.muted("Several answers allowed") if poll.several and not poll.limit else None,
+        ctx.muted("Anonymous") if poll.anonymous else ctx.muted("Names are shown"),
+        ctx.muted("Anybody may add an option") if poll.allows_additions else None,
+        ctx.muted("It closes {at}.", at=poll.closes_at),
+        where,
+        yes=ctx.l10n.words("Post it"),
+    )
