@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from bot.commands.context import AGAIN, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
@@ -56,14 +58,17 @@ def find_announcement_reach(ctx: Context, group: Group) -> Reach:
     )
 
 
-def post_announcement(ctx: Context, group: Group, text: str) -> Update:
-    """Posts it, unless the sender has just announced the same."""
+def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool = False) -> Update:
+    """Posts it, unless the sender has just announced the same. An urgent one ignores quiet hours."""
     tx = ctx.tx
     tx.groups.lock(group.id)
     for latest in tx.updates.list_by_author(ctx.member.id, 1):
         is_same = latest.is_announcement and (latest.group_id, latest.text) == (group.id, text)
         if is_same and ctx.may_repeat(latest.via) and latest.posted_at > ctx.now - AGAIN:
             attach_offered_files(ctx, Key.UPDATE.of(latest.id))
+            if is_urgent:  # the messages that still wait are planned again
+                tx.deliveries.take_back(AnnouncementPosted.name, latest.id)
+                _send_privately(tx, latest, is_urgent=True)
             return latest
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
     home = ctx.member.organisation_id or tx.organisations.all()[0].id
@@ -72,8 +77,17 @@ def post_announcement(ctx: Context, group: Group, text: str) -> Update:
     attach_offered_files(ctx, key)
     ctx.log("update-posted", key, group=group.slug)
     show_in_channels(tx, key, group.id)
-    readers = list_people_in(tx, group.id) - {ctx.member.id}
-    AnnouncementPosted(update.id).send(
-        tx, readers, key=join_key(key, AnnouncementPosted.name), deadline=ctx.now + NEWS_FOR
-    )
+    _send_privately(tx, update, is_urgent=is_urgent)
     return update
+
+
+def _send_privately(tx: Transaction, update: Update, *, is_urgent: bool) -> None:
+    readers = list_people_in(tx, update.group_id) - {update.member_id}
+    key = join_key(Key.UPDATE.of(update.id), AnnouncementPosted.name)
+    deadline = choose_deadline(tx.now, is_urgent=is_urgent)
+    AnnouncementPosted(update.id).send(tx, readers, key=key, deadline=deadline)
+
+
+def choose_deadline(now: datetime, *, is_urgent: bool) -> datetime:
+    """A message waits for its reader's hours only if they begin before its deadline."""
+    return now if is_urgent else now + NEWS_FOR

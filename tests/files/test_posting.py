@@ -240,6 +240,19 @@ def test_an_announcement_keeps_its_file_through_the_question(club: FileClub) -> 
     assert all("plan.pdf" in read_view(one.card) for one in sent)
 
 
+def test_an_announcement_that_is_sent_in_the_quiet_hours_keeps_its_file(club: FileClub) -> None:
+    club.jump_to("09-01 19:05")
+    question = club.sends("Sam", "announce The workshop is closed tonight", PLAN)
+
+    receipt = press(club, "Sam", question, "Send it now to all")
+    club.settle()
+
+    assert "Kept: plan.pdf." in read_view(receipt.view)
+    sent = club.find_sent("The workshop is closed tonight")
+    assert {one.user for one in sent} >= {"Jo", "Kim", "Lee"}
+    assert all("plan.pdf" in read_view(one.card) for one in sent)
+
+
 def test_nothing_is_downloaded_from_somebody_who_may_not_post(club: FileClub) -> None:
     refused = club.sends("Kim", "announce The workshop is closed tomorrow", PLAN, expires=True)
     club.jump_to("09-02 09:00")

@@ -109,7 +109,7 @@ def announce(ctx: Context) -> Reply:
     _, text = _split_audience(ctx)
     if not ctx.agrees_to_recipients:
         _ask_first(ctx, group, text)
-    return show_posted(ctx, post_announcement(ctx, group, text))
+    return show_posted(ctx, post_announcement(ctx, group, text, is_urgent=ctx.has_chosen_variant))
 
 
 def _ask_first(ctx: Context, group: Group, text: str) -> None:
@@ -132,6 +132,7 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
         render_reach(reach, l10n, ctx.member.zone),
         _explain_newcomers(ctx) if reach.has_newcomers else None,
         yes=l10n.words("Send it"),
+        variant=l10n.words("Send it now to all") if reach.delays else "",
     )
 
 

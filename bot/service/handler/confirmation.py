@@ -26,6 +26,7 @@ from bot.commands.proposals import (
     PROPOSED,
     SHOWN,
     SURE,
+    VARIANT,
     Proposal,
     hash_proposal,
 )
@@ -40,7 +41,7 @@ from bot.notifications.notification import MessageEdit
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import SHOWS_OWN_TIME_ZONES
-from bot.views import Button, Element, Form, Paragraph, Style
+from bot.views import Button, Element, Form, Paragraph, Several, Style
 
 MANY = 5
 """From this many people on, a command that sends them a message asks first."""
@@ -111,8 +112,14 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
         agreed[SHOWN] = hash_proposal(proposal)
     style = Style.DANGER if proposal.erases else Style.PRIMARY
     yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
+    variant = _offer_variant(ctx, proposal, {**values, **agreed}) if proposal.variant else None
     edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None
-    return Reply(ctx.l10n.card(proposal.title, *body, yes, edit, *others), is_question=True)
+    return Reply(ctx.l10n.card(proposal.title, *body, yes, variant, edit, *others), is_question=True)
+
+
+def _offer_variant(ctx: Context, proposal: Proposal, values: Mapping[str, str]) -> Button:
+    args = _pack(ctx, {**values, VARIANT: CONFIRMED})
+    return Button(proposal.variant, ctx.command.name, args.to_button())
 
 
 def _describe_places(ctx: Context) -> Iterator[Element]:
@@ -185,7 +192,8 @@ def _build_question_form(
         Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.shaped)
         for p in long
     ]
-    inputs = (*proposal.inputs, *texts)
+    box = Several(VARIANT, proposal.variant, ((CONFIRMED, proposal.variant),), optional=True)
+    inputs = (*proposal.inputs, *texts, *([box] if proposal.variant else []))
     shown = {field.name for field in inputs}
     hidden = tuple(pair for pair in _pack(ctx, values).to_fields().items() if pair[0] not in shown)
     return Form(proposal.title, ctx.command.name, inputs, proposal.yes, ctx.language, hidden, intro)

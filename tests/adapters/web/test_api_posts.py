@@ -71,6 +71,14 @@ def test_an_announcement_reaches_members_without_a_preview(script: Script) -> No
     assert f"via {TOOL}" in messages
 
 
+def test_an_announcement_keeps_the_quiet_hours(script: Script) -> None:
+    read_json(script.post("announcements", ANNOUNCEMENT), 201)
+    script.site.sends_what_is_due()
+
+    assert ANNOUNCEMENT["text"] not in script.site.member("Wei Lin Tan").get("/messages").text
+    assert script.post("announcements", ANNOUNCEMENT | {"sure": "yes", "variant": "yes"}).status == 422
+
+
 def test_the_card_in_a_channel_names_the_token(script: Script) -> None:
     created = read_json(script.post("updates", UPDATE), 201)
 
