@@ -15,6 +15,7 @@ from bot.elections.cards.notices import (
 )
 from bot.elections.cards.seats import SeatTermEnded, SeatTermEnding, SeatVacated
 from bot.files.notices import FileNotStored, FileRemoved
+from bot.groups.announcement_corrections import AnnouncementCorrected
 from bot.groups.announcing import AnnouncementPosted
 from bot.groups.apologies import CallDeclined, CallRejoined
 from bot.groups.calls import CallBegins, CallFollowUp, CallReminder
@@ -150,6 +151,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     AddressCodeMail,
     AlternateVoted,
     AnnouncementPosted,
+    AnnouncementCorrected,
     BallotRecorded,
     BriefingCopy,
     CalendarInvitation,

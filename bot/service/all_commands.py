@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from bot.commands.registry import Registry
 from bot.elections.commands import candidacies, club_elections, elections, nominations, seats
 from bot.groups.commands import (
+    announcement_corrections,
     announcing,
     call_attendance,
     call_series,
@@ -150,7 +151,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         meeting_changes, meeting_details, session_changes, sites, proceedings,
         calendar_invitations,
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
-        call_series, update_previews, news_schedules, announcing,
+        call_series, update_previews, news_schedules, announcing, announcement_corrections,
         channel_people,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
         chosen_messages, undeletion, message_files,

@@ -100,7 +100,7 @@ def a_sent_message_shows_what_plenary_would_draw_now(judge: Judge) -> Found:
 
 def _read_current_part(card: Card, kind: str) -> str:
     """The text that must follow the facts. A private announcement's byline keeps the names of its day."""
-    if kind != "announced":
+    if kind not in ("announced", "announcement-corrected"):
         return read_view(card)
     body = tuple(part for part in card.body if not (isinstance(part, Text) and part.style is Style.MUTED))
     return read_view(replace(card, body=body))

@@ -148,6 +148,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             **{g: Row((g, "We are closed."), leads[g]) for g in GROUPS},
             "everybody": Row(("global-meeting", "We are closed."), frozenset({"secretary"})),
         },
+        "send-correction": {"-": Row((str(world.announcement),), leads["training"])},
         "end-news": reports(),
         "news-answers": reports(),
         "mute-news": {g: Row((g,), SEEING) for g in GROUPS},

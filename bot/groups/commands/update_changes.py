@@ -24,6 +24,7 @@ from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
 from bot.groups.cards.updates import UpdateHidden
 from bot.groups.commands import reports
+from bot.groups.commands.announcement_corrections import offer_correction
 from bot.groups.commands.announcing import authorise_announcing
 from bot.groups.commands.new_update import (
     OBJECTIVE,
@@ -162,6 +163,7 @@ def edit_update(ctx: Context) -> Reply:
     return ctx.show(
         ctx.l10n.words("Update changed"),
         *cards.render_body(ctx.tx, edited, ctx.l10n, ctx.url),
+        *offer_correction(ctx, edited),
         *offer_changes(ctx, edited),
         ctx.button("Earlier versions", "history", str(edited.id)),
         quotes=Key.POSTED.of(edited.id),
@@ -207,6 +209,7 @@ def withdraw_update(ctx: Context) -> Reply:
         )
         if list_copying_reports(ctx.tx, update)
         else None,
+        *offer_correction(ctx, find_update(ctx)),
         offer_writing(ctx, group),
         ctx.button("Read updates", "updates", group.slug),
     )
@@ -306,9 +309,11 @@ def hide_update(ctx: Context) -> Reply:
         UpdateHidden(update.id).send(ctx.tx, author, key=join_key("update-hidden", update.id))
     elif update.is_deleted:
         publishing.keep_withdrawn(ctx, update, check_reason(ctx.text("reason")))
+    hidden = find_update(ctx)
     return ctx.show(
         ctx.l10n.words("Hidden"),
-        *cards.render_body(ctx.tx, find_update(ctx), ctx.l10n, ctx.url),
+        *cards.render_body(ctx.tx, hidden, ctx.l10n, ctx.url),
+        *offer_correction(ctx, hidden),
         ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug),
     )
 

@@ -1,0 +1,97 @@
+"""Tells the people who got an announcement by email that it was edited or withdrawn."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import datetime
+
+from bot.commands.context import Context
+from bot.domain.expecting import expect
+from bot.domain.groups.updates import Update
+from bot.domain.keys import join_key
+from bot.groups.announcing import AnnouncementPosted, choose_deadline
+from bot.groups.cards.updates import render_announcement, render_content
+from bot.notifications.audience import list_reached, list_recipients
+from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.options import Redraw, Timing
+from bot.phrases import gettext_noop
+from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
+from bot.views import Card
+
+WITHDRAWN = 0
+"""In place of a version's number."""
+
+
+class AnnouncementCorrected(Notification):
+    """Says what is so when it is sent, also if the announcement has changed again since it was planned."""
+
+    name = "announcement-corrected"
+    topic = gettext_noop("Announcement")
+    reason = gettext_noop("You got this announcement by email before it changed.")
+    timing = Timing.ALONE_IN_WORKING_HOURS
+    redraw = Redraw.REMOVED_WORDS_ONLY
+
+    update_id: int
+    version: int
+    """the version for which it was planned"""
+
+    def render(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
+        update = expect(ctx.tx.updates.get(self.update_id))
+        if update.withdrawn_at is not None:
+            return _render_withdrawal(ctx, update)
+        card = render_announcement(ctx.tx, update, l10n, ctx.url)
+        title = l10n.words("Correction: {title}", title=card.title)
+        return replace(card, title=title).add_notes(l10n.text("This replaces the text that you got earlier."))
+
+
+def _render_withdrawal(ctx: RenderContext, update: Update) -> Card:
+    l10n = ctx.l10n
+    return l10n.card(
+        l10n.words("An announcement was withdrawn"),
+        l10n.text(
+            "The announcement that {person} sent on {at} no longer applies.",
+            person=ctx.tx.people.member(update.member_id).name,
+            at=update.posted_at,
+        ),
+        *render_content(ctx.tx, update, l10n, ctx.url),
+    )
+
+
+def _build_correction(update: Update) -> AnnouncementCorrected:
+    return AnnouncementCorrected(update.id, WITHDRAWN if update.withdrawn_at else update.version)
+
+
+def list_misinformed(ctx: Context, update: Update) -> set[int]:
+    """The people whose latest email about an announcement is no longer true, and who can still be told."""
+    tx = ctx.tx
+    mail_times = tx.messages.find_mail_times((AnnouncementPosted.name, AnnouncementCorrected.name), update.id)
+    outdated_times = {at for at in set(mail_times.values()) if _has_changed_since(tx, update, at)}
+    readers = {reader for reader, at in mail_times.items() if at in outdated_times}
+    untold = readers - _list_told(tx, update) - {ctx.member.id}
+    return list_reached(tx, AnnouncementCorrected, list_recipients(tx, untold), mails=ctx.mails)
+
+
+def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:
+    if update.withdrawn_at is not None:
+        return update.withdrawn_at >= at
+    replaced = (wording.text for wording in tx.updates.earlier_wordings(update.id) if wording.until >= at)
+    return next(replaced, update.text) != update.text
+
+
+def _list_told(tx: Transaction, update: Update) -> set[int | None]:
+    """The readers of the current correction, and of earlier ones that wait and will say the same."""
+    current = _build_correction(update)
+    return {
+        planned.prompt.member_id
+        for planned in tx.deliveries.list_about(current.list_names(), update.id)
+        if planned.fate is PromptState.NEW or current.from_prompt(planned.prompt) == current
+    }
+
+
+def send_correction(tx: Transaction, update: Update, readers: Collection[int], *, is_urgent: bool) -> None:
+    correction = _build_correction(update)
+    key = join_key(correction.name, update.id, correction.version)
+    correction.send(tx, readers, key=key, deadline=choose_deadline(tx.now, is_urgent=is_urgent))

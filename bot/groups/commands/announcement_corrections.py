@@ -1,0 +1,83 @@
+"""The command that sends a correction to the people who got an announcement by email."""
+
+from __future__ import annotations
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.groups.updates import Update
+from bot.domain.policy import Action, Target
+from bot.domain.refusal import Refusal
+from bot.groups.announcement_corrections import AnnouncementCorrected, list_misinformed, send_correction
+from bot.groups.announcing import choose_deadline
+from bot.groups.cards.replies import name_subject
+from bot.groups.commands.announcing import authorise_announcing
+from bot.groups.commands.updates import find_update
+from bot.notifications.reach import Reach, find_reach, render_reach
+from bot.requests import Reply
+from bot.views import Button, Style, Text
+
+router = Router()
+
+
+def offer_correction(ctx: Context, update: Update) -> tuple[Text | Button, ...]:
+    """For the answer to an edit or a withdrawal. It is empty if nobody has an outdated email."""
+    readers = list_misinformed(ctx, update) if update.is_announcement else ()
+    if not readers:
+        return ()
+    notice = ctx.l10n.count_text(
+        "{count} person got the announcement by email and does not see this change.",
+        "{count} people got the announcement by email and do not see this change.",
+        len(readers),
+        Style.NOTICE,
+    )
+    return notice, ctx.button("Tell them by email", "send-correction", str(update.id), style=Style.PRIMARY)
+
+
+def _find_announcement(ctx: Context) -> Update:
+    """An author whose office has ended can still say that the announcement is withdrawn."""
+    update = find_update(ctx)
+    if update.withdrawn_at is not None and update.member_id == ctx.member.id:
+        ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
+    else:
+        authorise_announcing(ctx, ctx.tx.groups.get(update.group_id))
+    if not update.is_announcement:
+        refusal = Refusal("Update {number} is not an announcement.", number=update.id)
+        raise refusal.offer("Read updates", "updates")
+    return update
+
+
+@router.command(
+    "send-correction",
+    Action.RUN_GROUP,
+    Action.EDIT_UPDATE,
+    hidden=True,
+    summary="Tell those who got an announcement by email that it has changed",
+    example="send-correction 12",
+    params=(Param("update", Takes.NUMBER, "Update", key=True, comes_from="updates"),),
+    title="Send a correction",
+    submit="Tell them by email",
+    never_asks=True,
+    requires=_find_announcement,
+)
+def correct_announcement(ctx: Context) -> Reply:
+    """The offer has said how many get it, so it only asks if some messages would wait."""
+    l10n = ctx.l10n
+    update = find_update(ctx)
+    about = name_subject(ctx.tx, update, l10n)
+    read = ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug)
+    readers = list_misinformed(ctx, update)
+    if not readers:
+        return ctx.show(l10n.words("Nobody else needs a correction"), about, read)
+    reach = _find_reach(ctx, readers, is_urgent=ctx.has_chosen_variant)
+    times = render_reach(reach, l10n, ctx.member.zone)
+    if reach.delays and not ctx.is_sure:
+        title = l10n.words("Send the correction?")
+        ctx.confirm(title, about, times, yes=l10n.words("Send it"), variant=l10n.words("Send it now to all"))
+    send_correction(ctx.tx, update, readers, is_urgent=ctx.has_chosen_variant)
+    return ctx.show(l10n.words("The correction is on its way"), about, times, read)
+
+
+def _find_reach(ctx: Context, readers: set[int], *, is_urgent: bool) -> Reach:
+    deadline = choose_deadline(ctx.now, is_urgent=is_urgent)
+    return find_reach(ctx.tx, AnnouncementCorrected, readers, None, deadline=deadline, mails=ctx.mails)
