@@ -12,6 +12,7 @@ from bot.domain.keys import Key, join_key
 from bot.facts.channels import show_in_channels
 from bot.facts.prompts import NEWS_FOR
 from bot.files.attaching import attach_offered_files
+from bot.groups.cards.replies import await_reply
 from bot.groups.cards.updates import render_announcement
 from bot.notifications.audience import list_people_in
 from bot.notifications.invited import render_invited_teaser
@@ -33,7 +34,9 @@ class AnnouncementPosted(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         update = expect(ctx.tx.updates.get(self.update_id))
-        return None if update.withdrawn_at else render_announcement(ctx.tx, update, ctx.l10n, ctx.url)
+        if update.withdrawn_at is not None:
+            return None
+        return await_reply(render_announcement(ctx.tx, update, ctx.l10n, ctx.url), update)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_announcement(ctx.tx, expect(ctx.tx.updates.get(self.update_id)), ctx.l10n, ctx.url)

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 
 from bot.commands.context import Context
 from bot.commands.rich_text import shape_words
+from bot.domain.expecting import expect
 from bot.domain.groups.news_schedules import split_schedule
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import LONGEST_ARGUMENT
-from bot.groups.cards.replies import REPLY
+from bot.facts.questions import Question
+from bot.groups.announcing import AnnouncementPosted
+from bot.groups.cards.replies import REPLY, UpdateReplied
 from bot.groups.cards.update_lists import PAGE
 from bot.groups.cards.updates import shorten_update
 from bot.groups.unposted import ATTENDING, OTHER_USES
@@ -24,6 +28,8 @@ from bot.votes.remarks import find_discussed
 
 _FIRST_WORDS = 24
 """Characters of an update on a button."""
+ANSWERED_WITHIN = timedelta(days=3)
+"""For this long after an announcement has arrived, its reader's next words are proposed as a reply."""
 
 
 def read_schedule_line(line: Line) -> Intent | None:
@@ -52,6 +58,19 @@ def read_under_notice(typed: str, ctx: Context) -> Intent | None:
     ):
         return None
     return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
+
+
+def limit_awaited_reply(question: Question, ctx: Context) -> Question:
+    """An announcement awaits no reply if it is old or withdrawn, or if the words follow `/wg`."""
+    if question.text is None or question.text.command != REPLY:
+        return question
+    latest = ctx.tx.messages.list_sent_to(ctx.member.id, 1, (AnnouncementPosted.name, UpdateReplied.name))
+    if not latest or latest[0][0].kind != AnnouncementPosted.name:
+        return question
+    ((prompt, sent_at),) = latest
+    is_withdrawn = expect(ctx.tx.updates.get(prompt.subject_id)).withdrawn_at is not None
+    is_over = is_withdrawn or ctx.now - sent_at > ANSWERED_WITHIN
+    return replace(question, text=None) if is_over or ctx.request.is_addressed else question
 
 
 def offer_as_reply(intent: Intent, ctx: Context) -> Intent:

@@ -44,6 +44,11 @@ def offer_reply(update: Update, l10n: Localizer) -> Button:
     return l10n.button("Reply", REPLY, str(update.id), form=True)
 
 
+def await_reply(card: Card, update: Update) -> Card:
+    """The private message after which typed words are proposed as a reply to the update."""
+    return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
+
+
 def offer_replies(update: Update, count: int, l10n: Localizer) -> Button:
     """“2 replies”, which shows them."""
     return Button(l10n.count_words("{count} reply", "{count} replies", count), "replies", (str(update.id),))
@@ -164,7 +169,7 @@ class UpdateReplied(Notification):
             offer_reply(update, l10n),
             l10n.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
         )
-        return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
+        return await_reply(card, update)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_gone(ctx.l10n)

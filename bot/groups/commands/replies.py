@@ -80,6 +80,7 @@ def reply_to_update(ctx: Context) -> Reply:
         l10n.words("Post this reply?"),
         cards.name_subject(ctx.tx, update, l10n),
         l10n.prose(text),
+        ctx.muted("All members can read it, with your name."),
         yes=l10n.words("Post the reply"),
     )
     return show_reply(ctx, l10n.words("Your reply is posted"), update, replies.add_reply(ctx, update, text))

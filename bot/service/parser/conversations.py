@@ -21,7 +21,7 @@ def read_in_conversation(typed: str, line: Line) -> Intent | None:
 
 
 def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
-    """Proposes the words after “Ana replied to your update”. Those after `/wg` are for Plenary."""
+    """Proposes the words after an announcement or a reply. Those after `/wg` are for Plenary."""
     asked = ctx.question.text
     if asked is None or asked.command != REPLY or ctx.request.is_addressed:
         return None

@@ -8,6 +8,7 @@ import logging
 from bot.commands.context import Context
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.questions import FRESH, Question, find_question, load_question
+from bot.groups.reading import limit_awaited_reply
 from bot.ports import Store, Transaction
 from bot.prompts.kinds import join_cards, render_prompt
 from bot.requests import Reply, Request
@@ -95,7 +96,7 @@ class LastQuestions:
         stored = ctx.tx.last_questions.get(ctx.identity)
         if unsaved := self._unsaved.get(ctx.request.identity, {}).get(stored):
             return load_question(unsaved)
-        latest = load_question(stored)
+        latest = limit_awaited_reply(load_question(stored), ctx)
         asked_at = ctx.tx.last_questions.get_time(ctx.identity) if latest.no else None
         return latest if asked_at and ctx.now - asked_at <= FRESH else latest.expire()
 
