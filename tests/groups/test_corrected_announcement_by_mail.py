@@ -12,6 +12,7 @@ from bot.requests import Args, Reply, split_command
 from bot.views import Button
 from tests.crowd.screens import read_view
 from tests.rigs.mail_office import Letter, MailOffice
+from tests.rigs.office import HOME
 
 TELL = "Tell them by email"
 EDIT = "edit 1 The depot is closed on Thursday"
@@ -85,11 +86,8 @@ def test_the_form_also_offers_it(office: MailOffice) -> None:
 
 
 def test_each_further_change_can_be_told_again(office: MailOffice) -> None:
-    for line, words in (
-        (EDIT, "Thursday"),
-        ("edit 1 The depot is open", "open"),
-        ("withdraw 1", "no longer"),
-    ):
+    changes = {EDIT: "Thursday", "edit 1 The depot is open": "is open", "withdraw 1": "no longer"}
+    for line, words in changes.items():
         press(office, change(office, line))
 
         (letter,) = collect_letters(office)
@@ -142,6 +140,21 @@ def test_somebody_who_has_stopped_all_mail_is_not_counted(office: MailOffice) ->
     office.do(lambda tx: set_mail_stopped(tx, tx.people.find_by_name("ana")[0].id, is_stopped=True))
 
     assert not find_button(change(office, EDIT))
+
+
+def test_somebody_who_only_got_the_email_for_invited_people_is_not_told(office: MailOffice) -> None:
+    office.does("sam", f"invite “{HOME}” Ivy Chen ivy@example.org")
+    office.waits("ivy")
+    office.does("sam", "announce The hall is closed")
+    (short,) = office.waits("ivy")
+    assert "hall" not in short.text
+    office.do(lambda tx: tx.mailboxes.confirm(tx.people.find_by_name("Ivy Chen")[0].id, "ivy@example.org"))
+
+    withdrawn = change(office, "withdraw 2")
+    press(office, withdrawn)
+
+    assert "1 person got the announcement by email" in read_view(withdrawn.view)
+    assert office.waits("ivy") == []
 
 
 def test_after_the_office_only_the_withdrawal_can_be_told(office: MailOffice) -> None:
