@@ -339,6 +339,13 @@ def the_reminders_before_a_meeting_follow_each_change(judge: Judge, act: Act) ->
         yield from judge.reminders.check(cause=act.command)
 
 
+@invariant(9, ON_ROUND)
+@invariant(9, AT_REST)
+def the_people_whom_a_preview_counts_get_the_message(judge: Judge) -> Found:
+    if not judge.world.has_work():
+        yield from judge.promises.check()
+
+
 @invariant(9, AT_REST)
 def whoever_must_vote_is_asked(judge: Judge) -> Found:
     for vote, people in judge.sample(witnesses.list_unasked(judge.crowd)):

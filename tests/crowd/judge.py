@@ -13,6 +13,7 @@ from bot.views import Button
 from tests.crowd import invariants, witnesses
 from tests.crowd.crowd import Act, Crowd
 from tests.crowd.ledger import Ledger
+from tests.crowd.promises import Promises
 from tests.crowd.reminders import Reminders
 from tests.crowd.screens import Offer, Person
 from tests.crowd.tap import Message
@@ -42,6 +43,7 @@ class Judge:
         self.world = crowd.world
         self.ledger = Ledger(crowd)
         self.reminders = Reminders(crowd)
+        self.promises = Promises(crowd.world)
         self.move = 0
         self.acts = 0
         self._breaches = breaches
@@ -63,6 +65,7 @@ class Judge:
 
     def check_act(self, act: Act) -> None:
         self.ledger.note_act(act)
+        self.promises.note_act(act)
         self._check(invariants.ON_ACT, act)
 
     def check_round(self) -> None:

@@ -20,6 +20,7 @@ from bot.elections.cards.seats import SeatVacated
 from bot.elections.commands import elections
 from bot.meetings import calendar
 from bot.minutes import drafts, versions
+from bot.notifications import notification, reach
 from bot.people.cards.leaving import ActionOwnerLeft, PersonLeft
 from bot.prompts import kinds, planning
 from bot.requests import Args, Reply, Request
@@ -394,6 +395,50 @@ def test_invariant_9_misses_each_reminder_if_none_is_planned(plan: Plan) -> None
     assert {str(breach) for breach in breaches} >= {
         f"invariant 9: reminder missing: {kind}" for kind in REMINDERS
     }
+
+
+def send_after_preview(lead: Sitting, line: str) -> None:
+    """Woodwork has two members without a chat, whom no channel reaches."""
+    for person in lead.crowd.people:
+        if person.platform == "mail":
+            Sitting(lead.crowd, person, lead.dice).type("join woodwork")
+    lead.crowd.world.rest()
+    preview = lead.type(line)
+    assert lead.take(preview, preview.screen.offers[0]).facts
+    lead.crowd.world.pass_time(lead.crowd.world.now + timedelta(days=1))
+
+
+def send_to_nobody(patch: pytest.MonkeyPatch) -> None:
+    for module in (notification, planning):
+        patch.setattr(module, "choose_audience", lambda *_, **__: [])
+
+
+def count_one_too_few(patch: pytest.MonkeyPatch) -> None:
+    list_recipients = reach.list_recipients
+    patch.setattr(reach, "list_recipients", lambda *details: list_recipients(*details)[:-1])
+
+
+PREVIEWS = {
+    "votes": "motion woodwork “Buy a lathe?”",
+    "updates": "announce woodwork: The lathe is here",
+    "quick_polls": "askgroup woodwork “Tea or coffee?”",
+}
+
+
+@pytest.mark.parametrize("table", PREVIEWS)
+@pytest.mark.parametrize(
+    ("fault", "name"),
+    [(send_to_nobody, "counted, but gets nothing"), (count_one_too_few, "gets it, but was not counted")],
+)
+def test_invariant_9_compares_a_preview_with_the_messages(table: str, fault: Fault, name: str) -> None:
+    breaches = list_breaches(partial(send_after_preview, line=PREVIEWS[table]), fault)
+
+    assert f"invariant 9: {name}: {table}" in [str(breach) for breach in breaches]
+
+
+@pytest.mark.parametrize("table", PREVIEWS)
+def test_a_true_preview_breaks_no_invariant(table: str) -> None:
+    assert list_breaches(partial(send_after_preview, line=PREVIEWS[table])) == []
 
 
 def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
