@@ -7,8 +7,9 @@ import os
 import re
 import tomllib
 from collections.abc import Iterable, Iterator, Mapping
+from inspect import get_annotations
 from pathlib import Path
-from typing import Annotated, Any, Literal, TypeVar
+from typing import Annotated, Any, Literal, TypeVar, get_args
 from urllib.parse import urlsplit
 
 from pydantic import (
@@ -211,6 +212,7 @@ _LISTS = {"secretaries", "service_hosts", "webhook_hosts"}
 VARIABLES = (*_PLAIN, "PLENARY_SETTINGS", *(name for chat in PLATFORMS for name in chat.variables))
 """All variables that Plenary reads. docs/settings.md describes them."""
 _SECTIONS: dict[str, Any] = {name: (chat.connections, ()) for name, chat in _CHATS.items()}
+_TOP = "at the top of the file, above the first section"
 _WHOLE = create_model("Settings", __base__=Settings, **_SECTIONS)
 
 
@@ -244,7 +246,9 @@ def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
     try:
         settings = _WHOLE.model_validate(tree)
     except ValidationError as error:
-        raise SettingsErrors([*problems, *(_describe_error(e) for e in error.errors())]) from None
+        for one in error.errors():
+            problems += _describe_misplaced(one) or [_describe_error(one)]
+        raise SettingsErrors(problems) from None
     if problems:
         raise SettingsErrors(problems)
     return settings
@@ -306,6 +310,37 @@ def _parse_variables(path: str, lines: list[str]) -> dict[str, str]:
                 raise _file_error(f"{path}, line {number}: write NAME=value, as on the lines before")
             variables[variable[1]] = variable[2]
     return variables
+
+
+def _describe_misplaced(error: Any) -> list[str]:  # noqa: ANN401 - pydantic's own shape
+    """Says where settings belong that are in the wrong section, or in an invented one such as `[mail]`."""
+    if error["type"] not in ("extra_forbidden", "unexpected_keyword_argument"):
+        return []
+    *outer, name = error["loc"]
+    value = error["input"]
+    tables = [value] if isinstance(value, dict) else _list_tables(value)
+    if tables:
+        section = f"in [{name}]"
+        names = [key for table in tables for key in table]
+    else:
+        section = f"in [[{outer[0]}]]" if outer else _TOP
+        names = [name]
+    homes = {key: _list_homes(key) for key in names}
+    return [
+        f"{key}: belongs {' or '.join(places)}, not {section}"
+        for key, places in homes.items()
+        if places and section not in places
+    ]
+
+
+def _list_homes(name: str) -> list[str]:
+    """Where the file can have a setting with this name."""
+    sections = [
+        f"in [[{section}]]"
+        for section, chat in _CHATS.items()
+        if name in get_annotations(get_args(chat.connections)[0])
+    ]
+    return [_TOP] if name in Settings.model_fields else sections
 
 
 def _describe_error(error: Any) -> str:  # noqa: ANN401 - pydantic's own shape

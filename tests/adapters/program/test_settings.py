@@ -195,6 +195,33 @@ def test_a_file_that_cannot_be_read_is_refused_with_cause_and_line(
     assert "secret" not in problem
 
 
+SLACK_SECTION = '[[slack]]\nsigning_secret = "s"\nbot_token = "xoxb-1"\n'
+TEAMS_SECTION = '[[teams]]\napp_id = "a"\napp_password = "p"\ntenant = "t"\n'
+TOP = "at the top of the file, above the first section"
+
+
+@pytest.mark.parametrize(
+    ("content", "said"),
+    [
+        (f'{TEAMS_SECTION}smtp_url = "secret"', f"smtp_url: belongs {TOP}, not in [[teams]]"),
+        (f'{SLACK_SECTION}mail_from = "secret"', f"mail_from: belongs {TOP}, not in [[slack]]"),
+        (f"{SLACK_SECTION}file_quota = 5", f"file_quota: belongs {TOP}, not in [[slack]]"),
+        ('[mail]\nsmtp_url = "secret"', f"smtp_url: belongs {TOP}, not in [mail]"),
+        ('[[email]]\nsmtp_url = "secret"', f"smtp_url: belongs {TOP}, not in [email]"),
+        (f'{TEAMS_SECTION}app_token = "secret"', "app_token: belongs in [[slack]], not in [[teams]]"),
+        ('app_id = "secret"', f"app_id: belongs in [[slack]] or in [[teams]], not {TOP}"),
+        (f'{SLACK_SECTION}colour = "secret"', "slack.0.colour: Extra inputs are not permitted"),
+    ],
+)
+def test_a_setting_in_the_wrong_section_is_told_where_it_belongs(
+    tmp_path: Path, content: str, said: str
+) -> None:
+    file = tmp_path / "plenary.toml"
+    file.write_text(content)
+
+    assert problems({"PLENARY_SETTINGS": str(file)}) == [said]
+
+
 def test_what_a_file_of_variables_adds_to_them_is_taken_off() -> None:
     given = {
         "\ufeffPLENARY_BOARD": "off",
