@@ -50,6 +50,7 @@ class Dialogue:
     def hold(self) -> None:
         if "PLENARY_COMMUNITY" not in self.answers:
             self._ask_community()
+        given = dict(self.answers)
         chats = self._ask_chats()
         self._ask_address(chats)
         say("")
@@ -59,8 +60,12 @@ class Dialogue:
             self._connect_teams()
         if not (chats or self.answers.get("PLENARY_SECRETARIES")):
             self._ask_setting("PLENARY_SECRETARIES", "Email address of the secretary", None)
-        if not chats or self.answers.get("PLENARY_SMTP_URL"):
-            self._connect_mail()
+        is_scripted = bool(chats) and self.answers == given  # options have set the chat up without a question
+        if is_scripted and not self.answers.get("PLENARY_SMTP_URL"):
+            return
+        if chats and "PLENARY_SMTP_URL" not in self.answers:
+            say("\nEmail reaches people who are not in your chat. Press Enter to go without it.")
+        self._connect_mail()
 
     # The community
 
@@ -134,7 +139,11 @@ class Dialogue:
         elif "teams" in chats and not self.answers["PLENARY_URL"].startswith("https://"):
             self.answers["PLENARY_URL"] = ask("Public https URL, which Teams needs", read)
         needs_pages = not chats or has_any(self.answers, ("PLENARY_SMTP_URL", "PLENARY_SECRETARIES"))
-        if needs_pages and not self.answers["PLENARY_URL"]:
+        if needs_pages:
+            self._ensure_address()
+
+    def _ensure_address(self) -> None:
+        if not self.answers["PLENARY_URL"]:
             self.answers["PLENARY_URL"] = TRIAL
             self.notes.append("Without a public URL, links to Plenary’s pages work only on this machine.")
 
@@ -207,6 +216,7 @@ class Dialogue:
                 self._ask_setting("PLENARY_SMTP_URL", "Mail server (smtps://USER:PASSWORD@HOST), if any", "")
             if not self.answers["PLENARY_SMTP_URL"]:
                 return
+            self._ensure_address()
             if asks_sender:
                 usual = checks.find_default(QUESTIONS["mail-from"], self.answers)
                 self._ask_setting(
@@ -235,7 +245,8 @@ class Dialogue:
         self.answers[name] = ask(question, read, default)
 
     def _read_setting(self, name: str, typed: str) -> str:
-        if problems := checks.check_answer(name, {**self.answers, name: typed}):
+        url = self.answers.get("PLENARY_URL") or TRIAL  # a mail server needs one
+        if problems := checks.check_answer(name, {**self.answers, "PLENARY_URL": url, name: typed}):
             raise WrongAnswer("\n".join(problems))
         return typed
 

@@ -63,6 +63,7 @@ def set_up_town(
             else:
                 _connect_teams(operator, teams, server.url.replace("http:", "https:"))
                 server.settings = {**server.settings, "PLENARY_URL": server.url}  # no proxy is in front
+            operator.answers("Mail server", "")
             assert operator.ends() == 0, operator.transcript
         if translated:
             _translate(folder / "community.yaml")

@@ -38,6 +38,9 @@ Public https URL, if you have one:
    App token (xapp-…):
    ✓ connected
 
+Email reaches people who are not in your chat. Press Enter to go without it.
+Mail server (smtps://USER:PASSWORD@HOST), if any:
+
 Your first meeting is on Thursday 11 March 2027 at 18:00. The secretary can move it.
 I wrote community.yaml and plenary.toml. Start Plenary with: plenary serve
 Then type this in Slack, to become the secretary: /wg start {code}

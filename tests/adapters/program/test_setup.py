@@ -228,6 +228,7 @@ def test_it_tries_each_secret_as_it_is_pasted_and_asks_again(tmp_path: Path, clo
             operator.answers("Microsoft App ID", "")
             operator.answers("App Tenant ID", "")
             operator.answers("Client secret (", teams.app.password)
+            operator.answers("Mail server", "")
             assert operator.ends() == 0, operator.transcript
 
     assert manifest["settings"]["interactivity"]["request_url"] == f"{url}/slack/events"
@@ -264,6 +265,33 @@ def test_it_overwrites_a_community_file_only_if_told_to_and_tries_the_mail_serve
     assert "sign-in?code=" in operator.transcript
     assert "\nmembers: organisations\n" in file.read_text("utf-8")
     assert "\nzone: Africa/Nairobi\n" in file.read_text("utf-8")
+
+
+def test_it_offers_email_after_slack(tmp_path: Path) -> None:
+    with FakeSlack() as slack, MailServerHere(MailHost()) as mail:
+        slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
+        server = f"smtp://127.0.0.1:{mail.port}"
+        with terminal(tmp_path, variables={"SLACK_API_URL": slack.api_url}) as operator:
+            describe_club(operator, "slack")
+            operator.answers("Public https URL", "")
+            operator.answers("Bot token", "xoxb-1")
+            operator.answers("App token", "xapp-1")
+            operator.answers("Mail server (", server)
+            operator.answers("Sender", "bot@example.org")
+            assert operator.ends() == 0, operator.transcript
+
+    assert settings(tmp_path)["smtp_url"] == server
+    assert "Without a public URL, links to Plenary’s pages work only on this machine." in operator.transcript
+
+
+def test_options_that_set_slack_up_need_no_answer_on_a_terminal(tmp_path: Path) -> None:
+    with FakeSlack() as slack:
+        slack.add_workspace("T1", "xoxb-1", app_token="xapp-1")
+        options = ("--community=logistics", "--url=", "--slack-bot-token=xoxb-1", "--slack-app-token=xapp-1")
+        with terminal(tmp_path, *options, variables={"SLACK_API_URL": slack.api_url}) as operator:
+            assert operator.ends() == 0, operator.transcript
+
+    assert "Mail server" not in operator.transcript
 
 
 def test_a_script_needs_only_two_tokens_for_slack_and_can_get_a_new_code(
