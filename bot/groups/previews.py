@@ -14,6 +14,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
 from bot.facts.groups import find_objectives
 from bot.files.attaching import list_offered_ids, write_file_ids
 from bot.groups.cards import updates as cards
+from bot.groups.cards.second_accounts import explain_next_step
 from bot.groups.destinations import (
     find_usual_group,
     list_addressed_groups,
@@ -70,12 +71,17 @@ def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     """`offer_waiting_text` proposes the text once its writer is confirmed."""
     l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
+    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.mails)
+    text, button = step or (
+        l10n.paragraph(*l10n.phrase(reason)),
+        offer_confirmation(ctx.tx, ctx.member, l10n),
+    )
     card = l10n.card(
         l10n.words("You can post this once you are confirmed"),
         l10n.prose(draft.text),
-        l10n.paragraph(*l10n.phrase(reason)),
+        text,
         ctx.muted("I keep your latest text, and offer it to you then."),
-        offer_confirmation(ctx.tx, ctx.member, l10n),
+        button,
     )
     return Reply(card, is_question=True)
 

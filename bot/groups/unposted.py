@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 from typing import Self
 
@@ -28,6 +28,7 @@ from bot.views import Card, Style
 ANSWERED_WITHIN = timedelta(weeks=2)
 """For this long, an update without a group answers the latest request for news."""
 NEXT_DAY = timedelta(days=1)
+_JUST_NOW = timedelta(minutes=10)
 _CONFIRMED = "confirmed"
 """How `UpdateUnposted.has_awaited_confirmation` is stored."""
 ATTENDING = frozenset({"attend", "miss call", "away"})
@@ -130,6 +131,13 @@ class UpdateUnposted(Notification):
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         return l10n.card(l10n.words("This question is settled"), offer_update(ctx.tx, ctx.reader, None, l10n))
+
+    @classmethod
+    def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
+        """The writer, if they have just linked their accounts and are waiting for their text."""
+        draft = tx.update_drafts.get(subject_id)
+        links = tx.log.list_since(tx.now - _JUST_NOW, "accounts-linked")
+        return [draft.member_id] if draft and any(link.actor_id == draft.member_id for link in links) else ()
 
     def dump(self) -> tuple[int, str]:
         return self.draft_id, _CONFIRMED if self.has_awaited_confirmation else ",".join(self.other_uses)

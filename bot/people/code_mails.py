@@ -1,4 +1,4 @@
-"""Sends the mails that contain a secret: an invitation, a link to sign in, or a code for an address."""
+"""Sends the mails that contain a secret: an invitation, a link to sign in, or a code to type."""
 
 from __future__ import annotations
 
@@ -12,8 +12,10 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.notifications.notification import Notification, RenderContext
+from bot.people.account_codes import issue_code
 from bot.people.cards import code_mails as cards
 from bot.people.cards.code_mails import (
+    AccountCodeMail,
     AddressCodeMail,
     InvitationMail,
     MailWithSecret,
@@ -83,6 +85,8 @@ def write_mail(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | Non
     member = ctx.reader
     if tx.now >= ctx.deadline:
         return None
+    if isinstance(mail, AccountCodeMail):
+        return _write_account_code(mail, ctx)
     if not isinstance(mail, AddressCodeMail):
         return _write_sign_in(mail, ctx) if _is_trusted(tx, member) else None
     asked = tx.mailboxes.get(member.id).asked
@@ -91,6 +95,19 @@ def write_mail(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | Non
     code = make_code()
     tx.codes.issue(code, PROOF, {"member": member.id, "address": asked}, ctx.deadline)
     return asked, cards.render_code(code, ctx.l10n)
+
+
+def _write_account_code(mail: AccountCodeMail, ctx: RenderContext) -> tuple[str, Card] | None:
+    tx = ctx.tx
+    try:
+        account = tx.accounts.get_by_id(mail.account_id)
+    except LookupError:  # its owner was erased while the email waited
+        return None
+    code = issue_code(tx, account, ctx.reader, ctx.deadline)
+    if code is None:
+        return None
+    card = cards.render_account_code(tx, code, account, ctx.deadline, ctx.l10n)
+    return tx.mailboxes.get(ctx.reader.id).address, card
 
 
 def make_link(url: str) -> tuple[str, str]:

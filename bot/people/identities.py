@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from bot.domain import zones
-from bot.domain.people.people import Likeness, Platform, compare_members, find_profile_changes
+from bot.domain.people.people import Likeness, Member, Platform, compare_members, find_profile_changes
 from bot.domain.refusal import Refusal
 from bot.facts.people import find_account_owner, is_admitted_alone
+from bot.facts.second_accounts import SecondAccount, is_kept_apart, list_second_accounts
 from bot.people.cards.corrections import SamePersonSuspected
+from bot.people.cards.second_accounts import SecondAccountWaiting
 from bot.people.enrolment import enrol, may_enrol_at_once
 from bot.people.merging import ask_whether_same, join_members
 from bot.people.workspaces import ask_to_admit
@@ -140,11 +143,21 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
         except Refusal:  # both can vote in an open vote; it is tried again later
             return sender
         return replace(sender, member=kept, identity=replace(sender.identity, member_id=kept.id))
-    questions = tx.deliveries.list_about((SamePersonSuspected.name,), sender.member.id)
-    asked = {SamePersonSuspected.from_prompt(posted.prompt).other_id for posted in questions}
-    for other in candidates:
-        if other.id not in asked:
-            if tx.is_snapshot:
-                raise NotIntroduced
-            ask_whether_same(tx, sender.member, other)
+    in_doubt = [pair.known for pair in list_second_accounts(tx, sender.member)]
+    _ask_secretariat(tx, sender, {*candidates, *in_doubt})
     return sender
+
+
+def _ask_secretariat(tx: Transaction, sender: KnownPerson, others: Collection[Member]) -> None:
+    """Asks once about each of the others whether they are the sender."""
+    asked = {
+        kind.from_prompt(posted.prompt).other_id
+        for kind in (SamePersonSuspected, SecondAccountWaiting)
+        for posted in tx.deliveries.list_about((kind.name,), sender.member.id)
+    }
+    for other in sorted(others, key=lambda member: member.id):
+        if other.id in asked or is_kept_apart(tx, SecondAccount(sender.identity, sender.member, other)):
+            continue
+        if tx.is_snapshot:
+            raise NotIntroduced
+        ask_whether_same(tx, sender.member, other)

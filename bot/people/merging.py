@@ -11,7 +11,9 @@ from bot.domain.refusal import Refusal
 from bot.facts.closed_accounts import has_way_in
 from bot.facts.merging import find_merging_obstacle, find_personal_vote
 from bot.facts.prompts import list_secretary_ids
+from bot.facts.second_accounts import list_second_accounts
 from bot.people.cards.corrections import SamePersonSuspected
+from bot.people.cards.second_accounts import SecondAccountWaiting
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import give_up_own
@@ -55,7 +57,9 @@ def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
 def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
     first, second = sorted((one.id, other.id))
     secretaries = list_secretary_ids(tx)
-    SamePersonSuspected(one.id, other.id).send(tx, secretaries, key=join_key("same", first, second))
+    is_in_teams = any(pair.known.id == other.id for pair in list_second_accounts(tx, one))
+    kind = SecondAccountWaiting if is_in_teams else SamePersonSuspected
+    kind(one.id, other.id).send(tx, secretaries, key=join_key("same", first, second))
 
 
 def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:

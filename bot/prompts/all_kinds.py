@@ -68,7 +68,13 @@ from bot.notifications.reminder import Reminder
 from bot.people.cards.absences import AbsenceChanged
 from bot.people.cards.claims import ClaimConfirmed, ClaimMade, ClaimRefused
 from bot.people.cards.closed_accounts import AccountClosed
-from bot.people.cards.code_mails import AddressCodeMail, InvitationMail, SignInMail, WelcomeMail
+from bot.people.cards.code_mails import (
+    AccountCodeMail,
+    AddressCodeMail,
+    InvitationMail,
+    SignInMail,
+    WelcomeMail,
+)
 from bot.people.cards.corrections import AccountLinkRequested, SamePersonSuspected
 from bot.people.cards.delegates import DelegateChanged
 from bot.people.cards.enquiries import EnquiryAnswered, EnquiryReceived
@@ -77,6 +83,7 @@ from bot.people.cards.leaving import AccountDetached, ActionOwnerLeft, PersonLef
 from bot.people.cards.offices import OfficeChanged
 from bot.people.cards.own_data import ErasurePlanned
 from bot.people.cards.own_files import FilesLeftBehind
+from bot.people.cards.second_accounts import AccountsJoined, AccountsKeptApart, SecondAccountWaiting
 from bot.people.cards.workspaces import (
     ClientSecretExpiring,
     ConnectionCut,
@@ -143,8 +150,11 @@ REMINDER_KINDS: tuple[type[Reminder], ...] = (
 MESSAGE_KINDS: tuple[type[Notification], ...] = (
     AbsenceChanged,
     AccountClosed,
+    AccountCodeMail,
     AccountDetached,
     AccountLinkRequested,
+    AccountsJoined,
+    AccountsKeptApart,
     ActionAssigned,
     ActionOwnerLeft,
     ActionUnassigned,
@@ -225,6 +235,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     ScheduledNewsRequest,
     SeatOffered,
     SeatTermEnded,
+    SecondAccountWaiting,
     SeatTermEnding,
     SeatVacated,
     SessionChanged,

@@ -15,7 +15,7 @@ from bot.meetings.calendar_entries import Difference, list_differences
 from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.meetings.cards.calendar_invitations import add_way_to_answer, build_invitation
 from bot.notifications.notification import RenderContext
-from bot.people.cards.code_mails import AddressCodeMail
+from bot.people.cards.code_mails import AccountCodeMail, AddressCodeMail
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
@@ -50,7 +50,7 @@ def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l
         community,
         (*dict.fromkeys(reasons), note),
         is_private=prompts[0].kind in WITH_SECRET,
-        member_id=0 if prompts[0].kind == AddressCodeMail.name else member.id,
+        member_id=0 if prompts[0].kind in (AccountCodeMail.name, AddressCodeMail.name) else member.id,
         reply_to=reply_to,
         is_quoted=writer is not None,
     )

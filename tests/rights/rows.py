@@ -533,6 +533,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "invitations": {"-": Row((), frozenset({"secretary"}))},
         "keep-member": {"-": Row((f"#{world.members['person']}",), frozenset({"secretary"}))},
+        "not-same": {"-": Row((f"#{world.members['person']}",), frozenset({"secretary"}))},
         "same": {
             "-": Row(
                 (f"#{world.members['person']}", "as", f"#{world.members['lead']}"), frozenset({"secretary"})

@@ -62,8 +62,8 @@ class Letter:
 class MailOffice(Office):
     """It is its own messenger for mail, and connects to no server."""
 
-    def __init__(self, folder: Path) -> None:
-        super().__init__(folder, mails=True)
+    def __init__(self, folder: Path, file: str = "logistics") -> None:
+        super().__init__(folder, file, mails=True)
         self.letters: list[Letter] = []
         self._writer = MailMessenger(SERVER, WORDS, "https://x.test", "", lambda: self.now, self.seals.signer)
         chat = Recorder(lambda: self.now)

@@ -15,6 +15,12 @@ INVITATION = timedelta(days=7)
 
 LINK_CODE = timedelta(minutes=10)
 """How long the code that links two accounts is valid."""
+MOST_ACCOUNT_CODES = 3
+"""How many emails with a code for a Teams account one member gets. Afterwards the secretariat decides."""
+MOST_WRONG_CODES = 5
+"""After this many wrong tries, such a code stops working."""
+CODE_REQUEST = timedelta(days=1)
+"""For this long after asking for such a code, a message that contains one is not taken for an update."""
 
 SESSION = "session"
 """The kind of code that keeps a browser signed in."""

@@ -19,6 +19,7 @@ from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim
 from bot.groups.cards import joining as cards
 from bot.groups.cards.overview import name_kind, render_lapses, render_purpose
+from bot.groups.cards.second_accounts import explain_next_step, render_next_step
 from bot.groups.commands.groups import offer_new_group
 from bot.groups.roles import change_roles, plan_role
 from bot.requests import Reply
@@ -145,6 +146,9 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
     ctx.tx.join_wishes.keep(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.l10n))
+    if step := explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.mails):
+        later = ctx.l10n.text("Once that is confirmed, you join {group}.", group=group)
+        return Reply(render_next_step(step, ctx.l10n).add_notes(later))
     if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
         return ctx.commands["organisation"].handler(ctx)
     return ctx.show(

@@ -19,6 +19,7 @@ from bot.facts.channel_people import can_add_from
 from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.facts.to_do import list_waiting_votes
+from bot.groups.cards.second_accounts import explain_next_step, render_next_step
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
 from bot.home.cards.first_steps import render_first_steps
@@ -31,7 +32,7 @@ from bot.prompts.cards.first_tasks import lacks_groups
 from bot.prompts.cards.tasks import list_tasks
 from bot.prompts.kinds import ON_DESK, list_duties
 from bot.requests import Reply
-from bot.views import Button, Card, Form, Style
+from bot.views import Actions, Button, Card, Form, Style
 
 router = Router()
 
@@ -49,7 +50,9 @@ def start(ctx: Context) -> Reply:
     """The to-do list. A greeting leads here too, and the first one is answered with an introduction."""
     args = ctx.request.args
     is_greeting = not (args or args.line or args.pressed)
-    return _introduce(ctx) if is_greeting and _is_first_message(ctx) else _show_start(ctx)
+    return (
+        _introduce(ctx) if is_greeting and _is_first_message(ctx) else _add_next_step(ctx, _show_start(ctx))
+    )
 
 
 def _is_first_message(ctx: Context) -> bool:
@@ -66,6 +69,19 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
     if line in card.body or not ctx.actor.admitted:
         return reply
     return replace(reply, view=card.add_notes(replace(line, style=Style.MUTED)))
+
+
+def _add_next_step(ctx: Context, reply: Reply) -> Reply:
+    """Says how to link a Teams account that has the address of another member."""
+    card = reply.view
+    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.mails)
+    if step is None or not isinstance(card, Card) or not ctx.actor.admitted:
+        return reply
+    if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)):
+        return Reply(render_next_step(step, ctx.l10n))
+    text, button = step
+    buttons = () if button in card.buttons else (Actions((button,)),)
+    return replace(reply, view=replace(card, body=(text, *buttons, *card.body)))
 
 
 def _show_start(ctx: Context) -> Reply:
@@ -139,9 +155,10 @@ def welcome(ctx: Context) -> Reply:
 def _introduce(ctx: Context) -> Reply:
     reply = _show_start(ctx)
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE) or _needs_first_steps(ctx):
-        return reply
+        return _add_next_step(ctx, reply)
     has_tasks = reply.view.title != ctx.l10n.words("Nothing to do")
-    return Reply(start_cards.introduce(ctx.tx, ctx.member, ctx.l10n, reply.view if has_tasks else None))
+    card = start_cards.introduce(ctx.tx, ctx.member, ctx.l10n, reply.view if has_tasks else None)
+    return _add_next_step(ctx, Reply(card))
 
 
 def _render_greeting(ctx: Context, l10n: Localizer) -> Card:

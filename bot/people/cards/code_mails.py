@@ -10,17 +10,18 @@ from typing import Self
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.people.mail import InvitationProgress
-from bot.domain.people.people import Member
+from bot.domain.people.people import Identity, Member
 from bot.domain.policy import Action
 from bot.domain.refusal import to_type
 from bot.facts.organisations import list_mandates_held
-from bot.facts.people import describe_member
+from bot.facts.people import describe_member, find_tenant
+from bot.facts.second_accounts import CODE_MAIL
 from bot.notifications.audience import INVITATION_KIND
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Timing
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Actions, Card, Element, Strong, Style, Text, link_button
+from bot.views import Actions, Card, Code, Element, Strong, Style, Text, link_button
 
 
 class MailWithSecret(Notification):
@@ -39,6 +40,17 @@ class AddressCodeMail(MailWithSecret):
     topic = gettext_noop("A code for your mail address")
     reason = gettext_noop("If you have not asked for it, do nothing: no mail will come here.")
     timing = Timing.URGENT
+
+
+class AccountCodeMail(MailWithSecret):
+    """Sends a member the code that a Teams account with their address has asked for."""
+
+    name = CODE_MAIL
+    topic = gettext_noop("Your code for Teams")
+    reason = gettext_noop("If you have not asked for it, give the code to nobody, and tell the secretariat.")
+    timing = Timing.URGENT
+
+    account_id: int
 
 
 class SignInMail(MailWithSecret):
@@ -177,6 +189,31 @@ def render_code(code: str, l10n: Localizer) -> Card:
         l10n.text(
             "To get messages at this address, open Plenary and send me {command} within the hour.",
             command=to_type("mail", code),
+        ),
+    )
+
+
+def render_account_code(
+    tx: Transaction, code: str, account: Identity, until: datetime, l10n: Localizer
+) -> Card:
+    """It has no button, because a careless press must not let a stranger in.
+
+    It leaves out the account's name, in which the tenant's administrator could write anything.
+    """
+    tenant = expect(find_tenant(tx, account.key))
+    return l10n.card(
+        l10n.words("Your code for Teams"),
+        l10n.text(
+            "A Teams account in the tenant {tenant} has your email address, and asks to be linked to you.",
+            tenant=Strong(tenant.name or tenant.key),
+        ),
+        l10n.text(
+            "If it is yours, type this code in your chat with Plenary in Teams: {code}", code=Code(code)
+        ),
+        l10n.text(
+            "The code works once, until {at}. That account can then act and vote for you.",
+            Style.MUTED,
+            at=until,
         ),
     )
 

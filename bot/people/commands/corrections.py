@@ -10,14 +10,16 @@ from bot.commands.context import Context
 from bot.commands.forms import open_form
 from bot.commands.params import I_AM_SURE, PERSON
 from bot.commands.registry import Router
-from bot.domain.keys import Key
+from bot.domain.keys import Key, join_key
 from bot.domain.people.mail import check_address
-from bot.domain.people.people import check_name
+from bot.domain.people.people import Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.zones import read_zone
 from bot.facts.merging import find_merging_obstacle
+from bot.facts.second_accounts import KEPT_APART, SecondAccount, list_second_accounts
 from bot.people.cards import corrections as cards
+from bot.people.cards.second_accounts import AccountsJoined, AccountsKeptApart
 from bot.people.code_mails import move_mail
 from bot.people.merging import join_members
 from bot.requests import Reply
@@ -103,8 +105,45 @@ def merge_entries(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Same person"),
         erases=True,
     )
+    pair = _find_pair(ctx, first, other) or _find_pair(ctx, other, first)
     kept = join_members(ctx.tx, first, other, ctx.member.id)
+    if pair:
+        AccountsJoined(kept.id).send(ctx.tx, [kept.id], key=join_key(AccountsJoined.name, pair.subject))
     return ctx.done(
         "One person now",
         ctx.l10n.text("{person} has one entry, with every mandate and vote.", person=Strong(kept.name)),
     )
+
+
+def _find_pair(ctx: Context, newcomer: Member, known: Member) -> SecondAccount | None:
+    return next((pair for pair in list_second_accounts(ctx.tx, newcomer) if pair.known.id == known.id), None)
+
+
+def _require_second_account(ctx: Context) -> None:
+    if not list_second_accounts(ctx.tx, ctx.person()):
+        raise Refusal("No account of {person} waits to be linked.", person=ctx.person().name)
+
+
+@router.command(
+    "not-same",
+    Action.ADMINISTER,
+    summary="Say that a Teams account does not belong to the member whose address it has",
+    example="not-same ana@example.org",
+    params=(PERSON,),
+    title="Two people",
+    submit="Two people",
+    requires=_require_second_account,
+    hidden=True,
+)
+def keep_apart(ctx: Context) -> Reply:
+    """Ends the task, and tells the newcomer. `same` can still join the two later."""
+    person = ctx.person()
+    pairs = list_second_accounts(ctx.tx, person)
+    news = ctx.l10n.words("The accounts stay separate")
+    ctx.propose(news, yes=ctx.l10n.words("Two people"))
+    for pair in pairs:
+        ctx.log(KEPT_APART, pair.subject, member=person.id, other=pair.known.id)
+    key = join_key(AccountsKeptApart.name, pairs[0].subject)
+    AccountsKeptApart(person.id).send(ctx.tx, [person.id], key=key)
+    told = ctx.l10n.text("I have told {person}.", person=Strong(person.name))
+    return ctx.show(news, told, ctx.button("My to-do list", "home"))

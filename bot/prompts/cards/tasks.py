@@ -22,11 +22,12 @@ from bot.facts.meetings import read_meeting
 from bot.facts.page_parts import render_part
 from bot.facts.people import describe_member
 from bot.facts.routine import waits_for_certifier
+from bot.facts.second_accounts import list_undecided_accounts
 from bot.facts.tasks import Task, join_names
 from bot.facts.to_do import has_owner
 from bot.facts.versions import find_newer_version
 from bot.meetings.cards.tasks import list_meeting_tasks
-from bot.people.cards import claims, closed_accounts, unreachable, workspaces
+from bot.people.cards import claims, closed_accounts, second_accounts, unreachable, workspaces
 from bot.people.unreachable import list_unreached
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -51,6 +52,7 @@ def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
         lambda: list_first_tasks(tx, l10n),
         lambda: _list_short_votes(tx, voting, l10n),
         lambda: _list_waiting(tx, l10n),
+        lambda: _list_second_accounts(tx, l10n, mails=mails),
         lambda: _list_closed_accounts(tx, l10n, mails=mails),
         lambda: _list_cuts(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
@@ -123,6 +125,18 @@ def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         who = l10n.button("Who is this?", "workspace", tenant.key)
         asks = l10n.words("{tenant} asks to take part", tenant=name)
         yield Task(Need.ADMISSION, asks, buttons=(admit, who))
+
+
+def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
+    sharing = tx.people.list_sharing_address()
+    if pairs := [pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=mails)]:
+        line = l10n.count_words(
+            "{count} Teams account waits to be linked", "{count} Teams accounts wait to be linked", len(pairs)
+        )
+        shown = pairs[:MOST_CLAIMS]
+        entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
+        more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
+        yield Task(Need.ADMISSION, line, second_accounts.advise_asking(l10n).spans, more=more)
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:

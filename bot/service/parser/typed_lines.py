@@ -16,6 +16,7 @@ from bot.commands.registry import Registry
 from bot.groups.reading import read_schedule_line, read_under_notice
 from bot.home.reading.labels import read_label
 from bot.meetings.reading import read_new_date
+from bot.people.account_codes import find_typed_code
 from bot.people.start_codes import START_LINE
 from bot.reading.commands import read_command
 from bot.reading.forms import read_unknown_flag
@@ -42,6 +43,8 @@ _CODES = {
 
 
 def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
+    if code := find_typed_code(ctx.tx, ctx.identity, text):  # any other reading might store it as a text
+        return Intent("link", Args.from_button(code), is_certain=True)
     message = prepare_message(text, ctx, registry)
     return preview_doubtful_poll(_read_message(message), message.line)
 
