@@ -32,6 +32,7 @@ class Calls(Subject):
         zone: str,
         link: str = "",
         topic: str = "",
+        place: str = "",
         series_id: int | None = None,
     ) -> Call:
         now = self._sql.now
@@ -43,6 +44,7 @@ class Calls(Subject):
             zone=zone,
             link=link,
             topic=topic,
+            place=place,
             member_id=member_id,
             planned_at=now,
             changed_at=now,
@@ -54,7 +56,7 @@ class Calls(Subject):
         return call
 
     def change(self, call: Call) -> Call:
-        """Stores the times, link and topic of a call, or that it is cancelled, as its next revision."""
+        """Stores the times and details of a call, or that it is cancelled, as its next revision."""
         changed = replace(call, revision=call.revision + 1, changed_at=self._sql.now)
         self._sql.update(calls, call.id, **asdict(changed))
         self._store_in_archive(changed, changed.topic)

@@ -96,6 +96,10 @@ class Param:
     """whether its keyword could also be a word of a question or a title: “Keep it secret”, “Fuel for Goma”"""
     is_preposition: bool = False
     """whether an unquoted title keeps its keyword: “Future of training”. After a colon, it keeps all"""
+    is_topic_word: bool = False
+    """whether an unquoted topic after a link or after “titled” keeps its keyword: “Our meeting place”"""
+    takes_everybody: bool = False
+    """whether it is a group, and people may type “everybody” for the plenary"""
     rare: bool = False
     """whether few people need it, so that a form folds it away"""
     typed_only: bool = False

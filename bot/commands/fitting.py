@@ -110,11 +110,12 @@ class Fitter:
 
     def place(self, command: Command, args: Args) -> tuple[dict[str, str], tuple[str, ...]]:
         """The words of each parameter, and those that belong to none."""
+        audiences = (param for param in command.params if param.takes_everybody)
         return place_words(
             command,
             args,
             self.registry.keywords,
-            self.names,
+            {**self.names, **measure_names(self.ctx, audiences)},
             vocabulary=self.ctx.l10n.vocabulary,
             measure_day=partial(measure_day, self.ctx),
         )
@@ -148,7 +149,8 @@ class Fitter:
         ctx = self.ctx
         match param.takes:
             case Takes.GROUP:
-                return self._is_group(words, command)
+                is_everybody = param.takes_everybody and ctx.means("audience", "everybody", words)
+                return is_everybody or self._is_group(words, command)
             case Takes.ORGANISATION:
                 return ctx.tx.organisations.find_by_name(words) is not None
             case Takes.NUMBER if param.dated and find_days(ctx, words):

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.commands.addresses import find_address
 from bot.commands.command import Command, Param, Takes
 from bot.domain.instants import find_instant_start
 from bot.domain.item_lists import announces_items, drop_marks
@@ -66,11 +67,22 @@ def find_keywords(command: Command, args: Args, keywords: Mapping[str, str], pla
         for size, phrase in list_openings(args.tokens[at : min(at + 3, places.stop)]):
             if not placed and keywords.get(phrase) in in_title:
                 break
-            if param := by_keyword.pop(keywords.get(phrase, ""), None):
+            param = by_keyword.get(keywords.get(phrase, ""))
+            if param and not (param.is_topic_word and _continues_topic(args, at, placed)):
+                del by_keyword[param.after]
                 placed.append(Keyword(at, at + size, param))
                 break
     ends = {len(args.tokens), places.stop, *(keyword.at for keyword in placed)}
     return [one for one in placed if not one.param.is_common_word or _is_set_apart(args, one, ends)]
+
+
+def _continues_topic(args: Args, at: int, placed: Sequence[Keyword]) -> bool:
+    """Whether a word follows unquoted words of a topic."""
+    if at == 0 or args.is_quoted(at - 1):
+        return False
+    if placed:
+        return placed[-1].param.name == "topic"
+    return find_address(args, at - 1) is not None
 
 
 def _list_title_words(command: Command, args: Args) -> set[str]:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from bot.domain.groups.calls import Call
 from bot.domain.keys import join_key
 from bot.facts.people import describe_member
-from bot.groups.cards.calls import CallNotification, describe_call
+from bot.groups.cards import call_names
+from bot.groups.cards.call_names import write_title
+from bot.groups.cards.calls import CallNotification, describe_call, omit_title
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Redraw, Timing
 from bot.ports import Transaction
@@ -30,12 +32,9 @@ class CallAnswer(CallNotification):
         if not self._is_news(ctx, call):
             return None
         person = describe_member(tx, tx.people.member(self.member_id))
-        group = tx.groups.get(call.group_id)
-        if isinstance(self, CallDeclined):
-            title = l10n.words("{person} cannot come to the {group} call", person=person, group=group)
-        else:
-            title = l10n.words("{person} can come to the {group} call after all", person=person, group=group)
-        return l10n.card(title, describe_call(call, l10n))
+        wording = call_names.DECLINED if isinstance(self, CallDeclined) else call_names.REJOINED
+        title = write_title(tx, call, wording, l10n, person=person)
+        return l10n.card(title, describe_call(omit_title(tx, call), l10n))
 
     def _is_news(self, ctx: RenderContext, call: Call) -> bool:
         """Whether this is the member's last word, and differs from what the host has read."""

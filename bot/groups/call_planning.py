@@ -6,11 +6,11 @@ from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
 from bot.domain.keys import Key, join_key, split_key
 from bot.facts.changes import CORRECTIONS
 from bot.facts.channels import show_in_channels
-from bot.facts.groups import list_member_ids
 from bot.facts.prompts import replan_prompts
 from bot.groups.calls import CallBegins, list_expected, list_listening
 from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged, list_call_facts
 from bot.groups.cards.calls import build_start_key
+from bot.notifications.audience import list_people_in
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -28,7 +28,7 @@ def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
     _release_cancellations(tx, call.group_id)
     key = Key.CALL.of(call.id)
     show_in_channels(tx, key, call.group_id)
-    readers = list_member_ids(tx, call.group_id) - {actor_id}
+    readers = list_people_in(tx, call.group_id) - {actor_id}
     CallPlanned(call.id).send(tx, readers, key=join_key(key, call.revision), deadline=call.starts_at)
 
 
@@ -58,7 +58,7 @@ def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | No
 
 def tell_of_change(tx: Transaction, before: Call, call: Call, actor_id: int | None) -> None:
     unaware = list_unaware(tx, call.series_id or call.id)
-    readers = (one for one in list_member_ids(tx, call.group_id) - unaware if one != actor_id)
+    readers = (one for one in list_people_in(tx, call.group_id) - unaware if one != actor_id)
     starts_at = min(before.starts_at, call.starts_at)
     CallChanged.send_change(tx, call.id, list_call_facts(before), list_call_facts(call), readers, starts_at)
 
@@ -77,6 +77,8 @@ def _set_timers(tx: Transaction, call: Call) -> None:
 def advance_call(tx: Transaction, call: Call) -> None:
     """Does what is due when people can join a call, when it begins, and when it is over."""
     replan_prompts(tx)  # only the time has changed
+    if call.is_in_person:
+        return
     if call.is_beginning(tx.now):
         _announce_beginning(tx, call)
     elif call.is_live(tx.now) and tx.now < call.starts_at:

@@ -4,27 +4,34 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from typing import NamedTuple, TypeVar
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.days import find_days
 from bot.commands.forms import build_form
-from bot.commands.params import list_own_groups
+from bot.domain.groups.call_series import Series
 from bot.domain.groups.calls import UNPLANNED, Call, check_topic
 from bot.domain.instants import to_local
 from bot.domain.links import check_link
+from bot.domain.meetings.sessions import check_place
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.votes.votes import VoteState
+from bot.facts.calls import list_call_group_ids
 from bot.facts.changes import find_differences
 from bot.groups.call_series import top_up
 from bot.groups.call_times import prepare_inputs
+from bot.groups.cards import call_names
 from bot.groups.cards import calls as cards
+from bot.groups.cards.call_names import write_title
 from bot.groups.cards.call_news import describe_changes, list_call_facts
 from bot.groups.cards.call_series import describe_pattern
 from bot.groups.later_calls import list_later_calls, read_call, write_call
 from bot.requests import Args, Reply
 from bot.views import Actions, Button, Form
+
+_Subject = TypeVar("_Subject", Call, Series)
 
 MOST_OFFERED = 60
 """Calls that are not planned yet fill a form's list up to this length."""
@@ -63,7 +70,7 @@ CALL = Param(
 def _find_call_of_day(ctx: Context) -> Call | None:
     """Asks if the reader has several. Those who lead no group find a call of their own, and are refused."""
     days = find_days(ctx, ctx.text("call"))
-    group_ids = _list_run_ids(ctx) or list_own_groups(ctx)
+    group_ids = _list_run_ids(ctx) or list_call_group_ids(ctx.tx, ctx.member)
     coming = (*ctx.tx.calls.list_coming(group_ids), *list_later_calls(ctx.tx, group_ids))
     calls = [call for call in coming if str(to_local(call.starts_at, ctx.member.zone).date()) in days]
     if len(calls) < 2:
@@ -117,14 +124,37 @@ def plan_coming_call(ctx: Context) -> Call:
     return find_coming_call(ctx)
 
 
-def read_link_and_topic(ctx: Context, link: str, topic: str) -> tuple[str, str]:
+class Details(NamedTuple):
+    """What a call or a series has besides its times."""
+
+    link: str = ""
+    place: str = ""
+    topic: str = ""
+
+    @classmethod
+    def of(cls, subject: Call | Series) -> Details:
+        return cls(subject.link, subject.place, subject.topic)
+
+    def fill_from(self, stored: Details) -> Details:
+        """These details, with the stored ones where they are empty."""
+        return Details(self.link or stored.link, self.place or stored.place, self.topic or stored.topic)
+
+    def apply_to(self, subject: _Subject) -> _Subject:
+        return replace(subject, link=self.link, place=self.place, topic=self.topic)
+
+
+def read_details(ctx: Context, stored: Details) -> Details:
     """A form can empty these values. A typed line keeps those that it does not name."""
     given = {*ctx.words, *ctx.request.args.fields}
     with name_parameter("link"):
-        link = check_link(ctx.text("link") if "link" in given else link)
+        link = check_link(ctx.text("link") if "link" in given else stored.link)
+    with name_parameter("place"):
+        place = check_place(ctx.text("place") if "place" in given else stored.place)
     with name_parameter("topic"):
-        topic = check_topic(ctx.text("topic") if "topic" in given else topic)
-    return link, topic.rstrip(" ,;") if ctx.text("repeat") else topic  # “Course dates, every week”
+        topic = check_topic(ctx.text("topic") if "topic" in given else stored.topic)
+    if ctx.text("repeat"):  # “Course dates, every week”
+        return Details(link, place.rstrip(" ,;"), topic.rstrip(" ,;"))
+    return Details(link, place, topic)
 
 
 def build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -137,19 +167,17 @@ def build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 
 def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_changed: bool = False) -> Reply:
-    group = ctx.tx.groups.get(call.group_id)
     series = ctx.tx.calls.get_series(call.series_id)
     was = (before or call).starts_at
     outdated = find_differences(list_call_facts(before or call), list_call_facts(call))
     buttons = (*cards.list_buttons(call, ctx.now, ctx.l10n)[:1], *list_changes(ctx, call))
+    wording = call_names.CHANGED if is_changed or (before and before != call) else call_names.PLANNED
     return ctx.show(
-        ctx.l10n.words("Changed: {group} call", group=group)
-        if is_changed or (before and before != call)
-        else ctx.l10n.words("Planned: {group} call", group=group),
-        cards.describe_call(call, ctx.l10n),
+        write_title(ctx.tx, call, wording, ctx.l10n),
+        cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
         ctx.muted("Before, it was {was}.", was=was) if was != call.starts_at else None,
         *describe_changes(outdated, call, ctx.l10n),
-        None if call.link else ctx.muted("It has no link yet."),
+        None if call.link or call.place else ctx.muted("It has no link yet."),
         Actions(buttons),
         describe_pattern(series, ctx.l10n) if series else None,
         *(list_series_changes(ctx, call) if series else ()),
@@ -173,3 +201,12 @@ def list_series_changes(ctx: Context, first: Call) -> list[Button]:
         ctx.button("Change the series", "move calls", str(first.id), form=True),
         ctx.button("Cancel the series", "cancel calls", str(first.id)),
     ]
+
+
+def offer_call_for_everybody(ctx: Context) -> Button | None:
+    plenary = ctx.tx.groups.plenary
+    return (
+        ctx.button("Plan a call for all", "call", plenary.slug, form=True)
+        if ctx.may_run(plenary.id)
+        else None
+    )

@@ -16,10 +16,10 @@ from bot.domain.keys import Key
 from bot.domain.rhythms import Rhythm
 from bot.facts.changes import Facts
 from bot.facts.channels import show_in_channels
-from bot.facts.groups import list_member_ids
 from bot.groups.call_planning import advance_call, list_unaware, record_call, store_change, tell_of_change
 from bot.groups.cards.call_news import CallSeriesChanged, list_series_facts
 from bot.groups.cards.call_series import list_coming
+from bot.notifications.audience import list_people_in
 from bot.ports import Transaction
 
 
@@ -36,6 +36,7 @@ def model_series(call: Call, rhythm: Rhythm) -> Series:
         call.topic,
         call.member_id,
         planned_until=call.starts_at,
+        place=call.place,
     )
 
 
@@ -84,6 +85,7 @@ def _add_call(tx: Transaction, series: Series, start: datetime) -> Call:
         zone=series.zone,
         link=series.link,
         topic=series.topic,
+        place=series.place,
         series_id=series.id,
     )
 
@@ -158,7 +160,7 @@ def _release_cancelled(tx: Transaction, series: Series) -> None:
 
 
 def _adapt_call(call: Call, start: datetime, before: Series, series: Series) -> Call:
-    """A call keeps its own length, link and topic, unless those of the series change."""
+    """A call keeps its own length, link, place and topic, unless those of the series change."""
     length = call.length if series.length == before.length else series.length
     return replace(
         call,
@@ -167,6 +169,7 @@ def _adapt_call(call: Call, start: datetime, before: Series, series: Series) -> 
         zone=call.zone if start == call.starts_at else series.zone,
         link=call.link if series.link == before.link else series.link,
         topic=call.topic if series.topic == before.topic else series.topic,
+        place=call.place if series.place == before.place else series.place,
     )
 
 
@@ -184,6 +187,6 @@ def cancel_rest(tx: Transaction, series: Series, since: datetime, actor_id: int 
 def _tell_of_series(
     tx: Transaction, heard: Facts, series: Series, starts_at: datetime, actor_id: int | None
 ) -> None:
-    aware = list_member_ids(tx, series.group_id) - list_unaware(tx, series.id)
+    aware = list_people_in(tx, series.group_id) - list_unaware(tx, series.id)
     readers = (member_id for member_id in aware if member_id != actor_id)
     CallSeriesChanged.send_change(tx, series.id, heard, list_series_facts(series), readers, starts_at)

@@ -41,6 +41,15 @@ def _list_rhythms(ctx: Context, first: date | None = None) -> list[tuple[str, st
 
 DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="By your own clock", moves=True)
 LINK = Param("link", Takes.LINK, "Link to join", optional=True)
+PLACE = Param(
+    "place",
+    Takes.LINE,
+    "Place",
+    optional=True,
+    after="place",
+    hint="Leave it empty if you meet only online.",
+    is_topic_word=True,
+)
 TOPIC = Param("topic", Takes.LINE, "Topic", optional=True)
 LASTS = Param(
     "lasts", Takes.LINE, "How long", optional=True, after="lasts", hint="“4h” or “90 min”", typed_only=True
@@ -230,6 +239,9 @@ def _ask_about_last_words(ctx: Context) -> None:
         _ask_whether_repeated(split, topic)
     refusal = Refusal("Is “{words}” the topic?", words=topic, remedy="Put a topic in quotation marks.")
     refusal.offer("Use it as the topic", ctx.command.name, *Args.from_names(split.words).to_button())
+    if ctx.optional_group() == ctx.tx.groups.plenary and not ctx.text("place"):
+        located = {**split.words, "topic": "", "place": topic}
+        refusal.offer("Use it as the place", ctx.command.name, *Args.from_names(located).to_button())
     raise refusal.offer("Plan a call", "call", *_fill_form(split))
 
 

@@ -11,11 +11,14 @@ from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import is_decent
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
-from bot.facts.groups import list_lead_ids, list_member_ids
+from bot.facts.calls import is_for_everybody
+from bot.facts.groups import list_lead_ids
+from bot.groups.cards import call_names
 from bot.groups.cards import calls as cards
+from bot.groups.cards.call_names import write_title
 from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
 from bot.groups.cards.news_requests import ask_for_two_lines
-from bot.notifications.audience import Recipient
+from bot.notifications.audience import Recipient, list_people_in
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway
 from bot.notifications.reminder import PlanningContext, Reminder
@@ -57,7 +60,7 @@ class CallReminder(cards.CallNotification, Reminder):
             people -= {member.id for member in list_listening(tx, call, people)}
             people -= ctx.history.keys()
         for member in tx.people.list_by_ids(people):
-            yield Recipient(member, despite_channel=not is_regular)
+            yield Recipient(member, despite_channel=call.is_in_person or not is_regular)
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
@@ -75,7 +78,7 @@ class CallReminder(cards.CallNotification, Reminder):
         card = cards.render_call(tx, call, l10n, reader=reader)
         if stop := cards.offer_reminders(tx, call.group_id, reader, l10n):
             card = replace(card, body=(*card.body, Actions((stop,))))
-        title = l10n.words("Reminder: {group} call", group=tx.groups.get(call.group_id))
+        title = write_title(tx, call, call_names.REMINDER, l10n)
         return card if call.is_live(tx.now) else replace(card, title=title)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -163,12 +166,14 @@ class CallFollowUp(cards.CallNotification, Reminder):
 
 def list_expected(tx: Transaction, call: Call) -> set[int]:
     """The group's people who have not declined a call, and want to be reminded of it."""
-    people = list_member_ids(tx, call.group_id)
+    people = list_people_in(tx, call.group_id)
     return people - tx.calls.list_absent(call) - tx.calls.list_muting(call.group_id)
 
 
 def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> list[Member]:
-    """Those of these members who have a chat, and are within their hours when a call begins."""
+    """Those of these members who have a chat, and are within their hours when an online call begins."""
+    if call.is_in_person:
+        return []
     in_chat = tx.people.list_by_ids(tx.accounts.list_in_chat(member_ids))
     return [member for member in in_chat if is_decent(call.starts_at - ANNOUNCED, member.zone, member.hours)]
 
@@ -197,6 +202,8 @@ def _list_freshly_told(tx: Transaction, call: Call) -> set[int | None]:
 
 
 def _is_followed_up(tx: Transaction, call: Call) -> bool:
+    if is_for_everybody(tx, call.group_id):
+        return False
     series = tx.calls.get_series(call.series_id)
     if series is None:
         return True

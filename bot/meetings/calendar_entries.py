@@ -13,8 +13,8 @@ from bot.domain.meetings.sessions import Session, list_places
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import hash_text
 from bot.facts.addresses import find_calendar_address
-from bot.facts.groups import list_member_ids
 from bot.facts.meetings import read_meeting
+from bot.notifications.audience import list_people_in
 from bot.ports import Transaction
 
 SERIES_AHEAD = timedelta(weeks=3)
@@ -65,14 +65,15 @@ def list_appointments(tx: Transaction) -> dict[str, Appointment]:
 
 def _list_calls(tx: Transaction) -> Iterator[Appointment]:
     calls = tx.calls.list_coming([group.id for group in tx.groups.all()])
-    people = {group_id: list_member_ids(tx, group_id) for group_id in {call.group_id for call in calls}}
+    people = {group_id: list_people_in(tx, group_id) for group_id in {call.group_id for call in calls}}
     absent = tx.calls.list_absences(calls)
     next_calls = {call.series_id: call for call in reversed(calls)}
     for call in calls:
         answers = dict.fromkeys(people[call.group_id], True) | dict.fromkeys(absent[call.id], False)
         is_later = call.series_id is not None and call != next_calls[call.series_id]
         is_distant = is_later and call.starts_at > tx.now + SERIES_AHEAD
-        yield Appointment(call, _digest(call, call.link), answers, is_distant)
+        places = [call.place] if call.place else []
+        yield Appointment(call, _digest(call, call.link, *places), answers, is_distant)
 
 
 def _list_sessions(tx: Transaction) -> Iterator[Appointment]:

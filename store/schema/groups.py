@@ -262,6 +262,7 @@ calls = table(
     Column("revision", Integer, nullable=False),
     instant_if_any("cancelled_at"),
     Column("series_id", Id, index=True),
+    Column("place", Text, nullable=False, server_default=""),
     Index(None, "group_id", "ends_at"),
     numbered=True,
 )
@@ -279,6 +280,7 @@ call_series = table(
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant("planned_until"),
     instant_if_any("ended_at"),
+    Column("place", Text, nullable=False, server_default=""),
 )
 """The model of calls that repeat. A series has the number of its first call."""
 

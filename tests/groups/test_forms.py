@@ -25,7 +25,7 @@ def list_labels(form: Form) -> list[str]:
 @pytest.mark.parametrize(
     ("line", "title", "submit", "inputs"),
     [
-        ("call training", "Plan a call of Training", "Plan the call", "date repeat link topic"),
+        ("call training", "Plan a call of Training", "Plan the call", "date repeat link place topic"),
         ("role training as lead", "Who leads Training?", "Name the lead", "person"),
         ("role training", "A role in Training", "Give the role", "person role"),
         ("group training extend", "Extend Training", "Extend the mandate", "until decision"),

@@ -82,3 +82,18 @@ def test_a_series_shows_its_next_call_and_says_when_one_begins(stage: Town) -> N
     stage.await_in_channel("Procurement’s call begins at")
     told(teams, "Procurement’s call begins at")
     assert "You are marked as there" in teams.presses("I am here")
+
+
+def test_a_rehearsal_for_all_members_has_its_title_and_place_everywhere(stage: Town) -> None:
+    slack, teams, web = (stage.delegate(platform) for platform in ("slack", "teams", "web"))
+    day = stage.now + timedelta(days=3)
+
+    stage.secretary.says(f"call everybody {day:%F} 12:00 UTC “Rehearsal” place The Old Mill")
+
+    assert all("The Old Mill" in told(person, "Rehearsal") for person in (slack, teams, web))
+    for path in ("/chat", "/calls/1", "/calendar/calls/1.ics"):
+        page = web.opens(path).html
+        assert "Rehearsal" in page, path
+        assert "The Old Mill" in page, path
+        assert "Join the call" not in page, path
+        assert "Old Mill" not in Browser(stage.server.url).get(path).html, path

@@ -154,6 +154,7 @@ def describe_call(reader: Reader, call: Call) -> schemas.Call:
         cancelled=call.cancelled_at is not None,
         starts_at=call.starts_at,
         ends_at=call.ends_at,
+        place=call.place or None,
         online_url=call.link or None,
         url=f"{reader.url}/calls/{call.id}",
     )

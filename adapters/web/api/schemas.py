@@ -88,15 +88,16 @@ class Meeting(Shape):
 
 
 class Call(Shape):
-    """A call of a group."""
+    """A call of a group, or for all members."""
 
     id: int
-    group: str = Field(description="The `id` of a group.")
+    group: str = Field(description="The `id` of a group; the plenary’s if the call is for all members.")
     series: int | None = Field(description="If it repeats, the `id` of the first call of its series.")
     topic: str
     cancelled: bool
     starts_at: Instant
     ends_at: Instant
+    place: str | None = Field(description="Where people meet.")
     online_url: str | None = Field(description="The link to join.")
     url: str
 

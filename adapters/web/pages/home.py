@@ -31,6 +31,8 @@ from bot.facts.page_parts import render_part
 from bot.facts.people import find_claim
 from bot.facts.reports import DECISIVE
 from bot.facts.votes import is_challenged, list_group_polls
+from bot.groups.cards import call_names
+from bot.groups.cards.call_names import write_title
 from bot.groups.cards.joining import render_waiting
 from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Localizer
@@ -96,7 +98,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "is_older": read_before(visit) is not None,
         "groups": _list_groups(tx, groups, l10n),
         "news": news,
-        "calls": render_part(lambda: _list_calls(tx, groups, l10n), []),
+        "calls": render_part(lambda: _list_calls(tx, groups, l10n), []) if visit.sees else [],
         **select_waiting(open_votes, l10n),
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": sorted(duties, key=lambda duty: duty is not sign_up),
@@ -141,11 +143,13 @@ def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Conten
 
 
 def _list_calls(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> list[Content]:
-    calls = keep_next_of_series(tx.calls.list_coming([group.id for group in groups]))[:MOST_CALLS]
+    group_ids = [tx.groups.plenary.id, *(group.id for group in groups)]
+    calls = keep_next_of_series(tx.calls.list_coming(group_ids))[:MOST_CALLS]
     return [
         {
             "path": f"/calls/{call.id}",
-            "title": l10n.words("{group}’s call", group=tx.groups.get(call.group_id)),
+            "title": write_title(tx, call, call_names.ON_HOME, l10n),
+            "call_place": call.place,
             "starts_at": call.starts_at,
         }
         for call in calls

@@ -55,6 +55,7 @@ class Series:
     planned_until: datetime
     """the last of its times that has been planned or left out"""
     ended_at: datetime | None = None
+    place: str = ""
 
     @property
     def length(self) -> timedelta:
@@ -90,6 +91,7 @@ class Series:
             planned_at=now,
             changed_at=now,
             series_id=self.id,
+            place=self.place,
         )
 
     def has_moved(self, call: Call) -> bool:

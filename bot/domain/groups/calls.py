@@ -1,4 +1,4 @@
-"""A group's own calls: a time and a link, without agenda, sign-up or minutes."""
+"""Calls of a group or of all members: a time with a link or a place, without agenda, sign-up or minutes."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ class Call:
     id: int
     """`UNPLANNED` for a later call of a series that is not stored yet"""
     group_id: int
+    """the plenary's, if it is for all members"""
     starts_at: datetime
     ends_at: datetime
     zone: str
@@ -34,7 +35,7 @@ class Call:
     link: str
     """to join it; may be empty, and visitors never see it"""
     topic: str
-    """may be empty"""
+    """may be empty. It is the title of a call for all members"""
     member_id: int
     """who planned it"""
     planned_at: datetime
@@ -42,6 +43,8 @@ class Call:
     revision: int = 0
     cancelled_at: datetime | None = None
     series_id: int | None = None
+    place: str = ""
+    """where people meet; may be empty"""
 
     @property
     def uid(self) -> str:
@@ -56,6 +59,11 @@ class Call:
     def repeated_at(self) -> datetime:
         """The same day and hour four weeks later, even if the clocks change."""
         return add_by_clock(self.starts_at, REPEATED_AFTER, self.zone)
+
+    @property
+    def is_in_person(self) -> bool:
+        """Whether people can only come to a place. They need a reminder the day before, and no link."""
+        return bool(self.place) and not self.link
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is neither over nor cancelled."""

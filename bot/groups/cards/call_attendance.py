@@ -5,18 +5,29 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.domain.groups.calls import Call
-from bot.facts.groups import list_member_ids
+from bot.facts.calls import is_for_everybody
+from bot.groups.cards.calls import name_call
+from bot.notifications.audience import list_people_in
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Style
 
 
 def count_expected(tx: Transaction, call: Call, l10n: Localizer) -> str:
-    people = list_member_ids(tx, call.group_id)
+    people = list_people_in(tx, call.group_id)
+    expected = len(people - tx.calls.list_absent(call))
+    if is_for_everybody(tx, call.group_id):
+        return l10n.count_words(
+            "{count} of {all} is expected at “{name}”",
+            "{count} of {all} are expected at “{name}”",
+            expected,
+            all=len(people),
+            name=name_call(tx, call, l10n),
+        )
     return l10n.count_words(
         "{count} of {all} is expected at the {group} call",
         "{count} of {all} are expected at the {group} call",
-        len(people - tx.calls.list_absent(call)),
+        expected,
         all=len(people),
         group=tx.groups.get(call.group_id),
     )
@@ -26,7 +37,7 @@ def render_expected(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bo
     """Apologies go to those who run the group, so only they see the names."""
     if not is_host:
         return l10n.text("Only the leads and the secretariat see who cannot come.", Style.MUTED)
-    people = list_member_ids(tx, call.group_id)
+    people = list_people_in(tx, call.group_id)
     absent = people & tx.calls.list_absent(call)
     return l10n.fields(
         (

@@ -9,8 +9,10 @@ from bot.domain.calendar_events import Event
 from bot.domain.groups.call_series import Pattern, Series
 from bot.domain.groups.calls import Call
 from bot.domain.spelling import hash_text
+from bot.facts.calls import is_for_everybody
 from bot.facts.changes import Facts, find_outdated
-from bot.groups.cards import call_series, calls
+from bot.groups.cards import call_names, call_series, calls
+from bot.groups.cards.call_names import write_title
 from bot.notifications.changes import ChangeNotice
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Position, Timing
@@ -85,7 +87,7 @@ class CallChangeNotice(ChangeNotice):
 
 
 class CallChanged(CallChangeNotice):
-    """Tells a group's people that a call is cancelled, or has a new time, length or link."""
+    """Tells a group's people that a call is cancelled, or has a new time, length, link or place."""
 
     name = "call-changed"
 
@@ -104,7 +106,7 @@ class CallChanged(CallChangeNotice):
 
 
 class CallSeriesChanged(CallChangeNotice):
-    """Tells a group's people that a series has ended, or has new times, a new length or a new link."""
+    """Tells a group's people that a series has ended, or has new times or a new length, link or place."""
 
     name = "series-changed"
 
@@ -121,8 +123,10 @@ class CallSeriesChanged(CallChangeNotice):
         return l10n.card(
             l10n.words("Changed: {name}", name=call_series.name_series(tx, series, l10n)),
             l10n.text("The new times begin {at}.", at=series.starts_at) if is_retimed else None,
+            l10n.paragraph(series.place) if series.place and "place" not in outdated else None,
             _describe_earlier_times(outdated.get("pattern", ""), series, l10n),
             *describe_changes(outdated, series, l10n),
+            _describe_first_at_place(tx, series, l10n) if "place" in outdated else None,
             call_series.offer_dates(tx, series, l10n),
             calls.offer_joining(series, l10n, Style.NORMAL),
         )
@@ -136,7 +140,8 @@ class CallSeriesChanged(CallChangeNotice):
 
 def _list_shared_facts(subject: Call | Series) -> Facts:
     link = hash_text(subject.link) if subject.link else ""
-    return {"minutes": str(subject.length // timedelta(minutes=1)), "link": link}
+    place = hash_text(subject.place) if subject.place else ""
+    return {"minutes": str(subject.length // timedelta(minutes=1)), "link": link, "place": place}
 
 
 def list_call_facts(call: Call) -> Facts:
@@ -150,7 +155,7 @@ def list_series_facts(series: Series) -> Facts:
 
 
 def describe_changes(outdated: Facts, subject: Call | Series, l10n: Localizer) -> list[Text]:
-    """Says whether the length or the link is new."""
+    """Says whether the length, the link or the place is new."""
     lines = []
     if "minutes" in outdated:
         was = calls.name_length(timedelta(minutes=int(outdated["minutes"])), l10n)
@@ -159,6 +164,9 @@ def describe_changes(outdated: Facts, subject: Call | Series, l10n: Localizer) -
     if "link" in outdated:
         has_link = l10n.text("The link to join is new.")
         lines.append(has_link if subject.link else l10n.text("The link to join has been removed."))
+    if "place" in outdated:
+        has_place = l10n.text("The place is now {place}.", place=subject.place)
+        lines.append(has_place if subject.place else l10n.text("The place has been removed."))
     return lines
 
 
@@ -168,6 +176,8 @@ def _find_replacement(tx: Transaction, cancelled: Call) -> Call | None:
         return None
     coming = tx.calls.list_coming([cancelled.group_id])
     announced = (call for call in coming if call.id > cancelled.id and call.series_id in (None, call.id))
+    if is_for_everybody(tx, cancelled.group_id):  # a concert does not replace a rehearsal
+        announced = (call for call in announced if call.topic == cancelled.topic)
     return next((call for call in announced if call.planned_at >= cancelled.cancelled_at), None)
 
 
@@ -191,7 +201,7 @@ def _render_changed(ctx: RenderContext, call: Call, outdated: Facts) -> Card | N
     if was := outdated.get("start"):
         lines.insert(0, l10n.text("Before, it was {was}.", Style.MUTED, was=datetime.fromisoformat(was)))
     card = calls.render_call(tx, call, l10n, *lines, _describe_replacement(tx, new, l10n), reader=ctx.reader)
-    title = l10n.words("Changed: {group} call", group=tx.groups.get(call.group_id))
+    title = write_title(tx, call, call_names.CHANGED, l10n)
     return card if call.cancelled_at else replace(card, title=title)
 
 
@@ -206,6 +216,15 @@ def _render_end(tx: Transaction, series: Series, outdated: Facts, l10n: Localize
     earlier = _describe_earlier_times(heard, series, l10n)
     replacement = _describe_replacement(tx, new, l10n)
     return call_series.render_ended(tx, series, l10n, earlier, replacement)
+
+
+def _describe_first_at_place(tx: Transaction, series: Series, l10n: Localizer) -> Text | None:
+    """Says when a new place begins, if the next call still has another."""
+    coming = call_series.list_coming(tx, series)
+    first = next((call for call in coming if call.place == series.place), None)
+    if first is None or first == coming[0]:
+        return None
+    return l10n.text("This applies from {at}.", at=first.starts_at)
 
 
 def _describe_earlier_times(written: str, series: Series, l10n: Localizer) -> Text | None:
@@ -225,7 +244,8 @@ def _render_old_news(ctx: RenderContext, call_id: int) -> Card | None:
     if series.ended_at:
         return call_series.render_ended(tx, series, l10n)
     title = call_series.name_series(tx, series, l10n)
-    return l10n.card(title, call_series.offer_dates(tx, series, l10n))
+    place = l10n.paragraph(series.place) if series.place else None
+    return l10n.card(title, place, call_series.offer_dates(tx, series, l10n))
 
 
 def _list_coming_events(ctx: RenderContext, call_id: int) -> list[Event]:

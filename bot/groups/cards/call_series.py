@@ -11,10 +11,11 @@ from bot.domain.groups.call_series import Pattern, Series
 from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
 from bot.domain.rhythms import LAST, Rhythm, find_place
-from bot.groups.cards import calls
+from bot.groups.cards import call_names, calls
+from bot.groups.cards.call_names import write_title
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Button, Card, Strong, Style, Text, join_facts
+from bot.views import Button, Card, Style, Text, join_facts
 
 _WEEKLY = {
     Rhythm.WEEKLY: gettext_noop("every {weekday}"),
@@ -68,7 +69,7 @@ def describe_pattern(series: Series, l10n: Localizer) -> Text:
 
 def name_series(tx: Transaction, series: Series, l10n: Localizer) -> str:
     times = name_pattern(series.pattern, l10n)
-    return l10n.words("{group} calls {times}", group=tx.groups.get(series.group_id), times=times)
+    return write_title(tx, series, call_names.SERIES, l10n, times=times)
 
 
 def list_coming(tx: Transaction, series: Series) -> list[Call]:
@@ -86,7 +87,7 @@ def describe_end(tx: Transaction, series: Series, l10n: Localizer) -> Text | Non
 
 
 def render_ended(tx: Transaction, series: Series, l10n: Localizer, *more: Text | None) -> Card:
-    title = l10n.words("Cancelled: {group}’s regular calls", group=tx.groups.get(series.group_id))
+    title = write_title(tx, series, call_names.SERIES_CANCELLED, l10n)
     return l10n.card(title, describe_pattern(series, l10n), describe_end(tx, series, l10n), *more)
 
 
@@ -105,15 +106,15 @@ def render_series(tx: Transaction, series: Series, reader: Member | None, l10n: 
     """A series with its next call, for one reader or for a channel."""
     call = next(iter(list_coming(tx, series)), None)
     if call is None:
-        group = tx.groups.get(series.group_id)
-        return l10n.card(l10n.words("{group}’s regular calls have ended", group=group))
+        return l10n.card(write_title(tx, series, call_names.SERIES_ENDED, l10n))
     when = l10n.say(
         gettext_noop("Now: {at}") if call.is_live(tx.now) else gettext_noop("Next: {at}"), at=call.starts_at
     )
+    described = calls.omit_title(tx, call) if call.topic == series.topic else call
     buttons = calls.list_buttons(call, tx.now, l10n, calls.choose_excuse(tx, call, reader, l10n))
     return l10n.card(
         name_series(tx, series, l10n),
-        l10n.paragraph(*join_facts(when, (Strong(call.topic),) if call.topic else ())),
+        l10n.paragraph(*join_facts(when, *calls.list_topic_and_place(described))),
         *(_describe_exceptions(tx, series, l10n) if reader else ()),
         describe_end(tx, series, l10n),
         *buttons[:2],

@@ -13,7 +13,11 @@ from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
 from bot.facts.calendar_buttons import offer_calendar
-from bot.facts.groups import list_lead_ids, list_member_ids
+from bot.facts.calls import is_for_everybody, list_call_group_ids
+from bot.facts.groups import list_lead_ids
+from bot.groups.cards import call_names
+from bot.groups.cards.call_names import write_title
+from bot.notifications.audience import list_people_in
 from bot.notifications.notification import Notification, RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -34,7 +38,7 @@ from bot.views import (
 
 
 def name_call(tx: Transaction, call: Call, l10n: Localizer) -> str:
-    return l10n.words("{group} call", group=tx.groups.get(call.group_id))
+    return write_title(tx, call, call_names.NAME, l10n)
 
 
 def name_dated_call(tx: Transaction, call: Call, zone: str, l10n: Localizer) -> str:
@@ -43,29 +47,37 @@ def name_dated_call(tx: Transaction, call: Call, zone: str, l10n: Localizer) -> 
 
 def _list_zones(tx: Transaction, group_id: int, reader: Member | None) -> set[str]:
     """The zone of one reader, or those of a group's people for its channels."""
-    readers = [reader] if reader else tx.people.list_by_ids(list_member_ids(tx, group_id))
+    readers = [reader] if reader else tx.people.list_by_ids(list_people_in(tx, group_id))
     return {member.zone for member in readers}
 
 
 def announce_start(tx: Transaction, call: Call, reader: Member | None, l10n: Localizer) -> str:
     """A title that says when the next call begins, for one reader or for a channel."""
-    group = tx.groups.get(call.group_id)
-    zones = _list_zones(tx, group.id, reader)
+    zones = _list_zones(tx, call.group_id, reader)
     zone = min(zones) if len(zones) == 1 else call.zone
     start = to_local(call.starts_at, zone)
     hour = l10n.hour(start, zone)
     if call.starts_at <= tx.now:
-        return l10n.words("{group}’s call began at {hour}", group=group, hour=hour)
+        return write_title(tx, call, call_names.BEGAN, l10n, hour=hour)
     if call.is_live(tx.now):
-        return l10n.words("{group}’s call begins at {hour}", group=group, hour=hour)
+        return write_title(tx, call, call_names.BEGINS, l10n, hour=hour)
     day = l10n.weekday(start.date())
-    return l10n.words("{group}’s next call is on {day}, {hour}", group=group, day=day, hour=hour)
+    return write_title(tx, call, call_names.NEXT, l10n, day=day, hour=hour)
 
 
 def describe_call(call: Call, l10n: Localizer) -> Text:
-    """Its time, topic and length."""
+    """Its time, topic, length and place."""
     time = l10n.say("{at}", at=call.starts_at)
     return l10n.paragraph(*join_facts(time, describe_topic(call, l10n).spans))
+
+
+def omit_title(tx: Transaction, call: Call) -> Call:
+    """The call as it is described below its name. The name of a call for all members is its topic."""
+    return replace(call, topic="") if is_for_everybody(tx, call.group_id) else call
+
+
+def list_topic_and_place(call: Call) -> tuple[Spans, Spans]:
+    return (Strong(call.topic),) if call.topic else (), (call.place,) if call.place else ()
 
 
 def name_length(length: timedelta, l10n: Localizer) -> Spans:
@@ -77,9 +89,9 @@ def name_length(length: timedelta, l10n: Localizer) -> Spans:
 
 
 def describe_topic(call: Call, l10n: Localizer) -> Text:
-    """Its topic and length."""
-    topic = (Strong(call.topic),) if call.topic else ()
-    return l10n.paragraph(*join_facts(topic, name_length(call.length, l10n)))
+    """Its topic, length and place."""
+    topic, place = list_topic_and_place(call)
+    return l10n.paragraph(*join_facts(topic, name_length(call.length, l10n), place))
 
 
 def _name_link(call: Call) -> Spans:
@@ -101,8 +113,7 @@ def describe_proposed(call: Call, zone: str, reader: Member, l10n: Localizer) ->
         end=f"{to_local(call.ends_at, zone):%H:%M}",
         place=l10n.place(zone),
     )
-    topic = (Strong(call.topic),) if call.topic else ()
-    time = l10n.paragraph(*join_facts(hours, topic, _name_link(call)))
+    time = l10n.paragraph(*join_facts(hours, *list_topic_and_place(call), _name_link(call)))
     day = "" if own.date() == start.date() else f"{l10n.weekday(own.date())}, "
     for_reader = l10n.text("That is {hour} for you.", Style.MUTED, hour=f"{day}{own:%H:%M}")
     return [time] if zone == reader.zone else [time, for_reader]
@@ -129,7 +140,7 @@ def offer_excuse(call: Call, l10n: Localizer, *, is_absent: bool = False) -> But
 
 def offer_reminders(tx: Transaction, group_id: int, reader: Member, l10n: Localizer) -> Button | None:
     """The button that stops the reminders of a group's calls, or brings them back."""
-    if reader.wants_fewer or group_id not in tx.memberships.list_group_ids(reader.id):
+    if reader.wants_fewer or group_id not in list_call_group_ids(tx, reader):
         return None
     slug = tx.groups.get(group_id).slug
     if tx.calls.is_muted(group_id, reader.id):
@@ -161,7 +172,7 @@ def choose_excuse(tx: Transaction, call: Call, reader: Member | None, l10n: Loca
     """The button that tells the leads, for one reader or for a channel."""
     if reader is None:
         return offer_excuse(call, l10n)
-    is_expected = call.group_id in tx.memberships.list_group_ids(reader.id)
+    is_expected = call.group_id in list_call_group_ids(tx, reader)
     if not (is_expected and list_hosts(tx, call, reader.id)):
         return None
     return offer_excuse(call, l10n, is_absent=reader.id in tx.calls.list_absent(call))
@@ -170,15 +181,14 @@ def choose_excuse(tx: Transaction, call: Call, reader: Member | None, l10n: Loca
 def render_call(
     tx: Transaction, call: Call, l10n: Localizer, *more: Text | None, reader: Member | None = None
 ) -> Card:
-    group = tx.groups.get(call.group_id)
-    lines = [describe_call(call, l10n), *more]
+    lines = [describe_call(omit_title(tx, call), l10n), *more]
     if call.cancelled_at:
-        return l10n.card(l10n.words("Cancelled: {group} call", group=group), *lines)
+        return l10n.card(write_title(tx, call, call_names.CANCELLED, l10n), *lines)
     if call.ends_at <= tx.now:
-        return l10n.card(l10n.words("Over: {group} call", group=group), *lines)
+        return l10n.card(write_title(tx, call, call_names.OVER, l10n), *lines)
     title = name_call(tx, call, l10n)
     if call.is_live(tx.now):
-        title = l10n.words("Now: {group} call", group=group)
+        title = write_title(tx, call, call_names.NOW, l10n)
     buttons = list_buttons(call, tx.now, l10n, choose_excuse(tx, call, reader, l10n))
     return l10n.card(title, *lines, *buttons)
 
@@ -198,9 +208,10 @@ def render_start(tx: Transaction, call: Call, reader: Member | None, l10n: Local
     elif not is_there:
         offered += [put_in_place(here), offer_reminders(tx, call.group_id, reader, l10n)]
     buttons = tuple(button for button in offered if button)
+    about = " · ".join(filter(None, (omit_title(tx, call).topic, call.place)))
     return l10n.card(
         announce_start(tx, call, reader, l10n),
-        l10n.paragraph(call.topic) if call.topic else None,
+        l10n.paragraph(about) if about else None,
         Actions(buttons),
         l10n.text("You are marked as there.", Style.MUTED) if is_there else None,
     )
@@ -209,7 +220,7 @@ def render_start(tx: Transaction, call: Call, reader: Member | None, l10n: Local
 def render_start_notice(tx: Transaction, call: Call, key: str, l10n: Localizer) -> Card:
     """What the channel's message with this key says now."""
     if key != build_start_key(call):
-        return l10n.card(l10n.words("Moved: {group} call", group=tx.groups.get(call.group_id)))
+        return l10n.card(write_title(tx, call, call_names.MOVED, l10n))
     return render_start(tx, call, None, l10n) if call.is_live(tx.now) else render_call(tx, call, l10n)
 
 
@@ -219,10 +230,10 @@ def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event
         call.uid,
         call.revision,
         call.changed_at,
-        l10n.words(": ").join(filter(None, (name, call.topic))),
+        l10n.words(": ").join(filter(None, (name, omit_title(tx, call).topic))),
         call.starts_at,
         call.ends_at,
-        call.link,
+        call.place or call.link,
         l10n.words("Join online: {link}", link=call.link) if call.link else "",
         f"{url}/calls/{call.id}",
         call.cancelled_at is not None,
@@ -248,6 +259,8 @@ def name_call_topic(ctx: RenderContext, call_id: int) -> str:
 def explain_message(ctx: RenderContext, call_id: int) -> Text:
     """Why the reader gets a message about a call."""
     call = ctx.tx.calls.get(call_id)
+    if call and is_for_everybody(ctx.tx, call.group_id):
+        return ctx.l10n.text("You get this because it is for all members.")
     group = ctx.tx.groups.get(call.group_id) if call else ctx.tx.groups.plenary
     return ctx.l10n.text("You get this because you take part in {community}.", community=group)
 

@@ -14,6 +14,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
+from bot.facts.calls import is_for_everybody, list_call_group_ids
 from bot.groups import apologies
 from bot.groups.call_requests import (
     CALL,
@@ -22,10 +23,13 @@ from bot.groups.call_requests import (
     find_coming_call,
     list_changes,
     list_series_changes,
+    offer_call_for_everybody,
     plan_coming_call,
 )
+from bot.groups.cards import call_names
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_attendance import count_expected, render_expected
+from bot.groups.cards.call_names import write_title
 from bot.groups.cards.call_series import describe_pattern, offer_dates
 from bot.groups.forms import list_run_groups
 from bot.groups.joining import build_outsider_refusal
@@ -38,9 +42,12 @@ router = Router()
 MOST_LISTED = 5
 EXPECTED = Param("expected", Takes.FLAG, "Who is expected", optional=True, after="expected", typed_only=True)
 
-OWN_CALL = replace(
-    CALL, options=lambda ctx: describe_calls(ctx, ctx.tx.calls.list_coming(list_own_groups(ctx))), dated=False
-)
+
+def _list_own_calls(ctx: Context) -> list[tuple[str, str]]:
+    return describe_calls(ctx, ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member)))
+
+
+OWN_CALL = replace(CALL, options=_list_own_calls, dated=False)
 
 
 @router.command(
@@ -55,13 +62,14 @@ def list_calls(ctx: Context) -> Reply:
     """The title says when the next call is. Only a group's own list has all calls of a series."""
     group = ctx.optional_group()
     own = list_own_groups(ctx) or {listed.id for listed in ctx.tx.groups.all()}
-    coming = ctx.tx.calls.list_coming([group.id] if group else own)
+    coming = ctx.tx.calls.list_coming([group.id] if group else {*own, ctx.tx.groups.plenary.id})
     can_plan = ctx.may_run(group.id) if group else list_run_groups(ctx)
     plan = (
         ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True) if can_plan else None
     )
+    plan_for_all = None if group else offer_call_for_everybody(ctx)
     if not coming:
-        return ctx.show(ctx.l10n.words("No call is planned"), plan)
+        return ctx.show(ctx.l10n.words("No call is planned"), plan, plan_for_all)
     listed = coming if group else keep_next_of_series(coming)
     shown = listed[: MOST_LISTED if ctx.in_chat else None]
     more = ctx.l10n.count_more(len(listed) - len(shown))
@@ -69,7 +77,8 @@ def list_calls(ctx: Context) -> Reply:
         return _show_expected(ctx, shown, *more)
     title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.l10n)
     reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n) if group else None
-    return ctx.show(title, *_describe_calls(ctx, shown, is_whole=group is not None), *more, plan, reminders)
+    described = _describe_calls(ctx, shown, is_whole=group is not None)
+    return ctx.show(title, *described, *more, plan, plan_for_all, reminders)
 
 
 def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply:
@@ -77,7 +86,7 @@ def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply
     for call in shown:
         body += (
             ctx.l10n.paragraph(count_expected(ctx.tx, call, ctx.l10n), style=Style.HEADING),
-            cards.describe_call(call, ctx.l10n),
+            cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
             render_expected(ctx.tx, call, ctx.l10n, is_host=ctx.may_run(call.group_id)),
         )
     title = count_expected(ctx.tx, shown[0], ctx.l10n)
@@ -87,15 +96,15 @@ def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply
 def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> Iterator[Element]:
     """Each call with its buttons. The next call of a series also has its rhythm."""
     l10n = ctx.l10n
-    own = list_own_groups(ctx)
+    own = list_call_group_ids(ctx.tx, ctx.member)
     missed = ctx.tx.calls.list_missed(ctx.member.id, shown)
     running = {series.id: series for series in ctx.tx.calls.list_series({call.group_id for call in shown})}
     for call in shown:
         if call is shown[0]:
-            yield cards.describe_topic(call, l10n)
+            yield cards.describe_topic(cards.omit_title(ctx.tx, call), l10n)
         else:
             yield l10n.paragraph(cards.name_call(ctx.tx, call, l10n), style=Style.HEADING)
-            yield cards.describe_call(call, l10n)
+            yield cards.describe_call(cards.omit_title(ctx.tx, call), l10n)
         has_hosts = call.group_id in own and cards.list_hosts(ctx.tx, call, ctx.member.id)
         excuse = cards.offer_excuse(call, l10n, is_absent=call.id in missed) if has_hosts else None
         yield Actions((*cards.list_buttons(call, ctx.now, l10n, excuse), *list_changes(ctx, call)))
@@ -146,18 +155,20 @@ def check_in(ctx: Context) -> Reply:
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
     counts = ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name)
     card = cards.render_start(ctx.tx, call, ctx.member, ctx.l10n)
-    return ctx.show(card.title, *card.body, None if organisation.is_person else counts)
+    is_counted = not (organisation.is_person or is_for_everybody(ctx.tx, call.group_id))
+    return ctx.show(card.title, *card.body, counts if is_counted else None)
 
 
 def _require_host_to_tell(ctx: Context) -> None:
     call = find_coming_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     _require_membership(ctx, group)
-    if not cards.list_hosts(ctx.tx, call, ctx.member.id):
-        refusal = Refusal(
-            "Nobody else leads {group}.", group=group, remedy="You can move or cancel the call."
-        )
-        raise refusal.offer("See calls", "calls", group.slug)
+    if cards.list_hosts(ctx.tx, call, ctx.member.id):
+        return
+    refusal = Refusal("Nobody else leads {group}.", group=group, remedy="You can move or cancel the call.")
+    if is_for_everybody(ctx.tx, group.id):
+        refusal = Refusal("You have planned this call.", remedy="You can move or cancel the call.")
+    raise refusal.offer("See calls", "calls", group.slug)
 
 
 @router.command(
@@ -175,15 +186,17 @@ def _require_host_to_tell(ctx: Context) -> None:
 def excuse_from_call(ctx: Context) -> Reply:
     """Tells the leads and stops the reminders. If the call moves, the reader is expected again."""
     call = plan_coming_call(ctx)
-    group = ctx.tx.groups.get(call.group_id)
     hosts = cards.list_hosts(ctx.tx, call, ctx.member.id)
     _store_answer(ctx, call, is_absent=True)
-    facts = cards.describe_call(call, ctx.l10n)
-    title = ctx.l10n.words("Not coming to the {group} call?", group=group)
-    ctx.propose(title, facts, yes=ctx.l10n.words("Tell the lead"))
+    facts = cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n)
+    title = write_title(ctx.tx, call, call_names.ASKS_ABSENCE, ctx.l10n)
+    is_led = not is_for_everybody(ctx.tx, call.group_id)
+    ctx.propose(
+        title, facts, yes=ctx.l10n.words("Tell the lead") if is_led else ctx.l10n.words("I can’t come")
+    )
     names = ", ".join(ctx.tx.people.member(host).name for host in sorted(hosts))
     return ctx.show(
-        ctx.l10n.words("You are not coming to the {group} call", group=group),
+        write_title(ctx.tx, call, call_names.IS_ABSENT, ctx.l10n),
         facts,
         ctx.muted("I will tell {names}.", names=names),
         cards.put_in_place(cards.offer_excuse(call, ctx.l10n, is_absent=True)),
@@ -211,12 +224,11 @@ def _require_own_coming_call(ctx: Context) -> None:
 def take_back_excuse(ctx: Context) -> Reply:
     """Leads who have not yet got the first message get neither."""
     call = plan_coming_call(ctx)
-    group = ctx.tx.groups.get(call.group_id)
     _store_answer(ctx, call, is_absent=False)
     excuse = cards.choose_excuse(ctx.tx, call, ctx.member, ctx.l10n)
     return ctx.show(
-        ctx.l10n.words("You are coming to the {group} call", group=group),
-        cards.describe_call(call, ctx.l10n),
+        write_title(ctx.tx, call, call_names.IS_COMING, ctx.l10n),
+        cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
         *cards.list_buttons(call, ctx.now, ctx.l10n, excuse and cards.put_in_place(excuse)),
         *list_changes(ctx, call),
     )
@@ -253,9 +265,14 @@ def switch_reminders(ctx: Context) -> Reply:
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
     switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n)
+    off = ctx.l10n.words("You get no reminders of {group}’s calls", group=group)
+    on = ctx.l10n.words("You get reminders of {group}’s calls again", group=group)
+    if is_for_everybody(ctx.tx, group.id):
+        off = ctx.l10n.words("You get no reminders of calls for all members")
+        on = ctx.l10n.words("You get reminders of calls for all members again")
     if is_muted:
         return ctx.show(
-            ctx.l10n.words("You get no reminders of {group}’s calls", group=group),
+            off,
             ctx.l10n.text("You still hear when a call is planned, changed or cancelled."),
             switch,
         )
@@ -265,9 +282,9 @@ def switch_reminders(ctx: Context) -> Reply:
             ctx.l10n.text("Reminders of calls only come if you get all messages."),
             ctx.button("Get all messages", "fewer", "back"),
         )
-    return ctx.show(ctx.l10n.words("You get reminders of {group}’s calls again", group=group), switch)
+    return ctx.show(on, switch)
 
 
 def _require_membership(ctx: Context, group: Group) -> None:
-    if group.id not in list_own_groups(ctx):
+    if group.id not in list_call_group_ids(ctx.tx, ctx.member):
         raise build_outsider_refusal(gettext_noop("You are not in {group}."), group)

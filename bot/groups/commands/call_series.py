@@ -17,18 +17,29 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.rhythms import fit_rhythm
 from bot.groups.call_requests import (
+    Details,
     build_change_form,
     describe_calls,
     find_call,
     find_coming_call,
     list_changeable,
     lock_coming_call,
-    read_link_and_topic,
+    read_details,
     require_changeable_call,
     show_planned,
 )
 from bot.groups.call_series import cancel_rest, change_rest, model_series
-from bot.groups.call_times import DATE, LASTS, LINK, REPEAT, TOPIC, CallTime, keep_exact, read_call_time
+from bot.groups.call_times import (
+    DATE,
+    LASTS,
+    LINK,
+    PLACE,
+    REPEAT,
+    TOPIC,
+    CallTime,
+    keep_exact,
+    read_call_time,
+)
 from bot.groups.cards import call_series as cards
 from bot.groups.cards.calls import describe_with_link
 from bot.requests import Reply
@@ -66,7 +77,7 @@ def _read_saved_series(ctx: Context) -> Saved:
     usual = series or call
     period = write_period(call.starts_at, call.ends_at, ctx.member.zone)
     rhythm = series.rhythm.value if series else ""
-    return Saved({"date": period, "repeat": rhythm, "link": usual.link, "topic": usual.topic})
+    return Saved({"date": period, "repeat": rhythm, **Details.of(usual)._asdict()})
 
 
 @router.command(
@@ -74,7 +85,7 @@ def _read_saved_series(ctx: Context) -> Saved:
     Action.RUN_GROUP,
     summary="Change a call and the later ones of its series",
     example="move calls 1 16:00 every two weeks",
-    params=(FIRST, DATE, REPEAT, replace(LINK, after="link"), replace(TOPIC, after="titled"), LASTS),
+    params=(FIRST, DATE, REPEAT, replace(LINK, after="link"), PLACE, replace(TOPIC, after="titled"), LASTS),
     title="Change the series",
     submit="Save the series",
     stored=_read_saved_series,
@@ -92,14 +103,14 @@ def move_calls(ctx: Context) -> Reply:
 def change_series(ctx: Context, first: Call, time: CallTime, *, restarts: bool = False) -> Reply:
     """Changes a call and the later ones, or lets a single call repeat. It asks first.
 
-    If the series `restarts`, it goes on although it was ended, and an empty link or topic is kept.
+    If the series `restarts`, it goes on although it was ended, and an empty link, place or topic is kept.
     """
     stored = ctx.tx.calls.get_series(first.series_id)
     series = stored or model_series(first, expect(time.rhythm))
-    link, topic = read_link_and_topic(ctx, series.link, series.topic)
-    wanted = replace(series, link=link, topic=topic)
+    details = read_details(ctx, Details.of(series))
+    wanted = details.apply_to(series)
     if restarts:
-        wanted = replace(series, link=link or series.link, topic=topic or series.topic, ended_at=None)
+        wanted = replace(details.fill_from(Details.of(series)).apply_to(series), ended_at=None)
     wanted = _apply_time(wanted, first, time, is_new=wanted.ended_at != series.ended_at)
     if wanted == stored:
         return show_planned(ctx, first)

@@ -1,4 +1,4 @@
-"""Commands to plan, move and cancel a group's calls."""
+"""Commands to plan, move and cancel the calls of a group, or those for all members."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from bot.commands.command import Saved
 from bot.commands.context import Context
 from bot.commands.days import measure_day
 from bot.commands.forms import open_form
+from bot.commands.params import GROUP
 from bot.commands.periods import write_period
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
@@ -16,15 +17,17 @@ from bot.domain.groups.call_series import keep_next_of_series
 from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import NotAllowed, Refusal
+from bot.facts.calls import is_for_everybody
 from bot.groups.call_planning import announce_call, record_call, store_change, tell_of_change
 from bot.groups.call_requests import (
     CALL,
+    Details,
     build_change_form,
     find_call,
     find_coming_call,
     lock_coming_call,
-    read_link_and_topic,
+    read_details,
     require_changeable_call,
     show_planned,
 )
@@ -33,6 +36,7 @@ from bot.groups.call_times import (
     DATE,
     LASTS,
     LINK,
+    PLACE,
     REPEAT,
     TOPIC,
     CallTime,
@@ -44,8 +48,9 @@ from bot.groups.call_times import (
 from bot.groups.cards import calls as cards
 from bot.groups.cards.call_series import describe_pattern
 from bot.groups.commands.call_series import change_series
-from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
+from bot.groups.forms import build_group_form, find_named_group, list_run_groups
 from bot.groups.lifecycle import wake_group
+from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Strong
 
@@ -53,14 +58,35 @@ router = Router()
 
 
 def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """It begins with the link of the group's latest call."""
-    group = find_named_group(ctx, values) if values.get("group") else _guess_group(ctx)
+    """It begins with the link and the place of the group's latest call."""
+    group = _find_form_group(ctx, values)
     _authorise_planning(ctx, group)
     held = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
-    known = {"link": held[-1].link if held else "", **values}
+    usual = {"link": held[-1].link, "place": held[-1].place} if held else {}
+    known = {**usual, **values}
     params, shown = prepare_inputs(ctx, known, None, has_once=True)
     title = ctx.l10n.words("Plan a call of {group}", group=group) if group else ""
+    if group and group.kind is GroupKind.PLENARY:
+        title = ctx.l10n.words("Call for all members")
+        params = [
+            replace(param, label=gettext_noop("Title")) if param == TOPIC else param for param in params
+        ]
     return build_group_form(ctx, group, params, shown, title=title)
+
+
+def _find_form_group(ctx: Context, values: Mapping[str, str]) -> Group | None:
+    if ctx.means("audience", "everybody", values.get("group", "")):
+        return ctx.tx.groups.plenary
+    return find_named_group(ctx, values) if values.get("group") else _guess_group(ctx)
+
+
+def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
+    plenary = ctx.tx.groups.plenary
+    everybody = [(plenary.slug, ctx.l10n.words("All members"))] if ctx.may_run(plenary.id) else []
+    return [*list_run_groups(ctx), *everybody]
+
+
+AUDIENCE = replace(GROUP, optional=True, options=_list_audiences, takes_everybody=True)
 
 
 def _require_plannable(ctx: Context) -> None:
@@ -73,9 +99,9 @@ def _require_plannable(ctx: Context) -> None:
 @router.command(
     "call",
     Action.RUN_GROUP,
-    summary="Plan a call of a group",
+    summary="Plan a call of a group, or for all members",
     example="call {group} 2027-05-14 15:00 https://meet.example.org/abc",
-    params=(replace(RUN_GROUP, optional=True), DATE, REPEAT, LINK, TOPIC, LASTS),
+    params=(AUDIENCE, DATE, REPEAT, LINK, PLACE, TOPIC, LASTS),
     title="Plan a call",
     submit="Plan the call",
     form=_build_plan_form,
@@ -85,15 +111,14 @@ def plan_call(ctx: Context) -> Reply:
     """A poll's button has a time but no link, and opens the form."""
     group = ctx.optional_group() or _guess_group(ctx)
     time = read_call_time(ctx, None) if ctx.text("date") else None
-    if not (group and time) or (ctx.request.args.pressed and not ctx.text("link")):
+    if not (group and time) or (ctx.request.args.pressed and not (ctx.text("link") or ctx.text("place"))):
         return Reply(open_form(ctx, ctx.words))
     ask_about_topic(ctx)
-    link, topic = read_link_and_topic(ctx, "", "")
-    return _plan(ctx, group, time, link, topic)
+    return _plan(ctx, group, time, read_details(ctx, Details()))
 
 
 def _guess_group(ctx: Context) -> Group | None:
-    """The group of this channel, or the only one that the reader leads. The global meeting has no calls."""
+    """The group of this channel, or the only one that the reader leads. Nothing implies all members."""
     followed = ctx.implied_group()
     if followed and followed.kind is not GroupKind.PLENARY:
         return followed
@@ -101,18 +126,18 @@ def _guess_group(ctx: Context) -> Group | None:
 
 
 def _authorise_planning(ctx: Context, group: Group | None) -> None:
+    if group and group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
+        raise NotAllowed("Only the secretariat can plan a call for all members.")
     any_led = min(ctx.actor.leads, default=None)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
 
 
 def _require_calls(ctx: Context, group: Group) -> None:
-    if group.kind is GroupKind.PLENARY:
-        raise Refusal("Calls belong to a group.").offer("See groups", "groups")
     if group.state is not GroupState.DORMANT:
         require_active(group, ctx.language)
 
 
-def _plan(ctx: Context, group: Group, time: CallTime, link: str, topic: str) -> Reply:
+def _plan(ctx: Context, group: Group, time: CallTime, details: Details) -> Reply:
     """Adds a call or a series. If the group has a call at that time, that one gets the given values."""
     wake_group(ctx.tx, group.id)
     coming = ctx.tx.calls.list_coming([group.id])
@@ -121,22 +146,23 @@ def _plan(ctx: Context, group: Group, time: CallTime, link: str, topic: str) -> 
         if time.rhythm:
             return change_series(ctx, same, time, restarts=True)
         ends_at = time.starts_at + (time.length or same.length)
-        wanted = replace(same, ends_at=ends_at, link=link or same.link, topic=topic or same.topic)
+        wanted = details.fill_from(Details.of(same)).apply_to(replace(same, ends_at=ends_at))
         return show_planned(ctx, _complete_call(ctx, same, wanted))
     if len(keep_next_of_series(coming)) >= MOST_AHEAD:
         raise Refusal("A group can plan at most {count} calls ahead.", count=MOST_AHEAD)
-    return show_planned(ctx, _add_call(ctx, group, time, link, topic))
+    return show_planned(ctx, _add_call(ctx, group, time, details))
 
 
-def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str) -> Call:
+def _add_call(ctx: Context, group: Group, time: CallTime, details: Details) -> Call:
     call = ctx.tx.calls.add(
         group.id,
         ctx.member.id,
         starts_at=time.starts_at,
         ends_at=time.starts_at + (time.length or USUAL),
         zone=time.zone if time.rhythm or not ctx.text("date") else ctx.member.zone,
-        link=link,
-        topic=topic,
+        link=details.link,
+        topic=details.topic,
+        place=details.place,
     )
     record_call(ctx.tx, call, ctx.member.id)
     if time.rhythm:
@@ -145,6 +171,8 @@ def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str)
     keep_exact(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
     series = ctx.tx.calls.get_series(call.series_id)
     title = ctx.l10n.words("Plan a call of {group}?", group=group)
+    if group.kind is GroupKind.PLENARY:
+        title = ctx.l10n.words("Plan a call for all members?")
     yes = ctx.l10n.words("Plan the call")
     pattern = describe_pattern(series, ctx.l10n) if series else None
     channels = cards.render_channels(ctx.tx, call, ctx.l10n)
@@ -158,11 +186,15 @@ def _add_call(ctx: Context, group: Group, time: CallTime, link: str, topic: str)
 def _complete_call(ctx: Context, before: Call, wanted: Call) -> Call:
     """Changes a call that is planned again. It asks first, unless a typed line only fills a gap."""
     call = _change_call(ctx, before, wanted)
-    overwrites = before.link not in ("", call.link) or before.topic not in ("", call.topic)
+    overwrites = Details.of(before).fill_from(Details.of(call)) != Details.of(call)
     if overwrites or call.ends_at < before.ends_at or (call != before and ctx.request.args.fields):
         ctx.confirm(
             ctx.l10n.words("Change the call?"),
-            ctx.l10n.text("{group} has a call at this time already:", group=ctx.tx.groups.get(call.group_id)),
+            ctx.l10n.text("There is already a call for all members at this time:")
+            if is_for_everybody(ctx.tx, call.group_id)
+            else ctx.l10n.text(
+                "{group} has a call at this time already:", group=ctx.tx.groups.get(call.group_id)
+            ),
             cards.describe_with_link(before, ctx.l10n),
             ctx.l10n.text("It would become:"),
             cards.describe_with_link(call, ctx.l10n),
@@ -189,18 +221,19 @@ def _read_saved_call(ctx: Context) -> Saved:
     require_changeable_call(ctx)
     call = find_coming_call(ctx)
     period = write_period(call.starts_at, call.ends_at, ctx.member.zone)
-    return Saved({"date": period, "link": call.link, "topic": call.topic})
+    return Saved({"date": period, **Details.of(call)._asdict()})
 
 
 @router.command(
     "move call",
     Action.RUN_GROUP,
-    summary="Give a call another time, link or topic",
+    summary="Give a call another time, link, place or topic",
     example="move call 1 2027-05-21 16:00",
     params=(
         CALL,
         DATE,
         replace(LINK, after="link"),
+        PLACE,
         replace(TOPIC, after="titled"),
         LASTS,
         replace(REPEAT, typed_only=True),
@@ -218,10 +251,10 @@ def move_call(ctx: Context) -> Reply:
     time = read_call_time(ctx, before)
     if time.rhythm:
         return change_series(ctx, before, time)
-    link, topic = read_link_and_topic(ctx, before.link, before.topic)
+    details = read_details(ctx, Details.of(before))
     ends_at = time.starts_at + (time.length or before.length)
     call = _change_call(
-        ctx, before, replace(before, starts_at=time.starts_at, ends_at=ends_at, link=link, topic=topic)
+        ctx, before, details.apply_to(replace(before, starts_at=time.starts_at, ends_at=ends_at))
     )
     may_name_day = measure_day(ctx, ctx.request.args.tokens) > 0  # “move call 1 April 10” can mean two calls
     ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
@@ -284,4 +317,6 @@ def _require_repeatable(ctx: Context) -> None:
 def repeat_call(ctx: Context) -> Reply:
     last = find_call(ctx)
     group = ctx.tx.groups.get(last.group_id)
-    return _plan(ctx, group, CallTime(last.repeated_at, last.length, last.zone), last.link, "")
+    title = last.topic if group.kind is GroupKind.PLENARY else ""
+    time = CallTime(last.repeated_at, last.length, last.zone)
+    return _plan(ctx, group, time, Details(last.link, last.place, title))

@@ -111,6 +111,8 @@ def build_button(
 ) -> Button:
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
     label = ctx.l10n.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
+    if offer.command == "miss call" and "call" in labels:  # a call for all members has its own name
+        label = ctx.l10n.words("Not coming: {name}", name=labels["call"])
     command = ctx.commands[offer.command]
     params = _find_params(offer, command, values)
     named = {

@@ -26,6 +26,7 @@ from bot.domain.profiles import Kind
 from bot.domain.text_limits import LIMIT
 from bot.domain.votes.endorsements import Subject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts.calls import is_for_everybody
 from bot.facts.endorsements import find_endorsement, is_endorsing, keep_endorsed
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
@@ -202,6 +203,8 @@ def _describe_call(
     tx: Transaction, piece: Piece, call: Call, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
     group = tx.groups.get(call.group_id).name_in(l10n.language)
+    if is_for_everybody(tx, call.group_id):
+        group = l10n.words("All members")
     excerpt = _mark_matches(call.topic or calls.name_call(tx, call, l10n), terms)
     state = l10n.say("This call is cancelled.") if call.cancelled_at else ()
     return Hit(piece, l10n.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)

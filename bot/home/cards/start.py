@@ -14,7 +14,7 @@ from bot.facts.page_parts import render_part
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_organisation
 from bot.facts.to_do import list_waiting_votes
 from bot.facts.update_buttons import offer_update
-from bot.groups.cards import joining
+from bot.groups.cards import calls, joining
 from bot.groups.cards.update_lists import PAGE, point_at, render_list
 from bot.home.cards.to_do import render_duty
 from bot.meetings.cards import meetings
@@ -46,6 +46,7 @@ def render_start(
         Divider(),
         *render_part(lambda: _render_groups(tx, member, l10n, url), []),
         *render_part(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
+        *render_part(lambda: _render_call_for_everybody(tx, l10n), []),
     ]
     meeting = tx.meetings.next()
     if meeting:
@@ -84,6 +85,18 @@ def _render_news(tx: Transaction, member: Member, l10n: Localizer, url: str) -> 
         *writing,
         *(news or [l10n.text("No updates yet.")]),
         *older,
+    ]
+
+
+def _render_call_for_everybody(tx: Transaction, l10n: Localizer) -> list[Element]:
+    call = tx.calls.get_next(tx.groups.plenary.id)
+    if call is None:
+        return []
+    return [
+        Divider(),
+        l10n.paragraph(calls.name_call(tx, call, l10n), style=Style.HEADING),
+        calls.describe_call(calls.omit_title(tx, call), l10n),
+        Actions((l10n.button("See calls", "calls"),)),
     ]
 
 

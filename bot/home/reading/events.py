@@ -7,10 +7,10 @@ from datetime import datetime, timedelta
 from functools import cached_property
 from typing import Literal
 
-from bot.commands.params import list_own_groups
 from bot.domain.groups.calls import Call
 from bot.domain.instants import to_local
 from bot.domain.spelling import fold_text
+from bot.facts.calls import list_call_group_ids
 from bot.groups.later_calls import list_later_calls, write_call
 from bot.reading.dates import TypedDates
 from bot.reading.line import Line
@@ -61,9 +61,10 @@ class Events:
         """The coming calls, and those on the line's day, also if they are not planned yet."""
         tx = self._ctx.tx
         named = {group.value for group in self._line.groups}
-        group_ids = [group.id for group in tx.groups.all() if group.slug in named] or list_own_groups(
-            self._ctx
-        )
+        named_ids = {group.id for group in tx.groups.all() if group.slug in named}
+        group_ids = named_ids or list_call_group_ids(tx, self._ctx.member)
+        if self._says_meeting:  # a call for all members is no meeting
+            group_ids = group_ids - {tx.groups.plenary.id}
         coming = [*tx.calls.list_coming(group_ids)]
         every = (*coming, *list_later_calls(tx, group_ids)) if self._dates.day else ()
         return coming, [call for call in every if self._write_day(call.starts_at) == self._dates.day]

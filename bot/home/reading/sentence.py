@@ -9,7 +9,9 @@ from bot.commands.params import list_own_groups
 from bot.domain.spelling import fold_text
 from bot.domain.titled_links import TITLED_LINK
 from bot.domain.typed_words import split_texts
+from bot.facts.calls import is_for_everybody
 from bot.facts.groups import list_postable_groups
+from bot.groups.cards.calls import name_call
 from bot.home.reading.events import Events, locate_event, pair_words
 from bot.home.reading.narrowing import narrow_ranking
 from bot.reading.dates import TypedDates
@@ -141,6 +143,8 @@ class Sentence:
             self.labels.setdefault(
                 "group", ctx.tx.groups.get(self.events.call.group_id).name_in(ctx.language)
             )
+            if is_for_everybody(ctx.tx, self.events.call.group_id):
+                self.labels["call"] = name_call(ctx.tx, self.events.call, ctx.l10n)
         if as_call:
             calls = pair_words(self.line)
             self._words = [calls.get(word, word) for word in self._words]

@@ -9,6 +9,7 @@ from bot.domain.calendar_events import Event
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session, list_places
 from bot.domain.people.people import Member
+from bot.facts.calls import list_call_group_ids
 from bot.facts.meetings import has_declined, number_sessions, read_meeting
 from bot.facts.to_do import list_own_actions, list_own_votes
 from bot.facts.votes import list_extensions
@@ -42,7 +43,7 @@ def list_own(tx: Transaction, member: Member, l10n: Localizer, url: str, *, sees
         if not has_declined(tx, meeting, member)
         for event in list_events(tx, meeting, l10n, url, link=True)
     ]
-    groups = tx.memberships.list_group_ids(member.id)
+    groups = list_call_group_ids(tx, member)
     events += [calls.build_event(tx, call, l10n, url) for call in tx.calls.list_recent(groups, tx.now - KEPT)]
     return [*events, *_list_votes(tx, member, l10n, url), *_list_actions(tx, member, l10n, url)]
 

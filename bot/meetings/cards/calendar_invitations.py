@@ -9,6 +9,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
+from bot.facts.calls import is_for_everybody
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls
 from bot.meetings.calendar_entries import Difference
@@ -42,7 +43,11 @@ def _build_session_event(tx: Transaction, session: Session, l10n: Localizer, url
 
 
 def _name_removed(tx: Transaction, entry: CalendarEntry, member: Member, l10n: Localizer, url: str) -> str:
-    """Somebody who has left does not get a session's title, because it may be new to them."""
+    """Somebody who has left does not get an event's title, because it may be new to them."""
+    if entry.group_id and is_for_everybody(tx, entry.group_id):
+        recent = tx.calls.list_recent([entry.group_id], tx.now) if member.is_in_community else ()
+        names = (calls.name_call(tx, call, l10n) for call in recent if call.uid == entry.uid)
+        return next(names, l10n.words("Call for all members"))
     if entry.group_id:
         return l10n.words("{group} call", group=tx.groups.get(entry.group_id))
     if member.is_in_community and (session := tx.sessions.find_by_uid(entry.uid)):
@@ -102,7 +107,7 @@ def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
         return l10n.text("Before, it was {was}.", was=before.starts_at)
     if before.ends_at != entry.ends_at:
         return l10n.text("Before, it ended {was}.", was=before.ends_at)
-    if isinstance(difference.subject, Call):
+    if isinstance(difference.subject, Call) and not difference.subject.place:
         has_link = l10n.text("The link to join is new.")
         return has_link if difference.subject.link else l10n.text("The link to join has been removed.")
     return l10n.text("The place or the link has changed.")

@@ -357,3 +357,14 @@ def test_a_public_token_gets_only_the_endorsed_version_of_an_output(api_site: We
         ("draft.pdf", "shared-not-endorsed"),
     ]
     assert [get(api_site, f"files/{number}", "public").status for number in (1, 2, 3)] == [403, 200, 403]
+
+
+def test_a_call_for_all_members_has_its_place(site: Website) -> None:
+    site.run(prepare_site)
+    secretary = site.member(SECRETARY)
+    question = secretary.says("call everybody Friday 19:00 “Rehearsal” place The Old Mill")
+    secretary.press(question, "Plan the call")
+
+    call = next(one for one in every(site, "calls") if one["topic"] == "Rehearsal")
+
+    assert (call["place"], call["online_url"]) == ("The Old Mill", None)
