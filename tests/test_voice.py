@@ -33,7 +33,9 @@ ELIDED = re.compile(
     r"|tenant|unit|workspace)}"
 )
 LONGEST_BUTTON = 20
-ALONE = frozenset({"Write to the secretariat", "No reminders of these calls"})
+ALONE = frozenset(
+    {"Write to the secretariat", "No reminders of these calls", "Remind those who have not answered"}
+)
 """Longer labels, of buttons that come last and may take a line of their own."""
 BUTTONS = frozenset({"Button", "button", "offering"})
 """Functions whose first argument is the label of a button."""

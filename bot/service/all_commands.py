@@ -102,7 +102,7 @@ from bot.people.commands import (
     workspaces,
 )
 from bot.phrases import Localizer
-from bot.prompts.commands import desk, invite_all, nudge, reminders, send_briefing
+from bot.prompts.commands import desk, invite_all, nudge, remind_once, reminders, send_briefing
 from bot.tools.commands import tools
 from bot.votes.commands import (
     ballot_forms,
@@ -144,7 +144,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         elections, club_elections, nominations, candidacies,
         closing, extending, resuming, ties, challenges, recusing,
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
-        community_settings, meeting_settings, reminders,
+        community_settings, meeting_settings, reminders, remind_once,
         leaving, absences, mail, closed_accounts, accounts, delegates, handover, invitations, workspaces,
         organisation_import, own_data, tools, seats, why, sign_ups, joining, links, claims, directory,
         file_removal, files,

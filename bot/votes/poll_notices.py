@@ -1,4 +1,4 @@
-"""Private messages about a group's poll: its question, and the date that it has found."""
+"""Private messages about a group's poll: its question, a reminder, and the date that it has found."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from dataclasses import replace
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.votes.quick_polls import POLL_OPENED_KIND, QuickPoll
+from bot.domain.votes.quick_polls import POLL_OPENED_KIND, POLL_REMINDER_KIND, QuickPoll
 from bot.facts.groups import is_in_poll
 from bot.facts.prompts import NEWS_FOR
 from bot.notifications.notification import Notification, RenderContext
-from bot.notifications.options import Timing
+from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Text
@@ -35,10 +35,8 @@ class PollNotice(Notification):
         return replace(render_private(ctx.tx, poll, ctx.l10n, ctx.reader.id), own=None)
 
 
-class PollOpened(PollNotice):
-    """Asks the people outside a group's channels, until they have answered or the poll closes."""
-
-    name = POLL_OPENED_KIND
+class PollRequest(PollNotice):
+    """Asks somebody to answer, until they have done so or the poll closes."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         poll = ctx.tx.quick_polls.get(self.poll_id)
@@ -62,9 +60,32 @@ class PollOpened(PollNotice):
             return ctx.l10n.text("You are in {group}, which is looking for a date.", group=group)
         return ctx.l10n.text("This poll asks everybody in {group}.", group=group)
 
+
+class PollOpened(PollRequest):
+    """Asks the people outside a group's channels."""
+
+    name = POLL_OPENED_KIND
+
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
         return (expect(expect(tx.quick_polls.get(subject_id)).group_id),)
+
+
+class PollReminder(PollRequest):
+    """The one reminder that a poll's author can send, also to the people in its channels."""
+
+    name = POLL_REMINDER_KIND
+    audience = Audience(if_away=IfAway.SKIP)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        card = super().render(ctx)
+        return card and replace(card, title=ctx.l10n.words("Reminder: {question}", question=card.title))
+
+    def explain(self, ctx: RenderContext) -> Text:
+        author = ctx.tx.people.member(expect(ctx.tx.quick_polls.get(self.poll_id)).asker_id)
+        return ctx.l10n.text(
+            "{person} has reminded everybody who had not answered this poll.", person=author.name
+        )
 
 
 class DatePollClosed(PollNotice):

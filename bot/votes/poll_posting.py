@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.commands.context import Context
-from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
@@ -17,7 +16,8 @@ from bot.requests import Reply
 from bot.views import Strong, Text
 from bot.votes.cards.poll_options import name_options
 from bot.votes.cards.quick_polls import is_in_channel, render_poll
-from bot.votes.poll_notices import PollOpened
+from bot.votes.poll_notices import PollOpened, PollReminder
+from bot.votes.poll_rights import sends_messages
 
 
 def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
@@ -26,7 +26,7 @@ def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     channels = ctx.tx.conversations.followers(group.id) if group else ()
     if group is None:
         _preview_poll(ctx, poll, say_seen_here(ctx))
-    elif group.kind is GroupKind.PLENARY and not ctx.is_allowed(Action.ADMINISTER):
+    elif not sends_messages(ctx.tx, poll, ctx.member):
         _preview_poll(ctx, poll, _say_seen_without_messages(ctx, poll))
     else:
         _send_poll(ctx, poll, group)
@@ -86,7 +86,8 @@ def check_daily_limit(ctx: Context) -> None:
     since = ctx.now - BETWEEN_SENDINGS
     asked = ctx.tx.quick_polls.list_asked(ctx.member.id, BEGINNING_OF_TIME)
     recent = (poll for poll in asked if poll.group_id is not None and poll.closes_at > since)
-    starts = (ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) for poll in recent)
+    kinds = (PollOpened.name, PollReminder.name)
+    starts = (ctx.tx.deliveries.find_first_planned(kinds, poll.id) for poll in recent)
     latest = max((start for start in starts if start), default=since)
     if latest <= since:
         return

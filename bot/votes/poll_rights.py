@@ -1,4 +1,4 @@
-"""Who may close, delete or reopen a quick poll."""
+"""Who may close, delete or reopen a quick poll, or remind people of it."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from bot.domain.groups.groups import require_active
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.votes.quick_polls import QuickPoll
+from bot.domain.votes.quick_polls import POLL_REMINDER_KIND, QuickPoll
 from bot.ports import Transaction
 
 
@@ -32,6 +32,32 @@ def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, la
 def may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
     try:
         check_may_reopen(tx, poll, member, "")
+    except Refusal:
+        return False
+    return True
+
+
+def sends_messages(tx: Transaction, poll: QuickPoll, author: Member) -> bool:
+    """Whether a poll may send private messages. Only a secretary can write to all members."""
+    if poll.group_id == tx.groups.plenary.id:
+        return has_right(tx, author, Action.ADMINISTER)
+    return poll.group_id is not None
+
+
+def check_may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> None:
+    """Refuses unless the member may remind those who have not answered an open poll."""
+    if member.id != poll.asker_id:
+        author = tx.people.member(poll.asker_id).name
+        raise Refusal("Only {person} can send a reminder of this poll.", person=author)
+    if not sends_messages(tx, poll, member):
+        raise Refusal("This poll sends no private messages, so it has no reminder.")
+    if tx.deliveries.find_first_planned([POLL_REMINDER_KIND], poll.id):
+        raise Refusal("The reminder was already sent.", remedy="You can do this once.")
+
+
+def may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
+    try:
+        check_may_remind(tx, poll, member)
     except Refusal:
         return False
     return True

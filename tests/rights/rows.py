@@ -70,7 +70,15 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "answer": {"-": Row((str(world.poll), "1"), EVERYONE)},
         **{
             command: {"-": Row((str(world.poll),), EVERYONE)}
-            for command in ("unanswer", "answers", "editpoll", "endpoll", "deletepoll", "repoll")
+            for command in (
+                "unanswer",
+                "answers",
+                "editpoll",
+                "endpoll",
+                "deletepoll",
+                "repoll",
+                "remindpoll",
+            )
         },
         "addoption": {"-": Row((str(world.poll), "White"), EVERYONE)},
         "reopenpoll": {"-": Row((str(world.poll), "closes", "in 2d"), EVERYONE)},
@@ -456,6 +464,10 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "-": Row((str(votes["plenary"]), "upheld", "The roll is wrong."), frozenset({"body-chair"}))
         },
         "desk": {"-": Row((), frozenset({"secretary"}))},
+        "remindvote": {
+            "group": Row((str(votes["training"]),), leads["training"]),
+            "plenary": Row((str(votes["plenary"]),), frozenset({"secretary"})),
+        },
         "nudge": {"-": Row((), frozenset({"secretary"}))},
         "brief": {"-": Row(("1",), frozenset({"secretary"}))},
         "tools": {"-": Row((), frozenset({"secretary"}))},

@@ -36,6 +36,7 @@ from bot.votes.cards import (
 )
 from bot.votes.cards.officers import offer_challenge
 from bot.votes.cards.version_files import hide_members_files
+from bot.votes.lead_reminders import offer_lead_reminder
 from bot.votes.remarks import find_who_may_comment
 
 
@@ -62,6 +63,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
             "title": questions.name_vote_with_group(tx, vote, visit.l10n),
             "panel": build_panel(tx, vote, visit),
             "discussion": _build_discussion(tx, vote, visit),
+            "remind": offer_lead_reminder(tx, vote, visit.find_asker(tx), visit.l10n),
         }
     is_counted = vote.state in COUNTED_STATES
     card = (result_sheet.render_sheet if is_counted else votes.render_vote)(tx, vote, visit.l10n, HERE)

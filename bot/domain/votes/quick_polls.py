@@ -26,6 +26,7 @@ BETWEEN_SENDINGS = timedelta(days=1)
 
 POLL_OPENED_KIND = "date-asked"
 """The stored name of the private message that asks a poll, whatever its options are."""
+POLL_REMINDER_KIND = "poll-reminder"
 
 REMOVED = ""
 """Takes the place of a removed option, so that the others keep their numbers."""

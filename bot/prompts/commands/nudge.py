@@ -14,6 +14,7 @@ from bot.domain.policy import Action
 from bot.domain.prompts.arrivals import Arrival
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
+from bot.facts.votes import list_open_votes
 from bot.people.cards.unreachable import CUT_OFF, Lost
 from bot.people.unreachable import select_unreached
 from bot.ports.outgoing import PlannedPrompt
@@ -24,6 +25,7 @@ from bot.prompts.kinds import REMINDERS
 from bot.prompts.planning import list_reminders
 from bot.requests import Reply
 from bot.views import plain
+from bot.votes.lead_reminders import offer_lead_reminder
 from bot.votes.lookup import find_vote
 
 router = Router()
@@ -47,7 +49,15 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
 
 
 def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
-    return refusal.offer("Who has not voted", "votes", "missing") if ctx.is_allowed(Action.SEE) else refusal
+    """A lead is also offered their own reminder."""
+    if not ctx.is_allowed(Action.SEE):
+        return refusal
+    refusal.offer("Who has not voted", "votes", "missing")
+    own = [vote for vote in list_open_votes(ctx.tx) if offer_lead_reminder(ctx.tx, vote, ctx.actor, ctx.l10n)]
+    if own:
+        number = [str(own[0].id)] if len(own) == 1 else []
+        refusal.offer("Remind those who have not answered", "remindvote", *number)
+    return refusal
 
 
 @router.command(
@@ -65,6 +75,7 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
     helps=_offer_missing,
     title="Send reminders",
     submit="Send reminders",
+    labels=("Remind those who have not answered",),
 )
 def nudge(ctx: Context) -> Reply:
     planned = ctx.prepared if isinstance(ctx.prepared, Nudge) else _calculate_nudge(ctx)

@@ -34,7 +34,14 @@ def read_numbered_poll(line: Line) -> Intent | None:
         return Intent("addoption", Args.from_names({"poll": str(number), "option": rest}))
     if verb in ("extend", "reopen"):
         return _read_new_deadline(verb, number, rest, line)
+    if verb == "remind" and _is_own_group_poll(number, line):
+        return Intent("remindpoll", Args.from_names({"poll": str(number)}))
     return Intent("answers", Args.from_names({"poll": str(number), "own": "own"}), is_certain=True)
+
+
+def _is_own_group_poll(number: int, line: Line) -> bool:
+    poll = line.ctx.tx.quick_polls.get(number)
+    return poll is not None and poll.group_id is not None and poll.asker_id == line.ctx.member.id
 
 
 def _read_opening(words: Args, line: Line) -> tuple[str, int, int]:

@@ -10,7 +10,7 @@ from bot.commands.access import Asker
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.people.people import Member
 from bot.domain.votes.drafts import split_link
-from bot.domain.votes.quick_polls import MOST_OPTIONS, POLL_OPENED_KIND, QuickPoll, Tally
+from bot.domain.votes.quick_polls import MOST_OPTIONS, POLL_OPENED_KIND, POLL_REMINDER_KIND, QuickPoll, Tally
 from bot.facts.people import add_via, say_via
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -18,7 +18,7 @@ from bot.votes.cards.poll_options import join_spans, name_addition, name_options
 from bot.votes.cards.poll_results import may_plan, offer_call_after_poll, render_result
 from bot.votes.cards.questions import render_link
 from bot.votes.new_votes import list_askable_groups
-from bot.votes.poll_rights import may_end_poll, may_reopen
+from bot.votes.poll_rights import may_end_poll, may_remind, may_reopen
 
 
 def render_poll(
@@ -49,6 +49,8 @@ def _render_open(
     yield views.Actions(buttons)
     if reader and (numbers := tx.quick_polls.get_answer(poll.id, reader.id)):
         yield from render_choice(poll, numbers, reader, l10n)
+    if reminder := offer_reminder(tx, poll, reader, l10n):
+        yield views.Actions(reminder)
 
 
 def _render_closed(
@@ -116,6 +118,15 @@ def render_answers(tx: Transaction, poll: QuickPoll, zone: str, l10n: Localizer)
     return l10n.card(title, l10n.fields(pairs))
 
 
+def offer_reminder(
+    tx: Transaction, poll: QuickPoll, reader: Member | None, l10n: Localizer
+) -> tuple[views.Button, ...]:
+    """Only the author's own views have this button, because the menu of a shared card is full."""
+    if reader is None or not poll.is_open(tx.now) or not may_remind(tx, poll, reader):
+        return ()
+    return (l10n.button("Remind those who have not answered", "remindpoll", str(poll.id)),)
+
+
 def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool:
     if poll.dates or poll.group_id is None:
         return not poll.dates
@@ -166,7 +177,8 @@ def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Localizer)
     if poll.group_id is None:
         return l10n.say("{person} asks", person=asker)
     group = tx.groups.get(poll.group_id).name_in(l10n.language)
-    if is_in_channel(tx, poll) or tx.deliveries.find_first_planned([POLL_OPENED_KIND], poll.id):
+    private_kinds = (POLL_OPENED_KIND, POLL_REMINDER_KIND)
+    if is_in_channel(tx, poll) or tx.deliveries.find_first_planned(private_kinds, poll.id):
         return l10n.say("{person} asks {group}", person=asker, group=group)
     return l10n.say("{person} asks {group}, on the web only", person=asker, group=group)
 

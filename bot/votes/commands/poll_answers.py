@@ -16,7 +16,7 @@ from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.views import Card
 from bot.votes.cards.poll_options import render_note
-from bot.votes.cards.quick_polls import render_answers, render_poll, render_private
+from bot.votes.cards.quick_polls import offer_reminder, render_answers, render_poll, render_private
 from bot.votes.commands.quick_polls import check_may_ask, find_conversation, list_just_asked
 from bot.votes.poll_posting import post_poll
 
@@ -221,7 +221,8 @@ def answers(ctx: Context) -> Reply:
     if "own" in ctx.values:
         card = _render_own_view(ctx, poll)
     else:
-        card = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
+        names = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
+        card = ctx.l10n.card(names.title, *names.body, *offer_reminder(ctx.tx, poll, ctx.member, ctx.l10n))
     return Reply(card, quotes=Key.POLL.of(poll.id))
 
 

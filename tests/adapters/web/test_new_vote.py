@@ -128,6 +128,8 @@ def test_a_member_asks_a_group_after_a_preview_and_everybody_answers_once(prepar
     asked = asker.press(preview, "Post it")
     assert "Which day?" in asked.text
 
+    assert "Remind those who have not answered" in asker.get("/chat").text
+
     for day in ("Mon", "Fri", "Fri"):
         lead.press(lead.get("/chat"), day)
     answered = asker.press(asker.get("/chat"), "Mon")
@@ -188,6 +190,20 @@ def test_naming_what_is_to_be_endorsed_is_enough_for_its_rules(prepared_site: We
     (vote,) = asking(prepared_site, question)
     assert (vote.rule.profile, vote.rule.subject) == ("endorsement", "mandate:training:1")
     assert "Opens " in preview.text
+
+
+def test_the_page_of_a_groups_vote_lets_its_lead_send_a_reminder(prepared_site: Website) -> None:
+    lead = prepared_site.member(LEAD)
+    question = "Remind them?"
+    preview = lead.fills(
+        lead.get("/start/decide?group=training"), "question", group="training", question=question
+    )
+    opened = lead.press(preview, "Open the vote")
+    (vote,) = asking(prepared_site, question)
+    label = "Remind those who have not answered"
+
+    assert label in lead.get(f"/votes/{vote.id}").text, opened.text
+    assert label not in prepared_site.member(MEMBER).get(f"/votes/{vote.id}").text
 
 
 def test_a_form_sent_twice_makes_one_draft(prepared_site: Website) -> None:

@@ -1,0 +1,166 @@
+"""A poll's author, or the lead of a group that votes, can once remind those who have not answered."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import datetime
+
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key
+from bot.domain.policy import Action, Target
+from bot.domain.profiles import Secrecy
+from bot.domain.refusal import Refusal
+from bot.domain.votes.quick_polls import QuickPoll
+from bot.domain.votes.rights import MAY_OPEN
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts.groups import list_polled_ids
+from bot.facts.votes import lock_vote
+from bot.notifications.notification import Notification
+from bot.notifications.reach import find_reach, render_reach
+from bot.ports.outgoing import PromptState
+from bot.prompts.planning import list_reminders
+from bot.requests import Reply
+from bot.views import Strong, Text
+from bot.votes.cards.questions import name_question
+from bot.votes.choosers import choose_vote
+from bot.votes.commands.poll_answers import POLL, describe_poll, find_open_poll, list_latest_polls
+from bot.votes.commands.quick_polls import check_may_ask
+from bot.votes.lead_reminders import BY_LEAD, check_lead_can_remind
+from bot.votes.lookup import find_vote
+from bot.votes.poll_notices import PollOpened, PollReminder
+from bot.votes.poll_posting import check_daily_limit
+from bot.votes.poll_rights import check_may_remind, may_remind
+from bot.votes.reminders import VoteReminder, list_in_session
+
+router = Router()
+
+
+def _list_remindable(ctx: Context) -> list[tuple[str, str]]:
+    polls = (poll for poll in list_latest_polls(ctx) if poll.is_open(ctx.now))
+    return [describe_poll(poll) for poll in polls if may_remind(ctx.tx, poll, ctx.member)]
+
+
+def _find_poll(ctx: Context) -> QuickPoll:
+    ctx.tx.quick_polls.lock(ctx.number("poll"))
+    poll = find_open_poll(ctx)
+    check_may_remind(ctx.tx, poll, ctx.member)
+    check_may_ask(ctx, ctx.tx.groups.get(expect(poll.group_id)))
+    return poll
+
+
+@router.command(
+    "remindpoll",
+    Action.BASICS,
+    summary="Remind those who have not answered a poll of yours",
+    example="remindpoll 3",
+    params=(replace(POLL, options=_list_remindable),),
+    title="Send reminders",
+    hidden=True,
+    never_asks=True,
+    requires=_find_poll,
+)
+def remind_of_poll(ctx: Context) -> Reply:
+    poll = _find_poll(ctx)
+    people = _list_silent(ctx, poll)
+    if not people:
+        raise Refusal(
+            "There is nobody to remind now.",
+            remedy="Everybody has answered, has paused reminders, or will get the poll soon.",
+        )
+    if ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) is None:
+        check_daily_limit(ctx)  # these are the poll's first private messages
+    readers = _say_readers(ctx, PollReminder, people, poll.closes_at, is_secret=poll.anonymous)
+    key = Key.POLL.of(poll.id)
+    _confirm(ctx, ctx.l10n.paragraph(Strong(poll.question)), readers, quotes=key)
+    PollReminder(poll.id).send(ctx.tx, people, key=join_key(key, "reminded"), deadline=poll.closes_at)
+    show = ctx.button("Show the poll", "answers", str(poll.id), "own")
+    return ctx.show(ctx.l10n.words("Reminders sent"), readers, show)
+
+
+def _list_silent(ctx: Context, poll: QuickPoll) -> set[int]:
+    """The people who have not answered, unless they have paused reminders or the poll is on its way."""
+    tx = ctx.tx
+    first_messages = tx.deliveries.list_about([PollOpened.name], poll.id)
+    awaiting = {planned.prompt.member_id for planned in first_messages if planned.fate is PromptState.NEW}
+    asked = list_polled_ids(tx, tx.groups.get(expect(poll.group_id))) - {poll.asker_id}
+    silent = tx.people.list_by_ids(asked - tx.quick_polls.answers(poll.id).keys() - awaiting)
+    return {member.id for member in silent if (member.snoozed_until or ctx.now) <= ctx.now}
+
+
+def _find_vote(ctx: Context) -> Vote:
+    vote = find_vote(ctx)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=vote.group_id))
+    locked = lock_vote(ctx.tx, vote.id)
+    check_lead_can_remind(ctx.tx, locked)
+    return locked
+
+
+@router.command(
+    "remindvote",
+    Action.RUN_GROUP,
+    Action.OPEN_GROUP_VOTE,
+    summary="Remind those who have not voted in your group’s vote",
+    example="remindvote 12",
+    params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN),),
+    title="Send reminders",
+    hidden=True,
+    never_asks=True,
+    requires=_find_vote,
+)
+def remind_of_vote(ctx: Context) -> Reply:
+    """These are the reminders of the secretariat's `nudge`, under keys that show who has sent them."""
+    vote = _find_vote(ctx)
+    reminders = [
+        one for one in list_reminders(ctx.tx, VoteReminder, vote.id) if one.member_id != ctx.member.id
+    ]
+    if not reminders:
+        raise Refusal(
+            "There is nobody to remind now.",
+            remedy="Everybody is done, or was reminded in the last 24 hours.",
+        )
+    readers = _say_readers(
+        ctx,
+        VoteReminder,
+        {expect(reminder.member_id) for reminder in reminders},
+        vote.closes_at,
+        is_secret=vote.rule.secrecy is not Secrecy.OPEN,
+        awake=list_in_session(ctx.tx, vote.id),
+    )
+    _confirm(ctx, ctx.l10n.paragraph(Strong(name_question(vote.rule, ctx.l10n))), readers)
+    ctx.tx.deliveries.plan([replace(one, key=join_key(BY_LEAD, one.key)) for one in reminders])
+    return ctx.show(ctx.l10n.words("Reminders sent"), readers, ctx.button("Details", "vote", str(vote.id)))
+
+
+def _say_readers(
+    ctx: Context,
+    kind: type[Notification],
+    people: Collection[int],
+    deadline: datetime,
+    *,
+    is_secret: bool,
+    awake: Collection[int] = (),
+) -> Text | None:
+    """A secret question gets no numbers: a time zone or an unreachable person would show who is left."""
+    if is_secret:
+        return ctx.muted(
+            "Those whom I can reach get one reminder, in their daytime. You will not see who they are."
+        )
+    reach = find_reach(ctx.tx, kind, people, None, deadline=deadline, mails=ctx.mails, awake=awake)
+    if not reach.arrivals:
+        raise Refusal("I cannot reach those who have not answered.", remedy="Ask them in another way.")
+    return render_reach(reach, ctx.l10n, ctx.member.zone, has_names=False)
+
+
+def _confirm(ctx: Context, question: Text, readers: Text | None, quotes: str = "") -> None:
+    """Call it before the reminders are planned, or the preview would list their readers."""
+    ctx.confirm(
+        ctx.l10n.words("Remind those who have not answered?"),
+        question,
+        readers,
+        ctx.muted("You can do this once."),
+        yes=ctx.l10n.words("Send reminders"),
+        quotes=quotes,
+    )

@@ -1,0 +1,36 @@
+"""Whether a group's lead can still send their one reminder about a vote."""
+
+from __future__ import annotations
+
+from bot.domain.policy import Actor
+from bot.domain.profiles import Kind
+from bot.domain.refusal import Refusal
+from bot.domain.votes.votes import Vote
+from bot.facts.votes import is_open
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Button
+from bot.votes.reminders import VoteReminder
+
+BY_LEAD = "nudge-by-lead"
+"""How the keys of these reminders begin in the outbox."""
+
+
+def check_lead_can_remind(tx: Transaction, vote: Vote) -> None:
+    if not is_open(tx, vote):
+        raise Refusal("Vote {number} is not open.", number=vote.id)
+    if vote.rule.kind is Kind.CONSENSUS:
+        raise Refusal("Nobody has to answer a consensus call, so there is nobody to remind.")
+    if tx.deliveries.find_first_planned([VoteReminder.name], vote.id, BY_LEAD):
+        raise Refusal("The reminder was already sent.", remedy="You can do this once.")
+
+
+def offer_lead_reminder(tx: Transaction, vote: Vote, actor: Actor, l10n: Localizer) -> tuple[Button, ...]:
+    """The button for a lead of the vote's group, while they can use it."""
+    if vote.group_id not in actor.leads:
+        return ()
+    try:
+        check_lead_can_remind(tx, vote)
+    except Refusal:
+        return ()
+    return (l10n.button("Remind those who have not answered", "remindvote", str(vote.id)),)
