@@ -120,7 +120,7 @@ from bot.votes.cards.officers import (
 from bot.votes.cards.result_notices import OwnVoteResult, VoteResult
 from bot.votes.cards.version_choice import NewerVersionPublished
 from bot.votes.group_notices import GroupVoteOpened
-from bot.votes.poll_notices import DatePollClosed, PollOpened, PollReminder
+from bot.votes.poll_notices import DatePollClosed, PollCorrected, PollOpened, PollReminder
 from bot.votes.reminders import VoteOpened, VoteReminder
 
 REMINDER_KINDS: tuple[type[Reminder], ...] = (
@@ -223,6 +223,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     OrganisationUnrepresented,
     OwnVoteResult,
     PersonLeft,
+    PollCorrected,
     PollOpened,
     PollReminder,
     PublishMinutesNotice,

@@ -1,9 +1,10 @@
-"""Private messages about a group's poll: its question, a reminder, and the date that it has found."""
+"""Private messages about a group's poll: its question, a reminder, a correction, and the chosen date."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
+from datetime import datetime
 
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
@@ -88,6 +89,28 @@ class PollReminder(PollRequest):
         )
 
 
+class PollCorrected(PollNotice):
+    """Sends a changed poll to somebody whose email is out of date, also if they have answered."""
+
+    name = "poll-corrected"
+    reason = gettext_noop("You got this poll by email before it changed.")
+
+    edits: int
+    """how often the poll had been edited when this was planned"""
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        poll = ctx.tx.quick_polls.get(self.poll_id)
+        card = self._render_poll(ctx) if poll and poll.is_open(ctx.tx.now) else None
+        if card is None:
+            return None
+        note = ctx.l10n.text("This replaces the text that you got earlier.")
+        title = ctx.l10n.words("Correction: {title}", title=card.title)
+        return replace(card, title=title, body=(note, *card.body))
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return self._render_poll(ctx)
+
+
 class DatePollClosed(PollNotice):
     """Tells the person who asked for a date the result, when the time has run out."""
 
@@ -101,6 +124,11 @@ class DatePollClosed(PollNotice):
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return self._render_poll(ctx)
+
+
+def find_mail_times(tx: Transaction, poll_id: int) -> Mapping[int, datetime]:
+    """The members who got a poll by email, each with the time of their latest."""
+    return tx.messages.find_mail_times((PollOpened.name, PollReminder.name, PollCorrected.name), poll_id)
 
 
 def tell_date(tx: Transaction, poll: QuickPoll) -> None:

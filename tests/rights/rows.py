@@ -78,6 +78,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "deletepoll",
                 "repoll",
                 "remindpoll",
+                "correctpoll",
             )
         },
         "addoption": {"-": Row((str(world.poll), "White"), EVERYONE)},

@@ -19,6 +19,7 @@ from bot.views import Form, Strong
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.poll_options import name_options
 from bot.votes.commands.poll_answers import POLL, describe_poll, find_open_poll, list_latest_polls
+from bot.votes.commands.poll_corrections import EDITED_EVENT, offer_correction
 from bot.votes.date_options import write_instants
 
 router = Router()
@@ -88,9 +89,13 @@ def add_option(ctx: Context) -> Reply:
             raise Refusal("The poll already has this option.")
     number = len(poll.options)
     ctx.tx.quick_polls.change(poll)
-    if ctx.member.id != poll.asker_id:
+    is_by_author = ctx.member.id == poll.asker_id
+    if is_by_author:
+        ctx.log(EDITED_EVENT, Key.POLL.of(poll.id))
+    else:
         ctx.tx.quick_polls.note_addition(poll.id, number, None if poll.anonymous else ctx.member.id)
     option = name_options(poll, ctx.l10n, ctx.member.zone)[number]
     body = (ctx.l10n.paragraph(Strong(poll.question)), ctx.l10n.paragraph(option))
     ctx.propose(ctx.l10n.words("Add this option?"), *body, yes=ctx.l10n.words("Add option"))
-    return ctx.show(ctx.l10n.words("Option added"), *body, quotes=Key.POLL.of(poll.id))
+    correction = offer_correction(ctx, poll) if is_by_author else ()
+    return ctx.show(ctx.l10n.words("Option added"), *body, *correction, quotes=Key.POLL.of(poll.id))

@@ -84,6 +84,17 @@ def find_open_poll(ctx: Context) -> QuickPoll:
     return poll
 
 
+def find_editable_poll(ctx: Context) -> QuickPoll:
+    ctx.authorise(Action.BASICS)
+    ctx.tx.quick_polls.lock(ctx.number("poll"))
+    poll = find_open_poll(ctx)
+    if poll.asker_id != ctx.member.id:
+        raise Refusal("Only {person} can edit this poll.", person=ctx.tx.people.member(poll.asker_id).name)
+    if poll.group_id is not None:
+        check_may_ask(ctx, ctx.tx.groups.get(poll.group_id))
+    return poll
+
+
 def _refuse_closed(ctx: Context, poll: QuickPoll) -> None:
     if not poll.is_open(ctx.now):
         raise Refusal("This poll is closed.")

@@ -16,17 +16,17 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, name_parameter, phrase
 from bot.domain.spelling import read_number
 from bot.domain.votes.quick_polls import QuickPoll, check_options, remove_options
-from bot.facts.addresses import reads_in_chat
 from bot.requests import Reply
 from bot.views import Element, Form, Strong, Style
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.poll_options import name_addition, name_options
 from bot.votes.commands.motions import CLOSES, OPTIONS, QUESTION, read_question
 from bot.votes.commands.poll_additions import add_typed_options
-from bot.votes.commands.poll_answers import POLL, describe_poll, find_open_poll, list_latest_polls
-from bot.votes.commands.quick_polls import ADDITIONS, check_may_ask, read_close
+from bot.votes.commands.poll_answers import POLL, describe_poll, find_editable_poll, list_latest_polls
+from bot.votes.commands.poll_corrections import EDITED_EVENT, offer_correction
+from bot.votes.commands.quick_polls import ADDITIONS, read_close
 from bot.votes.date_options import write_instants
-from bot.votes.poll_notices import PollOpened
+from bot.votes.poll_notices import find_mail_times
 from bot.votes.poll_posting import plan_close
 
 router = Router()
@@ -38,7 +38,7 @@ def _list_editable(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _list_additions(ctx: Context) -> list[tuple[str, str]]:
-    poll = _find_editable(ctx) if "poll" in ctx.values else None
+    poll = find_editable_poll(ctx) if "poll" in ctx.values else None
     if poll is None:
         return []
     names = name_options(poll, ctx.l10n, ctx.member.zone)
@@ -62,17 +62,6 @@ REMOVALS = Param(
 NEW_CLOSE = replace(CLOSES, hint="")
 
 
-def _find_editable(ctx: Context) -> QuickPoll:
-    ctx.authorise(Action.BASICS)
-    ctx.tx.quick_polls.lock(ctx.number("poll"))
-    poll = find_open_poll(ctx)
-    if poll.asker_id != ctx.member.id:
-        raise Refusal("Only {person} can edit this poll.", person=ctx.tx.people.member(poll.asker_id).name)
-    if poll.group_id is not None:
-        check_may_ask(ctx, ctx.tx.groups.get(poll.group_id))
-    return poll
-
-
 def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
     """Why the question and the options can no longer be rewritten; None if they can."""
     remedy = phrase("You can add options, or delete the poll and ask again.")
@@ -85,8 +74,7 @@ def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
 
 def _was_mailed(ctx: Context, poll: QuickPoll) -> bool:
     """The links in a mail name the options by their numbers, and cannot be changed."""
-    readers = ctx.tx.messages.list_readers(PollOpened.list_names(), poll.id)
-    return not all(reads_in_chat(ctx.tx, reader) for reader in ctx.tx.people.list_by_ids(readers))
+    return bool(find_mail_times(ctx.tx, poll.id))
 
 
 def _write_options(ctx: Context, poll: QuickPoll) -> tuple[str, ...]:
@@ -96,7 +84,7 @@ def _write_options(ctx: Context, poll: QuickPoll) -> tuple[str, ...]:
 
 
 def _read_saved(ctx: Context) -> Saved:
-    poll = _find_editable(ctx)
+    poll = find_editable_poll(ctx)
     options = "\n".join(_write_options(ctx, poll))
     closes = write_moment(poll.closes_at, ctx.member.zone)
     additions = ADDITIONS.after if poll.allows_additions else ""
@@ -106,7 +94,7 @@ def _read_saved(ctx: Context) -> Saved:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "poll" not in ctx.values:
         return build_form(ctx, ctx.command, values)
-    poll = _find_editable(ctx)
+    poll = find_editable_poll(ctx)
     question = replace(QUESTION, hint="")
     options = cards.render_options(poll, ctx.l10n)
     inputs = [question, replace(OPTIONS, optional=False, hint=ADDED.hint)]
@@ -134,10 +122,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     stored=_read_saved,
     form=_build_form,
     never_asks=True,
-    requires=_find_editable,
+    requires=find_editable_poll,
 )
 def edit_poll(ctx: Context) -> Reply:
-    before = _find_editable(ctx)
+    before = find_editable_poll(ctx)
     if ctx.values.keys() == {"poll"}:
         return Reply(open_form(ctx, ctx.words))
     question, options = read_question(ctx)
@@ -155,7 +143,7 @@ def edit_poll(ctx: Context) -> Reply:
     has_lost_answer = _move_own_answer(ctx, before, poll)
     ctx.tx.quick_polls.change(poll)
     plan_close(ctx, poll)
-    ctx.log("poll-edited", Key.POLL.of(poll.id))
+    ctx.log(EDITED_EVENT, Key.POLL.of(poll.id))
     body = (
         ctx.l10n.paragraph(Strong(poll.question)),
         cards.render_options(poll, ctx.l10n),
@@ -163,7 +151,9 @@ def edit_poll(ctx: Context) -> Reply:
         ctx.l10n.text("An option that you chose has changed. Answer again.") if has_lost_answer else None,
     )
     ctx.propose(ctx.l10n.words("Change this poll?"), *body, yes=ctx.l10n.words("Save the poll"))
-    return ctx.show(ctx.l10n.words("Poll changed"), *body, quotes=Key.POLL.of(poll.id))
+    is_different = replace(poll, allows_additions=before.allows_additions) != before
+    correction = offer_correction(ctx, poll) if is_different else ()
+    return ctx.show(ctx.l10n.words("Poll changed"), *body, *correction, quotes=Key.POLL.of(poll.id))
 
 
 @name_parameter("options")
