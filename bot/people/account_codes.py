@@ -11,13 +11,13 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import BETWEEN_CODES, CODE_REQUEST, MOST_WRONG_CODES
 from bot.domain.people.people import Identity, Member
 from bot.facts.second_accounts import SecondAccount, find_provable
-from bot.people.signing_in import make_code, read_code
+from bot.people.signing_in import LETTERS, make_code, read_code
 from bot.ports import Transaction
 
 _CODE = "account-code"
 _REQUEST = "account-request"
 """The kind of the row that says that an account has asked for a code. It counts the wrong tries."""
-_HALF = r"(?=[A-Z]{0,4}[0-9])(?=[0-9]{0,4}[A-Z])[A-Z0-9]{5}"
+_HALF = rf"(?=[A-Z]{{0,4}}[0-9])(?=[0-9]{{0,4}}[A-Z])[{LETTERS}]{{5}}"
 _SHAPE = re.compile(rf"(?<![A-Z0-9]){_HALF}[\W_]{{0,3}}{_HALF}(?![A-Z0-9])", re.IGNORECASE)
 """Each half has a digit and a letter, so that words and numbers are never taken for a code."""
 
@@ -72,6 +72,7 @@ def use_code(tx: Transaction, account: Identity, member: Member, code: str) -> S
     if pair is None or pair.known.id != payload["member"]:
         return None
     _revoke_codes(tx, account.id)
+    tx.codes.use(_name_request(account.id), _REQUEST)
     return pair
 
 

@@ -170,6 +170,16 @@ def test_the_code_works_as_people_type_it_and_is_never_stored(
     assert code.replace("-", "") not in re.sub(r"\W", "", stored + caplog.text).upper()
 
 
+def test_times_are_not_taken_for_a_code(post: MailOffice) -> None:
+    account = Account(post)
+    code = get_code(post, account)
+    assert "once you are confirmed" in account.says("update Formation de 10h30-11h30")
+
+    account.says(code)
+
+    assert "22h45-23h45" in account.says("update Convoi de 22h45-23h45")
+
+
 def test_the_form_takes_the_code(post: MailOffice) -> None:
     account = Account(post)
     typed = get_code(post, account).lower().replace("-", " ")

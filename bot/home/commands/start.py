@@ -50,9 +50,9 @@ def start(ctx: Context) -> Reply:
     """The to-do list. A greeting leads here too, and the first one is answered with an introduction."""
     args = ctx.request.args
     is_greeting = not (args or args.line or args.pressed)
-    return (
-        _introduce(ctx) if is_greeting and _is_first_message(ctx) else _add_next_step(ctx, _show_start(ctx))
-    )
+    if is_greeting and _is_first_message(ctx):
+        return _introduce(ctx)
+    return _add_next_step(ctx, _show_start(ctx))
 
 
 def _is_first_message(ctx: Context) -> bool:
