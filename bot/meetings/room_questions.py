@@ -18,6 +18,8 @@ from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.domain.votes.drafts import choose_profile, is_secret, takes_options
 from bot.domain.votes.quorum import Gathering
+from bot.domain.votes.rule import draft_rule
+from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.hall import list_room_profiles
 from bot.facts.quorum import count_present
 from bot.facts.votes import list_plenary_units
@@ -26,6 +28,7 @@ from bot.requests import Args, Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
 from bot.votes.new_votes import find_usual_profile, list_profiles
 from bot.votes.opening import list_units
+from bot.votes.reach import render_draft_reach
 from bot.votes.two_thirds import TWO_THIRDS
 
 MOST_NAMED = 40
@@ -65,9 +68,28 @@ def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
         (
             *_quote_question(question, l10n),
             l10n.text("I will ask {names}.", names=names),
+            render_draft_reach(ctx, _imagine_draft(ctx, question), units, is_short=True),
             _offer_roll_call(ctx, question, Style.NORMAL),
         ),
         l10n.words("Open the vote"),
+    )
+
+
+def _imagine_draft(ctx: Context, question: RoomQuestion) -> Vote:
+    """A draft that is not stored, with enough of the question to tell whom it would reach."""
+    rule = draft_rule(question.profile, ((ctx.language, question.values["question"]),), ())
+    return Vote(
+        id=0,
+        group_id=ctx.tx.groups.plenary.id,
+        mover_id=ctx.member.id,
+        state=VoteState.DRAFT,
+        rule=rule,
+        code="",
+        drafted_at=ctx.now,
+        opens_at=None,
+        closes_at=ctx.now + question.profile.window,
+        meeting_id=question.meeting.id,
+        chose_close=False,
     )
 
 

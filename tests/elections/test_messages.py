@@ -146,6 +146,13 @@ def _find_pilot(tx: Transaction) -> int:
     return next(seat.id for seat in tx.seats.all() if seat.slug == "pilot")
 
 
+def test_the_draft_of_a_vote_says_whom_it_reaches(harbour: Harbour) -> None:
+    harbour.says("b", "accept 1")
+    harbour.later(days=91)
+
+    assert " a message" in read(as_card(harbour.asks("clerk", *split_command("election 1")).view))
+
+
 def test_the_request_to_open_a_draft_ends_when_it_is_opened(harbour: Harbour) -> None:
     harbour.says("b", "accept 1")
     harbour.later(days=91)

@@ -15,9 +15,11 @@ from bot.domain.profiles import Roll, Secrecy
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.item_votes import choose_room_minutes
 from bot.facts.votes import read_vote
+from bot.people.enrolment import enrol
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
 from bot.votes.cards.channel_message import render_notice
+from tests.crowd.screens import read_view
 from tests.rigs.makers import FILE, PEOPLE, Makers
 from tests.rigs.office import WORDS, read_untouched
 
@@ -264,3 +266,13 @@ def test_an_export_does_not_make_the_usual_shortest_the_files_own() -> None:
     community = read_stored(FILE)
 
     assert read_stored(write_community(community)).profiles == community.profiles
+
+
+def test_the_preview_names_those_in_the_room_who_get_no_ballot(club: Makers) -> None:
+    club.do(lambda tx: enrol(tx, tx.people.add("Maud", "en", "UTC")))
+    begin(club, f"{QUORUM}, Maud")
+
+    preview = ask(club)
+
+    assert "4 get a message now. I cannot reach Maud." in read_view(preview.view)
+    assert press(club, preview, "Open the vote").view.title == "The vote is open"
