@@ -69,6 +69,15 @@ def test_a_typed_open_says_it_once(club: ChatClub) -> None:
     assert question.count("get a message") == 1
 
 
+def test_its_button_still_opens_the_vote_if_only_the_readers_have_changed(club: ChatClub) -> None:
+    club.members("Max", "Noor")
+    club.chats("Sam", MOTION)
+    question = club.chats("Sam", "open 1")
+    club.chats("Lee", "timezone America/Lima")
+
+    assert "is open until" in read_view(club.presses("Sam", question, "Open the vote"))
+
+
 @pytest.mark.parametrize(
     ("setting", "reach", "readers"),
     [

@@ -47,7 +47,7 @@ from bot.minutes.content import read_content
 from bot.minutes.readers import find_members_version, list_rounds
 from bot.minutes.sent_content import preview_content
 from bot.minutes.versions import draft_minutes, publish_minutes, send_corrections
-from bot.notifications.reach import render_reach
+from bot.notifications.reach import Reach
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Style, Text
@@ -247,7 +247,8 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     if is_being_written(ctx.tx, minutes.meeting_id):
         minutes = _open_call(ctx, minutes)
         again = ctx.l10n.text("The minutes were agreed, so this starts a new round.")
-        _confirm_call(ctx, minutes, question, names, again, _render_window(ctx), *warnings, yes=yes)
+        reach = _find_call_reach(ctx, minutes)
+        ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes, reach=reach)
     else:
         ctx.propose(question, names, *warnings, yes=yes)
     return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections are sent."), names)
@@ -269,25 +270,20 @@ def _circulate(ctx: Context) -> Reply:
     refuse_awaited_votes(ctx, draft)
     meeting = read_meeting(ctx.tx, draft.meeting_id)
     sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id))
-    _confirm_call(
-        ctx,
-        sent,
+    ctx.confirm(
         ctx.l10n.words("Send the minutes of {meeting} round?", meeting=meeting),
         _render_window(ctx),
         *render_replaced(read_content(sent.latest.content), ctx.l10n),
         cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
         yes=ctx.l10n.words("Send it round"),
+        reach=_find_call_reach(ctx, sent),
     )
     return _show_minutes(ctx, sent, ctx.l10n.text("Sent round to all voters."))
 
 
-def _confirm_call(
-    ctx: Context, minutes: Minutes, title: str, *body: Element | Button | None, yes: str
-) -> None:
-    """Asks before the consensus call that has just been opened goes out, and says whom it reaches."""
-    reach = find_vote_reach(ctx, read_vote(ctx.tx, minutes.calls[-1]))
-    who = render_reach(reach, ctx.l10n, ctx.member.zone)
-    ctx.confirm(title, *body, who, yes=yes, readers=len(reach.arrivals))
+def _find_call_reach(ctx: Context, minutes: Minutes) -> Reach:
+    """Whom the consensus call reaches that has just been opened."""
+    return find_vote_reach(ctx, read_vote(ctx.tx, minutes.calls[-1]))
 
 
 def _render_window(ctx: Context) -> Text:

@@ -38,6 +38,7 @@ from bot.domain.spelling import hash_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.files.attaching import list_offered_ids, write_file_ids
 from bot.notifications.notification import MessageEdit
+from bot.notifications.reach import render_reach
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import SHOWS_OWN_TIME_ZONES
@@ -81,8 +82,8 @@ def _list_messages(ctx: Context) -> list[Prompt]:
 
 def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
     """How many people get a message. Secretaries do not count, because reading it is their job."""
-    if proposal and proposal.readers is not None:
-        return proposal.readers
+    if proposal and proposal.reach:
+        return len(proposal.reach.arrivals.keys() - {ctx.member.id})
     readers = {prompt.member_id for prompt in _list_messages(ctx)} - {None, ctx.member.id}
     if len(readers) >= MANY:
         readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}
@@ -140,7 +141,8 @@ def _describe_places(ctx: Context) -> Iterator[Element]:
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
-    if proposal.readers is not None:
+    if proposal.reach:
+        yield from filter(None, [render_reach(proposal.reach, ctx.l10n, ctx.member.zone)])
         return
     messages = preview_messages(ctx, _list_messages(ctx))
     if proposal.is_warning and messages:
