@@ -7,10 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.requests import Args, split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.mail_office import MailOffice
-from tests.rigs.office import as_form
+from tests.rigs.office import as_form, read_untouched
 
 SERIES = "call everybody 2026-09-10 18:00-20:00 “Rehearsal” place The Old Mill weekly"
 LINK = "https://meet.test/j/1"
@@ -66,7 +67,9 @@ def test_a_channel_shows_it_once(club: ChatClub) -> None:
 
     receive(club, "09-01 10:00", "09-10 17:45", "09-10 17:55", "09-10 18:00")
 
-    (post,) = (one for one in club.find_sent("Rehearsal") if one.user not in ("Sam", "Jo", "Kim", "Lee", "Max"))
+    (post,) = (
+        one for one in club.find_sent("Rehearsal") if one.user not in ("Sam", "Jo", "Kim", "Lee", "Max")
+    )
     assert "The Old Mill" in read_view(post.card)
 
 
@@ -186,3 +189,18 @@ def test_a_calendar_gets_its_title_and_follows_its_place(tmp_path: Path) -> None
 
     assert [event.summary.value for event in events] == ["Rehearsal"] * 3
     assert [event.location.value for event in events[:2]] == ["The Old Mill", "Barn"]
+
+
+def test_a_calendar_email_does_not_take_a_removed_place_for_a_link(tmp_path: Path) -> None:
+    with MailOffice(tmp_path) as office:
+        office.member("sam", "secretary")
+        office.reader("ben")
+        office.does("sam", SERIES)
+        office.waits("ben")
+        form = as_form(office.asks("sam", *split_command("move calls 1")).view)
+        fields = read_untouched(form) | {"place": ""}
+
+        office.agrees("sam", office.asks("sam", form.command, Args.from_form(fields)))
+
+        texts = [letter.text for letter in office.waits("ben")]
+    assert any("It has no place and no link now." in text for text in texts)

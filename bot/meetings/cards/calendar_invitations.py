@@ -109,7 +109,7 @@ def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
         return l10n.text("Before, it ended {was}.", was=before.ends_at)
     if isinstance(difference.subject, Call) and not difference.subject.place:
         has_link = l10n.text("The link to join is new.")
-        return has_link if difference.subject.link else l10n.text("The link to join has been removed.")
+        return has_link if difference.subject.link else l10n.text("It has no place and no link now.")
     return l10n.text("The place or the link has changed.")
 
 
