@@ -46,7 +46,7 @@ _ASKS_FIRST = frozenset(
         "void",
     }  # final
     | {"ask for news", "call", "call-election", "freeze", "open", "review"}  # they reach many people
-    | {"askgroup", "repoll"}  # they send private messages
+    | {"repoll"}  # it sends private messages
 )
 """Commands that acted at once in a released version and now ask first."""
 _AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
@@ -143,7 +143,16 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
             answer = agree(person, row["act"], answer)
         if not is_same_card(person, row, answer, reader):
             wrong.append(f"{reader}: {row}\n{heading(person)}\n{answer}")
+        elif isinstance(person, SlackPerson) and name_command(row["act"]) == "askgroup":
+            post_poll(person)
     assert not wrong, "\n\n".join(wrong)
+
+
+def post_poll(person: SlackPerson) -> None:
+    """Agrees to the preview of a poll. It gets no answer: Slack removes it, and shows the poll."""
+    seen = len(person.slack.shown)
+    person.client.press(person.user, person.sees("Post it"), "Post it")
+    until(lambda: any("Names are shown" in person.slack.text_of(one) for one in person.slack.shown[seen:]))
 
 
 def wait_for_refusal(person: SlackPerson) -> str:
