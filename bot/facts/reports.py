@@ -162,6 +162,25 @@ def list_groups_without_news(tx: Transaction, member: Member, meeting: Meeting) 
     return [g for g in groups if _speaks_for_silent(tx, g, member, find_period_start(tx, g, meeting))]
 
 
+def list_groups_without_news_at(
+    tx: Transaction, member: Member, meeting: Meeting, at: datetime
+) -> list[Group]:
+    """The same as it was at an earlier time, among the groups that the member is still in."""
+    held = [one for one in tx.memberships.of_member(member.id) if one.since <= at]
+    represented = {one.group_id for one in held if one.role is Role.REPRESENTATIVE}
+    led = {one.group_id for one in held if one.role in LEADING}
+    own = [group for group in list_reporting_groups(tx) if group.id in represented - led]
+    return [group for group in own if _lacked_news(tx, group, member, meeting, at)]
+
+
+def _lacked_news(tx: Transaction, group: Group, member: Member, meeting: Meeting, at: datetime) -> bool:
+    report = tx.updates.find_report(group.id, meeting.id)
+    if report and report.posted_at < at:
+        return False
+    posted = tx.updates.of_organisation(member.organisation_id or 0, find_period_start(tx, group, meeting))
+    return not any(update.group_id == group.id and update.posted_at < at for update in posted)
+
+
 def takes_reports(tx: Transaction, meeting_id: int | None) -> bool:
     """Whether this is the next meeting that has not begun."""
     return any(meeting.id == meeting_id for meeting in list_coming_meetings(tx)[:1])

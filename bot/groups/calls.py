@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.groups.calls import ANNOUNCED, Call
+from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
 from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import is_decent
@@ -21,6 +21,7 @@ from bot.groups.cards.news_requests import ask_for_two_lines
 from bot.notifications.audience import Recipient, list_people_in
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -75,14 +76,24 @@ class CallReminder(cards.CallNotification, Reminder):
             return None
         if reader.id in tx.calls.list_absent(call) or tx.calls.is_muted(call.group_id, reader.id):
             return None
-        card = cards.render_call(tx, call, l10n, reader=reader)
+        card = _remind(ctx, call)
         if stop := cards.offer_reminders(tx, call.group_id, reader, l10n):
             card = replace(card, body=(*card.body, Actions((stop,))))
-        title = write_title(tx, call, call_names.REMINDER, l10n)
-        return card if call.is_live(tx.now) else replace(card, title=title)
+        return card
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        return cards.render_outcome(ctx, self.call_id)
+        call = ctx.tx.calls.get(self.call_id)
+        if call is None:
+            return None
+        card = _remind(ctx, call)
+        fate = cards.say_fate(call, ctx.tx.now, ctx.l10n, has_moved=call.starts_at != ctx.deadline)
+        return mark_overtaken(card, fate, *card.buttons)
+
+
+def _remind(ctx: RenderContext, call: Call) -> Card:
+    card = cards.render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader)
+    title = call_names.NOW if call.starts_at - EARLY <= ctx.sent_at else call_names.REMINDER
+    return replace(card, title=write_title(ctx.tx, call, title, ctx.l10n))
 
 
 class CallBegins(cards.CallNotification):
@@ -99,13 +110,11 @@ class CallBegins(cards.CallNotification):
         call = ctx.tx.calls.get(self.call_id)
         if call is None or not call.is_beginning(ctx.tx.now):
             return None
-        return cards.render_start(ctx.tx, call, ctx.reader, ctx.l10n)
+        return cards.render_start(ctx.tx, call, ctx.reader, ctx.sent_at, ctx.l10n)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         call = ctx.tx.calls.get(self.call_id)
-        if call and call.is_live(ctx.tx.now):
-            return cards.render_start(ctx.tx, call, ctx.reader, ctx.l10n)
-        return cards.render_outcome(ctx, self.call_id)
+        return cards.render_start(ctx.tx, call, ctx.reader, ctx.sent_at, ctx.l10n) if call else None
 
 
 class CallFollowUp(cards.CallNotification, Reminder):
@@ -149,9 +158,10 @@ class CallFollowUp(cards.CallNotification, Reminder):
         can_repeat = tx.calls.get_next(group.id) is None and call.repeated_at > tx.now
         if not (can_repeat or leads.isdisjoint(tx.updates.list_writers(group.id, call.starts_at))):
             return None
+        question = _ask_what_came(ctx, call)
         card = l10n.card(
-            l10n.words("What came of the {group} call?", group=group),
-            l10n.paragraph(*ask_for_two_lines(tx, reader, l10n)),
+            question.title,
+            *question.body,
             l10n.text("The next one could be {at}.", at=call.repeated_at) if can_repeat else None,
             l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
             l10n.button("Again in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
@@ -161,7 +171,16 @@ class CallFollowUp(cards.CallNotification, Reminder):
         return replace(card, asks=Asks(text=answer))
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        return cards.render_outcome(ctx, self.call_id)
+        call = ctx.tx.calls.get(self.call_id)
+        if call is None:
+            return None
+        return mark_overtaken(_ask_what_came(ctx, call), ctx.l10n.say("You need not answer any more."))
+
+
+def _ask_what_came(ctx: RenderContext, call: Call) -> Card:
+    l10n = ctx.l10n
+    title = l10n.words("What came of the {group} call?", group=ctx.tx.groups.get(call.group_id))
+    return l10n.card(title, l10n.paragraph(*ask_for_two_lines(ctx.tx, ctx.reader, l10n)))
 
 
 def list_expected(tx: Transaction, call: Call) -> set[int]:

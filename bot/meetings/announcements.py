@@ -24,12 +24,14 @@ from bot.facts.prompts import NEWS_FOR
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.briefing import LateBriefing, send_late_briefing
 from bot.meetings.cards import announcements as cards
+from bot.meetings.cards.fates import say_meeting_fate
 from bot.meetings.cards.routine import PublishMinutesNotice
 from bot.meetings.sign_up_reminders import SignUpLastCall
 from bot.minutes.cards.minutes import render_published
 from bot.notifications.audience import Recipient, list_everybody, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, Timing
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -70,17 +72,28 @@ class MeetingStartReminder(Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
-        return cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.l10n) if meeting else None
+        if meeting is None or not _is_coming(ctx, meeting):
+            return None
+        return cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, ctx.l10n)
 
     def render_expired(self, ctx: RenderContext) -> Card:
+        l10n = ctx.l10n
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        title = ctx.l10n.title(meeting)
-        if meeting.dropped_at:
-            return ctx.l10n.card(title, ctx.l10n.text("This meeting is cancelled."))
-        return ctx.l10n.card(title, cards.describe_start(ctx.tx, meeting, title, ctx.l10n))
+        card = cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, l10n)
+        fate = say_meeting_fate(meeting, ctx.deadline, ctx.tx.now, l10n)
+        if not meeting.is_ahead(ctx.tx.now):
+            return mark_overtaken(card, fate)
+        if not _is_coming(ctx, meeting):
+            change = l10n.button("Change", "attend", str(meeting.id), form=True)
+            return mark_overtaken(card, l10n.say("You are not coming."), change)
+        return mark_overtaken(card, fate, *card.buttons)
 
     def explain(self, ctx: RenderContext) -> Text:
         return explain_coming(ctx, self.meeting_id)
+
+
+def _is_coming(ctx: RenderContext, meeting: Meeting) -> bool:
+    return find_own_answer(ctx.tx, meeting, ctx.reader) in (Attendance.IN, Attendance.ONLINE)
 
 
 class SessionStartReminder(Reminder):

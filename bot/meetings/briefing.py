@@ -22,9 +22,10 @@ from bot.facts.meetings import find_own_answer, list_coming_meetings, read_meeti
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
 from bot.meetings.cards.calendar_feeds import list_meeting_events
-from bot.meetings.cards.changes import render_current
+from bot.meetings.cards.fates import say_meeting_end
 from bot.notifications.audience import Recipient, list_everybody, list_recipients
 from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
@@ -46,13 +47,14 @@ class BriefingMessage(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        return None if meeting.dropped_at else render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
+        is_ahead = meeting.is_ahead(ctx.tx.now)
+        return render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at) if is_ahead else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        if meeting.dropped_at:
-            return render_current(meeting, ctx.l10n)
-        return render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
+        card = render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
+        fate = say_meeting_end(meeting, ctx.tx.now, ctx.l10n)
+        return mark_overtaken(card, fate, *(() if meeting.dropped_at else card.buttons))
 
     def explain(self, ctx: RenderContext) -> Text:
         return explain_coming(ctx, self.meeting_id)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.delegations import Rank
+from bot.domain.people.organisations import Organisation
 from bot.domain.prompts.prompts import Deadline
 from bot.facts.meetings import (
     find_meeting_at,
@@ -15,6 +15,7 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.meetings.cards.announcements import count_days, describe_start
+from bot.meetings.cards.fates import say_meeting_end, say_meeting_fate
 from bot.meetings.cards.sign_ups import (
     ask_whether_coming,
     build_registration_buttons,
@@ -25,6 +26,7 @@ from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, ToDo
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
@@ -62,16 +64,14 @@ class SignUpReminder(Reminder):
         meeting = find_meeting_at(ctx.tx, ctx.deadline)
         if meeting is None or not _can_be_asked(ctx, meeting):
             return None
-        return ctx.l10n.card(
-            ask_whether_coming(ctx.tx, ctx.l10n),
-            describe_when_and_where(ctx.tx, meeting, ctx.l10n),
-            build_registration_buttons(meeting, ctx.l10n),
-            _warn_of_lost_vote(ctx, meeting),
-        )
+        return _ask_to_sign_up(ctx, meeting)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         """Shows the answer, or says why none is needed any more."""
-        return _render_answered(ctx, self.meeting_id) or _render_unanswered(ctx, self.meeting_id)
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        return _render_answered(ctx, meeting.id) or _mark_unanswered(
+            ctx, meeting, _ask_to_sign_up(ctx, meeting)
+        )
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
         """The same question for somebody who must accept their invitation first."""
@@ -116,7 +116,6 @@ class SignUpLastCall(Reminder):
     def render(self, ctx: RenderContext) -> Card | None:
         """Asks until the reader has answered, also while the meeting takes place."""
         tx = ctx.tx
-        l10n = ctx.l10n
         meeting = read_meeting(tx, self.meeting_id)
         if (
             not meeting.is_ahead(tx.now)
@@ -124,23 +123,13 @@ class SignUpLastCall(Reminder):
             or not _can_be_asked(ctx, meeting)
         ):
             return None
-        own = tx.organisations.get(expect(ctx.reader.organisation_id))
-        if not must_sign_up(tx, meeting, own):
-            title = ask_whether_coming(tx, l10n)
-        elif count_days(tx, meeting.starts_at, ctx.reader.zone) == 1:
-            title = l10n.words(
-                "{organisation} cannot vote tomorrow unless it signs up", organisation=own.name
-            )
-        else:
-            title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
-        return l10n.card(
-            title,
-            describe_start(tx, meeting, tx.groups.plenary.title_in(l10n.language), l10n),
-            build_registration_buttons(meeting, l10n),
-        )
+        return _call_to_sign_up(ctx, meeting)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return _render_answered(ctx, self.meeting_id) or _render_unanswered(ctx, self.meeting_id)
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        return _render_answered(ctx, meeting.id) or _mark_unanswered(
+            ctx, meeting, _call_to_sign_up(ctx, meeting)
+        )
 
     def explain(self, ctx: RenderContext) -> Text:
         organisation_id = ctx.reader.organisation_id
@@ -194,9 +183,43 @@ def _can_be_asked(ctx: RenderContext, meeting: Meeting) -> bool:
     return ctx.reader.organisation_id is not None and not find_own_answer(ctx.tx, meeting, ctx.reader)
 
 
+def _ask_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
+    return ctx.l10n.card(
+        ask_whether_coming(ctx.tx, ctx.l10n),
+        describe_when_and_where(ctx.tx, meeting, ctx.l10n),
+        build_registration_buttons(meeting, ctx.l10n),
+        _warn_of_lost_vote(ctx, meeting),
+    )
+
+
+def _call_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
+    tx = ctx.tx
+    l10n = ctx.l10n
+    own = _find_unregistered_voter(ctx, meeting)
+    if own is None:
+        title = ask_whether_coming(tx, l10n)
+    elif count_days(ctx.sent_at, meeting.starts_at, ctx.reader.zone) == 1:
+        title = l10n.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
+    else:
+        title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
+    return l10n.card(
+        title,
+        describe_start(meeting, tx.groups.plenary.title_in(l10n.language), ctx.sent_at, l10n),
+        build_registration_buttons(meeting, l10n),
+    )
+
+
+def _find_unregistered_voter(ctx: RenderContext, meeting: Meeting) -> Organisation | None:
+    """The reader's organisation, if it would lose its vote without a sign-up."""
+    if ctx.reader.organisation_id is None:
+        return None
+    own = ctx.tx.organisations.get(ctx.reader.organisation_id)
+    return own if must_sign_up(ctx.tx, meeting, own) else None
+
+
 def _warn_of_lost_vote(ctx: RenderContext, meeting: Meeting) -> Text | None:
-    own = ctx.tx.organisations.get(expect(ctx.reader.organisation_id))
-    if own.is_person or not must_sign_up(ctx.tx, meeting, own):
+    own = _find_unregistered_voter(ctx, meeting)
+    if own is None or own.is_person:
         return None
     return ctx.l10n.text(
         "{organisation} can only vote if one of you comes.", Style.MUTED, organisation=own.name
@@ -215,30 +238,16 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
     answers = render_answers(tx, reader, meeting, l10n)
     if not answers:
         return None
+    card = l10n.card(ask_whether_coming(tx, l10n), describe_when_and_where(tx, meeting, l10n), *answers)
+    if not meeting.is_ahead(tx.now):
+        return mark_overtaken(card, say_meeting_end(meeting, tx.now, l10n))
     change = l10n.button("Change", "attend", str(meeting.id), form=True)
-    buttons = change if own else build_registration_buttons(meeting, l10n)
-    return l10n.card(ask_whether_coming(tx, l10n), *answers, buttons if meeting.is_ahead(tx.now) else None)
+    return l10n.card(card.title, *card.body, change if own else build_registration_buttons(meeting, l10n))
 
 
-def _render_unanswered(ctx: RenderContext, meeting_id: int) -> Card:
-    """Says that the meeting is cancelled, has moved or has begun."""
-    tx = ctx.tx
-    reader = ctx.reader
-    l10n = ctx.l10n
-    meeting = read_meeting(tx, meeting_id)
-    if meeting.dropped_at:
-        return l10n.card(l10n.words("The meeting is cancelled"))
-    if meeting.starts_at != ctx.deadline:
-        can_answer = reader.organisation_id is not None and meeting.is_ahead(tx.now)
-        return l10n.card(
-            l10n.words("New date for the meeting"),
-            l10n.text("{meeting} begins {at}.", meeting=meeting, at=meeting.starts_at),
-            build_registration_buttons(meeting, l10n) if can_answer else None,
-            l10n.button("See the meeting", "meeting", str(meeting.id)),
-        )
-    name = tx.organisations.get(reader.organisation_id).name if reader.organisation_id else reader.name
-    return l10n.card(
-        l10n.words("{organisation} did not sign up", organisation=name),
-        l10n.text("{meeting} began {at}.", meeting=meeting, at=meeting.starts_at),
-        l10n.button("See the meeting", "meeting", str(meeting.id)),
-    )
+def _mark_unanswered(ctx: RenderContext, meeting: Meeting, request: Card) -> Card:
+    """Adds that the meeting is cancelled, has moved, has begun or is over."""
+    now = ctx.tx.now
+    fate = say_meeting_fate(meeting, ctx.deadline, now, ctx.l10n)
+    can_answer = ctx.reader.organisation_id is not None and meeting.is_ahead(now)
+    return mark_overtaken(request, fate, *(request.buttons if can_answer else ()))

@@ -54,6 +54,8 @@ class RenderContext:
     """when the message was planned to go out"""
     deadline: datetime
     """the time by which the reader should act, or after which the message is no news any more"""
+    sent_at: datetime
+    """when the message was sent; now, if it is still to be sent. “Tomorrow” and tenses count from it"""
     has_mail_server: bool = True
 
     @classmethod
@@ -67,7 +69,10 @@ class RenderContext:
         *,
         mails: bool = True,
     ) -> Self:
-        return cls(tx, reader, l10n, url, prompt.key, prompt.due_at, prompt.deadline, has_mail_server=mails)
+        sent_at = prompt.sent_at or tx.now
+        return cls(
+            tx, reader, l10n, url, prompt.key, prompt.due_at, prompt.deadline, sent_at, has_mail_server=mails
+        )
 
 
 @dataclass_transform(frozen_default=True)
@@ -107,7 +112,10 @@ class Notification:
         return None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        """What a sent message shows once `render` returns None. Without a card it shows only its topic."""
+        """What a sent message shows once `render` returns None. Without a card it shows only its topic.
+
+        A reminder keeps its words: see `mark_overtaken`.
+        """
         return None
 
     def name_topic(self, ctx: RenderContext) -> str:

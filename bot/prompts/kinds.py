@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
@@ -154,7 +155,7 @@ def list_duties(
     }
     due = {prompt: load_notification(prompt).find_due_time(tx, prompt.deadline) for prompt in latest.values()}
     prompts = sorted(due, key=due.__getitem__)
-    cards = (render_part(partial(render_prompt, tx, duty, member, l10n, url), None) for duty in prompts)
+    cards = (_render_for_today(tx, duty, member, l10n, url) for duty in prompts)
     return [(due[prompt], card) for prompt, card in zip(prompts, cards, strict=True) if card]
 
 
@@ -170,8 +171,16 @@ def list_open_questions(tx: Transaction, member: Member, l10n: Localizer, url: s
     for prompt in asking:
         same = identify_part(prompt) if prompt.kind in ASKING else (prompt.kind, prompt.subject_id)
         latest.setdefault(same, prompt)
-    cards = (render_part(partial(render_prompt, tx, p, member, l10n, url), None) for p in latest.values())
+    cards = (_render_for_today(tx, prompt, member, l10n, url) for prompt in latest.values())
     return [card for card in cards if card and card.buttons]
+
+
+def _render_for_today(
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
+) -> Card | None:
+    """A question as it would be sent now. A list has no date above it, as an old message has."""
+    unsent = replace(prompt, sent_at=None)
+    return render_part(partial(render_prompt, tx, unsent, member, l10n, url), None)
 
 
 def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
@@ -68,23 +69,25 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
-        question = name_question(vote.rule, l10n)
         if vote.rule.kind is Kind.CONSENSUS:
-            title = question
             words = (*say_who_decides(tx, vote, l10n), l10n.words(": "), *say_call_end(tx, vote, l10n), ".")
         else:
             acting = tx.voters.find_unit_of(vote, ctx.reader.id)
             if acting and facts.is_asked(tx, vote, acting[0], ctx.reader):
                 return render_own_view(tx, vote, acting[0], ctx.reader, l10n, ctx.url)
-            group = tx.groups.get(vote.group_id).title_in(l10n.language)
-            title = l10n.words("{group} votes: {question}", group=group, question=question)
             words = _say_who_votes(tx, vote, acting[0] if acting else _find_unit(tx, vote, ctx.reader), l10n)
         return l10n.card(
-            title,
+            _write_title(tx, vote, l10n),
             l10n.paragraph(*words),
             l10n.button("Comment", "comment", stamp_number(vote), form=True),
             build_details_button(vote, l10n),
         )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        state = super().render_expired(ctx)
+        if state is None:
+            return None
+        return replace(state, title=_write_title(ctx.tx, facts.read_vote(ctx.tx, self.vote_id), ctx.l10n))
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
         return render_invited_vote(ctx, self.vote_id)
@@ -98,6 +101,14 @@ def list_told(tx: Transaction, vote_id: int) -> set[int]:
     """The members who have had a request or a notice about a vote."""
     kinds = (GroupVoteOpened.name, *VoteReminder.list_names(), *ConsensusCallOpened.list_names())
     return {*tx.messages.list_readers(kinds, vote_id)}
+
+
+def _write_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+    question = name_question(vote.rule, l10n)
+    if vote.rule.kind is Kind.CONSENSUS:
+        return question
+    group = tx.groups.get(vote.group_id).title_in(l10n.language)
+    return l10n.words("{group} votes: {question}", group=group, question=question)
 
 
 def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:

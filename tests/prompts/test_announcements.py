@@ -36,7 +36,7 @@ def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_cha
     ]
     assert all(len(coming.got(user, "Agreed: The next meeting")) == 1 for user in ("ana", "al", "ben", "bo"))
     assert len(coming.got("bo")) == 2
-    assert coming.platform.edited[coming.got("ana", "Session 1")[0].mark].card.title == "Session 1 is over"
+    assert "This session is over." in coming.platform.edited[coming.got("ana", "Session 1")[0].mark].text
 
 
 def test_the_outcome_waits_for_the_last_vote(coming: Coming) -> None:

@@ -45,7 +45,7 @@ def test_a_colleague_hears_once_and_the_message_becomes_the_result(group: Prompt
     assert "Training votes: Buy tents?" in notice
     assert "ana votes for A, until" in notice
     (result,) = group.list_current("al", "Training votes")
-    assert result.text.startswith("Buy tents?\nPassed")
+    assert result.text.startswith("Training votes: Buy tents?\nPassed")
     assert [button.label for button in result.buttons] == ["Details"]
     assert not any("Training votes" in text for text in read(group, "ana"))
 
@@ -134,7 +134,7 @@ def test_an_observer_in_a_club_hears_of_the_vote_and_then_reads_its_result(tmp_p
 
     (notice,) = [one for one in chat.sent if one.user == "olga" and "Buy a lathe?" in one.text]
     assert notice.text.startswith("Woodwork votes: Buy a lathe?\nYou have no vote in it.")
-    assert chat.edited[notice.mark].text.startswith("Buy a lathe?\nPassed")
+    assert chat.edited[notice.mark].text.startswith("Woodwork votes: Buy a lathe?\nPassed")
 
 
 def test_a_colleague_with_only_mail_gets_the_notice_and_then_the_result(tmp_path: Path) -> None:

@@ -74,8 +74,7 @@ def read_eve(office: Coming, how: str) -> str:
 
     def render(tx: Transaction) -> str:
         reader: Member = tx.people.member(number)
-        card = render_eve(tx, read_meeting(tx, 1), reader, WORDS("en"))
-        return card.title if card else ""
+        return render_eve(tx, read_meeting(tx, 1), reader, tx.now, WORDS("en")).title
 
     return office.do(render)
 

@@ -84,7 +84,7 @@ def test_an_answered_question_says_that_the_meeting_is_cancelled(briefed: Coming
 
     change(briefed, "meeting 1 drop Storm")
 
-    assert "The meeting is cancelled" in briefed.platform.edited[question.mark].text
+    assert "This meeting is cancelled." in briefed.platform.edited[question.mark].text
 
 
 def test_a_member_of_a_club_hears_of_a_new_site(tmp_path: Path) -> None:

@@ -57,7 +57,7 @@ def redraw(office: Timely, name: str = "Ana", version: int = 2) -> Card:
 
     def render(tx: Transaction) -> Card:
         (reader,) = tx.people.find_by_name(name)
-        ctx = RenderContext(tx, reader, WORDS("en"), "", "key", tx.now, tx.now)
+        ctx = RenderContext(tx, reader, WORDS("en"), "", "key", tx.now, tx.now, tx.now)
         question = NewerVersionPublished(1, version)
         return expect(question.render(ctx) or question.render_expired(ctx))
 

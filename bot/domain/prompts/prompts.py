@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 
@@ -33,6 +33,7 @@ class Prompt:
     data: str = ""
     """the notification's other fields. Only its class reads them"""
     member_id: int | None = None
+    sent_at: datetime | None = field(default=None, compare=False)
 
 
 BEGINNING_OF_TIME = datetime.min.replace(tzinfo=UTC)

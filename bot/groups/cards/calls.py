@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from bot.domain.calendar_events import Event
 from bot.domain.groups.call_series import Series
-from bot.domain.groups.calls import Call
+from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
@@ -19,6 +19,7 @@ from bot.groups.cards import call_names
 from bot.groups.cards.call_names import write_title
 from bot.notifications.audience import list_people_in
 from bot.notifications.notification import Notification, RenderContext
+from bot.notifications.overtaken import mark_overtaken
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import IN_PLACE, Args
@@ -51,15 +52,17 @@ def _list_zones(tx: Transaction, group_id: int, reader: Member | None) -> set[st
     return {member.zone for member in readers}
 
 
-def announce_start(tx: Transaction, call: Call, reader: Member | None, l10n: Localizer) -> str:
+def announce_start(
+    tx: Transaction, call: Call, reader: Member | None, sent_at: datetime, l10n: Localizer
+) -> str:
     """A title that says when the next call begins, for one reader or for a channel."""
     zones = _list_zones(tx, call.group_id, reader)
     zone = min(zones) if len(zones) == 1 else call.zone
     start = to_local(call.starts_at, zone)
     hour = l10n.hour(start, zone)
-    if call.starts_at <= tx.now:
+    if call.starts_at <= sent_at:
         return write_title(tx, call, call_names.BEGAN, l10n, hour=hour)
-    if call.is_live(tx.now):
+    if call.starts_at - EARLY <= sent_at:
         return write_title(tx, call, call_names.BEGINS, l10n, hour=hour)
     day = l10n.weekday(start.date())
     return write_title(tx, call, call_names.NEXT, l10n, day=day, hour=hour)
@@ -198,8 +201,15 @@ def build_start_key(call: Call) -> str:
     return Key.CALL_START.of(call.id, int(call.starts_at.timestamp()))
 
 
-def render_start(tx: Transaction, call: Call, reader: Member | None, l10n: Localizer) -> Card:
-    """A call that begins or is under way, for one reader or for a channel."""
+def render_start(
+    tx: Transaction, call: Call, reader: Member | None, sent_at: datetime, l10n: Localizer
+) -> Card:
+    """A call that begins or is under way, for one reader or for a channel. Later it adds its fate."""
+    title = announce_start(tx, call, reader, sent_at, l10n)
+    about = " · ".join(filter(None, (omit_title(tx, call).topic, call.place)))
+    topic = l10n.paragraph(about) if about else None
+    if not call.is_live(tx.now):
+        return mark_overtaken(l10n.card(title, topic), say_fate(call, tx.now, l10n, has_moved=True))
     is_there = reader is not None and tx.calls.is_present(call.id, reader.id)
     here = l10n.button("I am here", "in call", str(call.id))
     offered = [offer_joining(call, l10n)]
@@ -208,10 +218,9 @@ def render_start(tx: Transaction, call: Call, reader: Member | None, l10n: Local
     elif not is_there:
         offered += [put_in_place(here), offer_reminders(tx, call.group_id, reader, l10n)]
     buttons = tuple(button for button in offered if button)
-    about = " · ".join(filter(None, (omit_title(tx, call).topic, call.place)))
     return l10n.card(
-        announce_start(tx, call, reader, l10n),
-        l10n.paragraph(about) if about else None,
+        title,
+        topic,
         Actions(buttons),
         l10n.text("You are marked as there.", Style.MUTED) if is_there else None,
     )
@@ -221,7 +230,16 @@ def render_start_notice(tx: Transaction, call: Call, key: str, l10n: Localizer) 
     """What the channel's message with this key says now."""
     if key != build_start_key(call):
         return l10n.card(write_title(tx, call, call_names.MOVED, l10n))
-    return render_start(tx, call, None, l10n) if call.is_live(tx.now) else render_call(tx, call, l10n)
+    return render_start(tx, call, None, call.starts_at - ANNOUNCED, l10n)
+
+
+def say_fate(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> Spans:
+    """What has become of the call of an old reminder. Empty if the reminder is still right."""
+    if call.cancelled_at:
+        return l10n.say("This call is cancelled.")
+    if call.ends_at <= now:
+        return l10n.say("This call is over.")
+    return l10n.say("This call has moved.") if has_moved else ()
 
 
 def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event:

@@ -23,6 +23,7 @@ from bot.groups.reminders import find_report_due_time
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -68,7 +69,9 @@ class NewsReminder(Reminder):
         return _ask_for_news(tx, groups, ctx.reader, ctx.l10n) if groups else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_request_over(ctx)
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        groups = reports.list_groups_without_news_at(ctx.tx, ctx.reader, meeting, ctx.sent_at)
+        return mark_request_over(ctx, _ask_for_news(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None)
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
         return find_report_due_time(tx, deadline)
@@ -90,13 +93,16 @@ class NewsRequested(GroupNotice):
         group = tx.groups.get(self.group_id)
         if tx.now >= ctx.deadline or not reports.is_silent(tx, group, ctx.reader, ctx.due_at):
             return None
-        quotes = tx.record.quotes([self.sentence_digest]).values() if self.sentence_digest else ()
-        return _ask_for_news(
-            tx, [group], ctx.reader, ctx.l10n, *(ctx.l10n.prose(quote.words) for quote in quotes)
-        )
+        return self._ask(ctx)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_request_over(ctx)
+        return mark_request_over(ctx, self._ask(ctx))
+
+    def _ask(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        quotes = tx.record.quotes([self.sentence_digest]).values() if self.sentence_digest else ()
+        sentence = (ctx.l10n.prose(quote.words) for quote in quotes)
+        return _ask_for_news(tx, [tx.groups.get(self.group_id)], ctx.reader, ctx.l10n, *sentence)
 
 
 def count_silent(silent: int, l10n: Localizer) -> Text:
@@ -115,13 +121,10 @@ def offer_asking(group: Group, l10n: Localizer) -> Button:
     return l10n.button("Choose whom to ask", "ask for news", *args.to_button(), form=True)
 
 
-def render_request_over(ctx: RenderContext) -> Card:
-    l10n = ctx.l10n
-    return l10n.card(
-        l10n.words("Request for news"),
-        _explain_end(ctx),
-        offer_update(ctx.tx, ctx.reader, None, l10n),
-    )
+def mark_request_over(ctx: RenderContext, request: Card | None) -> Card:
+    """Adds who has answered, or that nobody needs to. `request` is None if its reader has left."""
+    card = request or ctx.l10n.card(ctx.l10n.words("Request for news"))
+    return mark_overtaken(card, _explain_end(ctx).spans, offer_update(ctx.tx, ctx.reader, None, ctx.l10n))
 
 
 def _explain_end(ctx: RenderContext) -> Text:

@@ -16,7 +16,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import is_silent
 from bot.groups.cards.call_series import name_days
-from bot.groups.cards.news_requests import render_request_over
+from bot.groups.cards.news_requests import mark_request_over
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import Localizer, gettext_noop
@@ -38,7 +38,6 @@ class ScheduledNewsRequest(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         reader = ctx.reader
-        l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         schedule = tx.news_schedules.get(group.id)
         if schedule is None or tx.now >= ctx.deadline:
@@ -47,24 +46,36 @@ class ScheduledNewsRequest(Notification):
             return None
         if not is_silent(tx, group, reader, ctx.due_at - JUST_POSTED):
             return None
-        title, question = l10n.prose(schedule.question).split_title()
-        how = l10n.say("Just answer here.") if reads_in_chat(tx, reader) else ()
-        card = l10n.card(
-            title or l10n.words("Any news for {group}?", group=group),
-            question,
-            l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
-            l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
-            l10n.button("No news", "no-news", group.slug),
-            l10n.button("Stop asking me", "mute-news", group.slug),
-        )
-        return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
+        return _ask(ctx, schedule)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_request_over(ctx)
+        """A question that its lead has replaced or stopped is withdrawn, so the usual one takes its place."""
+        schedule = ctx.tx.news_schedules.get(self.group_id)
+        if schedule and schedule.set_at <= ctx.sent_at:
+            return mark_request_over(ctx, _ask(ctx, schedule))
+        title = ctx.l10n.words("Any news for {group}?", group=ctx.tx.groups.get(self.group_id))
+        return mark_request_over(ctx, ctx.l10n.card(title))
 
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(self.group_id)
         return ctx.l10n.text("You are in {group}, which is asked for news regularly.", group=group)
+
+
+def _ask(ctx: RenderContext, schedule: NewsSchedule) -> Card:
+    tx = ctx.tx
+    l10n = ctx.l10n
+    group = tx.groups.get(schedule.group_id)
+    title, question = l10n.prose(schedule.question).split_title()
+    how = l10n.say("Just answer here.") if reads_in_chat(tx, ctx.reader) else ()
+    card = l10n.card(
+        title or l10n.words("Any news for {group}?", group=group),
+        question,
+        l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
+        l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
+        l10n.button("No news", "no-news", group.slug),
+        l10n.button("Stop asking me", "mute-news", group.slug),
+    )
+    return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
 
 
 def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> Spans:

@@ -32,6 +32,7 @@ from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.notifications.audience import Recipient
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -73,10 +74,11 @@ class ReportReminder(GroupLeadReminder):
         nothing = offer_nothing(group, l10n)
         can_ask = bool(find_audience(tx, group, ctx.reader.id).askable)
         card = l10n.card(
-            _name_deadline(tx, group, meeting, ctx.reader.zone, l10n),
-            _describe_draft(tx, group, meeting, l10n),
+            _name_deadline(ctx, group, meeting),
+            _describe_draft(tx, group, meeting, ctx.sent_at, l10n),
             *endorsements.render_endorsed_mandates(tx, [group], l10n, ctx.url),
             *self._explain_escalation(ctx, held),
+            _note_lateness(ctx, meeting),
             l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
             replace(offer_asking(group, l10n), label=l10n.words("Ask for news")) if can_ask else None,
             nothing,
@@ -93,24 +95,23 @@ class ReportReminder(GroupLeadReminder):
         if report:
             return render_report_notice(tx, report, l10n, ctx.url)
         group = tx.groups.get(self.group_id)
-        title = l10n.words("{group}’s report", group=group)
-        if meeting and meeting.dropped_at:
-            return l10n.card(title, l10n.text("{meeting} is cancelled and needs no report.", meeting=meeting))
-        if meeting and meeting.starts_at <= tx.now:
-            return l10n.card(title, l10n.text("The meeting began without it."))
-        if (
-            meeting
-            and list_roles(tx, group, ctx.reader)
-            and group in reports.list_groups_without_report(tx, meeting)
-        ):
-            return l10n.card(
-                _name_deadline(tx, group, meeting, ctx.reader.zone, l10n),
-                l10n.text("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at),
-                l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-            )
-        return l10n.card(
-            title, l10n.text("I no longer ask you for it, because the meeting or the group has changed.")
+        changed = l10n.say("I no longer ask you for it, because the meeting or the group has changed.")
+        if meeting is None:
+            return mark_overtaken(l10n.card(self.name_topic(ctx)), changed)
+        card = l10n.card(
+            _name_deadline(ctx, group, meeting), _describe_draft(tx, group, meeting, ctx.sent_at, l10n)
         )
+        if meeting.dropped_at:
+            return mark_overtaken(
+                card, l10n.say("{meeting} is cancelled and needs no report.", meeting=meeting)
+            )
+        if meeting.starts_at <= tx.now:
+            return mark_overtaken(card, l10n.say("The meeting began without it."))
+        if list_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(tx, meeting):
+            moved = l10n.say("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at)
+            finish = l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
+            return mark_overtaken(card, moved, finish)
+        return mark_overtaken(card, changed)
 
     def name_topic(self, ctx: RenderContext) -> str:
         return ctx.l10n.words("{group}’s report", group=ctx.tx.groups.get(self.group_id))
@@ -135,13 +136,22 @@ class ReportReminder(GroupLeadReminder):
         return (ctx.l10n.text("I ask you because nobody has answered so far.", Style.NOTICE),)
 
 
-def _name_deadline(tx: Transaction, group: Group, meeting: Meeting, zone: str, l10n: Localizer) -> str:
-    """Says when a group's report is due, or that it is late."""
-    due = find_report_deadline(tx, meeting)
-    day = l10n.weekday(to_local(due, zone).date())
-    if due < tx.now:
+def _name_deadline(ctx: RenderContext, group: Group, meeting: Meeting) -> str:
+    """Says when a group's report is due, or that it was already late when the message was sent."""
+    l10n = ctx.l10n
+    due = find_report_deadline(ctx.tx, meeting)
+    day = l10n.weekday(to_local(due, ctx.reader.zone).date())
+    if due < ctx.sent_at:
         return l10n.words("{group}’s report was due on {day}", group=group, day=day)
     return l10n.words("{group}’s report is due on {day}", group=group, day=day)
+
+
+def _note_lateness(ctx: RenderContext, meeting: Meeting) -> Text | None:
+    if not ctx.sent_at <= find_report_deadline(ctx.tx, meeting) < ctx.tx.now:
+        return None
+    return ctx.l10n.text(
+        "The deadline has passed. Late reports are accepted until the meeting begins.", Style.MUTED
+    )
 
 
 def render_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card:
@@ -162,13 +172,15 @@ def render_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Loc
     )
 
 
-def _describe_draft(tx: Transaction, group: Group, meeting: Meeting, l10n: Localizer) -> Text:
+def _describe_draft(
+    tx: Transaction, group: Group, meeting: Meeting, sent_at: datetime, l10n: Localizer
+) -> Text:
     if tx.report_drafts.get(group.id, meeting.id):
         return l10n.text("Your draft is not sent yet.")
     facts = reports.collect_facts(tx, group, meeting)
     month = name_period(tx, facts, l10n)
     news = reports.list_attachable(tx, group, meeting)
-    if not news and month == l10n.month(to_local(tx.now, tx.community.zone)):
+    if not news and month == l10n.month(to_local(sent_at, tx.community.zone)):
         return l10n.text("The report has no updates yet. Two lines are enough.")
     if not news:
         return l10n.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)

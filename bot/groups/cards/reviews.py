@@ -7,15 +7,16 @@ from datetime import timedelta
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
 from bot.domain.groups.lifecycle import GroupMove, can_take, find_review_date
-from bot.domain.groups.mandates import find_mandate_end
+from bot.domain.groups.mandates import Mandate, find_mandate_end
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.groups import find_group_life, list_roles
 from bot.groups.reminders import GroupLeadReminder, list_active_groups
 from bot.notifications.notification import RenderContext
+from bot.notifications.overtaken import mark_overtaken
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Actions, Button, Card, Strong, Style, Text
+from bot.views import Button, Card, Strong, Style, Text
 
 REVIEWED_WITHIN = timedelta(weeks=8)
 """Time for a review after its due date."""
@@ -24,6 +25,10 @@ REVIEWED_WITHIN = timedelta(weeks=8)
 class GroupMandateReminder(GroupLeadReminder):
     """Asks a group's leads to review or renew its mandate."""
 
+    def render_words(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
+        """The request without its buttons."""
+        raise NotImplementedError
+
     def render_expired(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
         group = ctx.tx.groups.get(self.group_id)
@@ -31,13 +36,13 @@ class GroupMandateReminder(GroupLeadReminder):
         if mandate is None:
             return None
         is_active = group.state in ACTIVE_STATES
-        return l10n.card(
-            l10n.words("The mandate of {group} needs nothing now", group=group),
-            l10n.text("The mandate of {group} ends on {day}.", group=group, day=mandate.charter.end)
+        fate = (
+            l10n.say("The mandate needs nothing now.")
             if is_active
-            else l10n.text("The group no longer works."),
-            l10n.button("Show the mandate", "mandate", group.slug),
+            else l10n.say("The group no longer works.")
         )
+        show = l10n.button("Show the mandate", "mandate", group.slug)
+        return mark_overtaken(self.render_words(ctx, group, mandate), fate, show)
 
     def explain(self, ctx: RenderContext) -> Text:
         return ctx.l10n.text(
@@ -65,17 +70,22 @@ class MandateReviewReminder(GroupMandateReminder):
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        due = find_group_life(tx, group).unreviewed_since(tx.now)
-        if due is None:
+        life = find_group_life(tx, group)
+        if life.mandate is None or life.unreviewed_since(tx.now) is None:
             return None
-        title = l10n.words("A review is due: {group}", group=group)
-        headline = l10n.text(
-            "It is time to review the mandate. What is done, what is left, and is it still right?"
-        )
         start = l10n.button("Start the review", "review", group.slug, style=Style.PRIMARY)
         show = l10n.button("Show the mandate", "mandate", group.slug)
         may_review = bool(list_roles(tx, group, ctx.reader) - {Role.FOCAL_POINT})
-        return l10n.card(title, headline, Actions((start, show) if may_review else (show,)))
+        words = self.render_words(ctx, group, life.mandate)
+        return l10n.card(words.title, *words.body, start if may_review else None, show)
+
+    def render_words(self, ctx: RenderContext, group: Group, _mandate: Mandate) -> Card:
+        return ctx.l10n.card(
+            ctx.l10n.words("A review is due: {group}", group=group),
+            ctx.l10n.text(
+                "It is time to review the mandate. What is done, what is left, and is it still right?"
+            ),
+        )
 
 
 class MandateRenewalReminder(GroupMandateReminder):
@@ -99,20 +109,22 @@ class MandateRenewalReminder(GroupMandateReminder):
         life = find_group_life(tx, group)
         if life.mandate is None or group.state not in ACTIVE_STATES or not life.is_to_be_renewed(tx.now):
             return None
-        day = Strong(l10n.day(life.mandate.charter.end))
+        words = self.render_words(ctx, group, life.mandate)
+        return l10n.card(words.title, *words.body, *_offer_renewals(tx, group, ctx.reader, l10n))
+
+    def render_words(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
+        l10n = ctx.l10n
+        day = Strong(l10n.day(mandate.charter.end))
         headline = (
             l10n.text("The mandate of {group} ended on {day}.", group=group, day=day)
-            if life.is_over(tx.now)
+            if find_mandate_end(mandate.charter, ctx.tx.community.zone) <= ctx.sent_at
             else l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
         )
         meaning = l10n.text(
             "Without a decision to renew, extend or complete it, the group goes under review then, and is "
             "dormant 90 days later."
         )
-        title = l10n.words("A mandate to renew: {group}", group=group)
-        return l10n.card(
-            title, headline, meaning, Actions(tuple(_offer_renewals(tx, group, ctx.reader, l10n)))
-        )
+        return l10n.card(l10n.words("A mandate to renew: {group}", group=group), headline, meaning)
 
 
 def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:

@@ -13,13 +13,13 @@ from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.groups import list_held_roles, list_last_representatives, list_vacant_roles
 from bot.facts.meetings import build_deadline, find_coming_meeting
-from bot.groups.cards.lifecycle import render_state
 from bot.groups.cards.role_changes import render_own_role
 from bot.groups.notices import GroupNotice, GroupOrganisationNotice
 from bot.groups.reminders import list_active_groups
 from bot.notifications.audience import Recipient, list_secretaries
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, ToDo
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import AS_SECRETARY, PlanningContext, Reminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -69,10 +69,12 @@ class VacantRoleReminder(Reminder):
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         group = ctx.tx.groups.get(self.group_id)
-        if group.state in ENDED_STATES:
-            return render_state(ctx.tx, group, l10n)
-        title = l10n.words("No role is vacant in {group} any more", group=group)
-        return l10n.card(title, l10n.button("Show the group", "show", group.slug))
+        has_ended = group.state in ENDED_STATES
+        fate = (
+            l10n.say("The group no longer works.") if has_ended else l10n.say("No role is vacant any more.")
+        )
+        card = l10n.card(l10n.words("A role is vacant: {group}", group=group))
+        return mark_overtaken(card, fate, l10n.button("Show the group", "show", group.slug))
 
 
 class OrganisationUnrepresented(GroupOrganisationNotice):

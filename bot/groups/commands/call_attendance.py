@@ -75,7 +75,7 @@ def list_calls(ctx: Context) -> Reply:
     more = ctx.l10n.count_more(len(listed) - len(shown))
     if EXPECTED.name in ctx.values:
         return _show_expected(ctx, shown, *more)
-    title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.l10n)
+    title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.now, ctx.l10n)
     reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n) if group else None
     described = _describe_calls(ctx, shown, is_whole=group is not None)
     return ctx.show(title, *described, *more, plan, plan_for_all, reminders)
@@ -154,7 +154,7 @@ def check_in(ctx: Context) -> Reply:
     organisation = ctx.own_organisation()
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
     counts = ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name)
-    card = cards.render_start(ctx.tx, call, ctx.member, ctx.l10n)
+    card = cards.render_start(ctx.tx, call, ctx.member, ctx.now, ctx.l10n)
     is_counted = not (organisation.is_person or is_for_everybody(ctx.tx, call.group_id))
     return ctx.show(card.title, *card.body, counts if is_counted else None)
 

@@ -16,8 +16,10 @@ from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_own_answer, find_session_number, read_meeting
 from bot.meetings.cards.briefing_message import build_briefing_button, describe_own_part
+from bot.meetings.cards.fates import say_session_fate
 from bot.meetings.cards.sessions import name_session
 from bot.minutes.cards.item_names import name_item
+from bot.notifications.overtaken import mark_overtaken
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
@@ -34,27 +36,26 @@ _BEGINS = {
 }
 """By the number of days until then."""
 _BEGINS_LATER = gettext_noop("{meeting} begins on {day} at {hour}")
+_COMING = (Attendance.IN, Attendance.ONLINE)
 
 
-def count_days(tx: Transaction, at: datetime, zone: str) -> int:
-    return (_find_day(at, zone) - _find_day(tx.now, zone)).days
+def count_days(since: datetime, until: datetime, zone: str) -> int:
+    return (_find_day(until, zone) - _find_day(since, zone)).days
 
 
 def _find_day(at: datetime, zone: str) -> date:
     return to_local(at, zone).date()
 
 
-def describe_start(tx: Transaction, meeting: Meeting, name: str, l10n: Localizer) -> Text:
-    if tx.now < meeting.starts_at:
+def describe_start(meeting: Meeting, name: str, sent_at: datetime, l10n: Localizer) -> Text:
+    if sent_at < meeting.starts_at:
         return l10n.text("{meeting} begins {at}.", meeting=name, at=meeting.starts_at)
     return l10n.text("{meeting} began {at}.", meeting=name, at=meeting.starts_at)
 
 
-def render_eve(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card | None:
-    """When the meeting begins, and what the reader does there. None unless they come."""
+def render_eve(tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer) -> Card:
+    """When the meeting begins, and what the reader does there."""
     how = find_own_answer(tx, meeting, member)
-    if how is None or how is Attendance.NO:
-        return None
     if how is Attendance.ONLINE:
         zone = member.zone
         hour = l10n.hour(to_local(meeting.starts_at, zone), zone)
@@ -62,7 +63,7 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, l10n: Localize
         room = _find_room(tx, meeting, member)
         zone = room.zone if room else meeting.zone
         hour = _name_hour_of_room(meeting, room, zone, l10n)
-    begins = _BEGINS.get(count_days(tx, meeting.starts_at, zone), _BEGINS_LATER)
+    begins = _BEGINS.get(count_days(sent_at, meeting.starts_at, zone), _BEGINS_LATER)
     title = l10n.words(
         begins,
         meeting=tx.groups.plenary.title_in(l10n.language),
@@ -71,7 +72,7 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, l10n: Localize
     )
     return l10n.card(
         title,
-        describe_own_part(tx, meeting, member, how, l10n),
+        describe_own_part(tx, meeting, member, how, l10n) if how in _COMING else None,
         build_briefing_button(meeting, l10n, Style.PRIMARY),
     )
 
@@ -98,15 +99,8 @@ def render_session(
     """The call to a session, for one reader who joins online or for a channel. A moved one gets another."""
     meeting = read_meeting(tx, session.meeting_id)
     see_agenda = l10n.button("Agenda", "agenda", str(meeting.id))
-    if session.dropped_at or meeting.dropped_at:
-        return l10n.card(l10n.words("This session is cancelled"), see_agenda)
-    number = find_session_number(tx, session)
+    number = _find_number(tx, session)
     name = name_session(tx, session, number, l10n)
-    if session.ends_at <= tx.now:
-        return l10n.card(l10n.words("{session} is over", session=name), see_agenda)
-    if has_moved:
-        begins = l10n.text("{meeting} begins {at}.", meeting=name, at=session.starts_at)
-        return l10n.card(l10n.words("A session has a new time"), begins, see_agenda)
     zone = reader.zone if reader else session.sitting.zone
     hour = l10n.hour(to_local(session.starts_at, zone), zone)
     items = list_agenda_items(tx, meeting)
@@ -116,7 +110,7 @@ def render_session(
     ways = {"online": l10n.words("I am here")}
     if reader is None:
         ways = {"in": l10n.words("In the room"), "online": l10n.words("Online")}
-    return l10n.card(
+    card = l10n.card(
         l10n.words("{session} begins at {hour}", session=name, hour=hour),
         l10n.text("First: {items}", items=titles) if titles else None,
         link_button(l10n.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
@@ -125,6 +119,17 @@ def render_session(
             for how, label in ways.items()
         ),
         see_agenda,
+    )
+    fate = say_session_fate(meeting, session, tx.now, l10n, has_moved=has_moved)
+    return mark_overtaken(card, fate, see_agenda) if fate else card
+
+
+def _find_number(tx: Transaction, session: Session) -> int:
+    """Its place among the sessions. A cancelled one keeps the place that it would have."""
+    if session.dropped_at is None:
+        return find_session_number(tx, session)
+    return 1 + sum(
+        other.starts_at < session.starts_at for other in tx.sessions.of_meeting(session.meeting_id)
     )
 
 

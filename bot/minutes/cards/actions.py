@@ -12,6 +12,7 @@ from bot.facts.to_do import has_owner
 from bot.notifications.audience import Recipient
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
+from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -64,27 +65,37 @@ class OwnActionMessage(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
-        l10n = ctx.l10n
         action = tx.actions.get(self.action_id)
         if action is None or action.done_at or action.member_id != ctx.reader.id or not has_owner(tx, action):
             return None
-        task = l10n.excerpt(action.text, IN_TITLE)
-        title = l10n.words("Your action: {task}", task=task)
-        when = l10n.text("Due {at}.", at=action.due_at)
-        if action.is_overdue(tx.now):
-            title = l10n.words("Your action is late: {task}", task=task)
-            when = l10n.text("It was due {at}.", Style.NOTICE, at=action.due_at)
-        meeting = tx.meetings.get(action.meeting_id) if action.meeting_id else None
-        return l10n.card(
-            title,
-            l10n.paragraph(action.text) if task != action.text else None,
-            l10n.text("Agreed at {meeting}.", Style.MUTED, meeting=meeting) if meeting else None,
-            when,
-            l10n.button("Done", "done", str(action.id)),
-        )
+        card = _render_own_action(ctx, action)
+        if ctx.sent_at < action.due_at <= tx.now:
+            return mark_overtaken(card, ctx.l10n.say("The deadline has passed."), *card.buttons)
+        return card
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        return _render_action_over(ctx, self.action_id)
+        action = ctx.tx.actions.get_even_withdrawn(self.action_id)
+        return (
+            mark_overtaken(_render_own_action(ctx, action), _say_fate(action, ctx.l10n)) if action else None
+        )
+
+
+def _render_own_action(ctx: RenderContext, action: ActionPoint) -> Card:
+    l10n = ctx.l10n
+    task = l10n.excerpt(action.text, IN_TITLE)
+    title = l10n.words("Your action: {task}", task=task)
+    when = l10n.text("Due {at}.", at=action.due_at)
+    if action.due_at <= ctx.sent_at:
+        title = l10n.words("Your action is late: {task}", task=task)
+        when = l10n.text("It was due {at}.", Style.NOTICE, at=action.due_at)
+    meeting = ctx.tx.meetings.get(action.meeting_id) if action.meeting_id else None
+    return l10n.card(
+        title,
+        l10n.paragraph(action.text) if task != action.text else None,
+        l10n.text("Agreed at {meeting}.", Style.MUTED, meeting=meeting) if meeting else None,
+        when,
+        l10n.button("Done", "done", str(action.id)),
+    )
 
 
 class ActionAssigned(OwnActionMessage):
@@ -131,17 +142,14 @@ class ActionUnassigned(Notification):
         action = ctx.tx.actions.get_even_withdrawn(self.action_id)
         if action is None or (action.member_id == ctx.reader.id and action.withdrawn_at is None):
             return None
-        return _render_action_over(ctx, self.action_id)
+        l10n = ctx.l10n
+        return l10n.card(
+            l10n.words("Your action"), l10n.paragraph(action.text), l10n.paragraph(*_say_fate(action, l10n))
+        )
 
 
-def _render_action_over(ctx: RenderContext, action_id: int) -> Card | None:
+def _say_fate(action: ActionPoint, l10n: Localizer) -> Spans:
     """Says that an action is done, or that it is no longer the reader's."""
-    action = ctx.tx.actions.get_even_withdrawn(action_id)
-    if action is None:
-        return None
-    fate = (
-        ctx.l10n.text("It was done {at}.", at=action.done_at)
-        if action.done_at
-        else ctx.l10n.text("It is no longer yours.")
-    )
-    return ctx.l10n.card(ctx.l10n.words("Your action"), ctx.l10n.paragraph(action.text), fate)
+    if action.done_at:
+        return l10n.say("It was done {at}.", at=action.done_at)
+    return l10n.say("It is no longer yours.")

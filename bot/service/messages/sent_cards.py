@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.community import choose_name
@@ -53,7 +53,7 @@ def render_message(
 ) -> tuple[Card, Mapping[Prompt, Shown]]:
     """A private message as it should read now, and what it shows of each prompt."""
     current: list[tuple[Prompt, Card]] = []
-    settled: list[Card] = []
+    settled: dict[Hashable, Card] = {}
     shown: dict[Prompt, Shown] = {}
     for prompt in message.prompts:
         card, is_current = render_part(tx, prompt, reader, l10n, url, mails=mails)
@@ -65,9 +65,11 @@ def render_message(
         if is_current or prompt.kind not in kinds.ASKING:  # news keeps its place when it is no longer new
             current.append((prompt, card))
         else:
-            settled.append(card)
-    if current or settled:
-        return kinds.join_cards(current, l10n, settled), shown
+            settled[kinds.identify_part(prompt)] = card
+    still_asked = {kinds.identify_part(prompt) for prompt, _ in current}
+    answered = [card for part, card in settled.items() if part not in still_asked]
+    if current or answered:
+        return kinds.join_cards(current, l10n, answered), shown
     return _render_over(tx, message.prompts, reader, l10n), shown
 
 

@@ -254,11 +254,22 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
             body.append(l10n.text("Usually voting: {names}.", names=names))
         if 0 < len(likely) < missing:
             body.append(l10n.text("That is not enough. Contact the others too.", Style.NOTICE))
-        title = l10n.words("Quorum at half-time: vote {number}", number=vote.id)
+        title = self._write_title(l10n)
         buttons = [l10n.button("Details", "vote", str(vote.id))]
         if is_among(ctx.reader, list_openers(tx, vote)):
             buttons.append(l10n.button("Extend the vote", "extend", str(vote.id)))
         return render_news(vote, title, l10n, *body, *buttons)
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        """The vote's state replaces the count, because nothing stores what that was at the time."""
+        state = super().render_expired(ctx)
+        if state is None:
+            return None
+        vote = facts.read_vote(ctx.tx, self.vote_id)
+        return render_news(vote, self._write_title(ctx.l10n), ctx.l10n, *state.body)
+
+    def _write_title(self, l10n: Localizer) -> str:
+        return l10n.words("Quorum at half-time: vote {number}", number=self.vote_id)
 
     def explain(self, ctx: RenderContext) -> Text:
         return ctx.l10n.text("You opened vote {number}, which had too few votes.", number=self.vote_id)

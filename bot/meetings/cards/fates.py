@@ -1,0 +1,37 @@
+"""The line that tells the reader of an old reminder what has become of its meeting or session."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Session
+from bot.phrases import Localizer
+from bot.views import Spans
+
+
+def say_meeting_fate(meeting: Meeting, planned_start: datetime, now: datetime, l10n: Localizer) -> Spans:
+    """Empty while the meeting is still to begin at `planned_start`."""
+    if not meeting.is_ahead(now):
+        return say_meeting_end(meeting, now, l10n)
+    if meeting.has_begun(now):
+        return l10n.say("This meeting has begun.")
+    return l10n.say("This meeting has moved.") if meeting.starts_at != planned_start else ()
+
+
+def say_meeting_end(meeting: Meeting, now: datetime, l10n: Localizer) -> Spans:
+    """Empty until the meeting is over or cancelled."""
+    if meeting.dropped_at:
+        return l10n.say("This meeting is cancelled.")
+    return () if meeting.is_ahead(now) else l10n.say("This meeting is over.")
+
+
+def say_session_fate(
+    meeting: Meeting, session: Session, now: datetime, l10n: Localizer, *, has_moved: bool
+) -> Spans:
+    """Empty while people can still join the session at the time that they have read."""
+    if session.dropped_at or meeting.dropped_at:
+        return l10n.say("This session is cancelled.")
+    if session.ends_at <= now:
+        return l10n.say("This session is over.")
+    return l10n.say("This session has moved. It begins {at}.", at=session.starts_at) if has_moved else ()
