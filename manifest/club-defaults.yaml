@@ -185,6 +185,9 @@ prompts:
   briefing:
     about: briefing
     at: [opening]
+  eve:
+    about: eve
+    before: [1 day]
   session:
     about: session
     before: [15 min]

@@ -17,6 +17,8 @@ DAY = timedelta(days=1)
 MINUTE = timedelta(minutes=1)
 TIMED_PROFILES = ("plenary-motion", "plenary-choice", "plenary-secret-motion", "plenary-secret-choice")
 """The profiles that `Setting.OPEN_FOR` covers."""
+EVE = "eve"
+"""The kind of reminder that `Setting.DAY_BEFORE` turns on or off."""
 _RHYTHM = frozenset({Setting.RULE, Setting.FIRST})
 """These two only fit together."""
 
@@ -38,6 +40,10 @@ def find_invitation_rule(community: Community) -> PromptRule | None:
     """The rule that asks people to sign up. None if the file has none or several."""
     rules = [rule for rule in community.prompts if rule.about == "registration"]
     return rules[0] if len(rules) == 1 else None
+
+
+def reminds_on_day_before(community: Community) -> bool:
+    return any(rule.about == EVE for rule in community.prompts)
 
 
 def list_timed_profiles(community: Community) -> list[Profile]:
@@ -69,6 +75,7 @@ def describe_settings(community: Community) -> dict[Setting, str]:
     """The value of every setting, wherever it comes from."""
     values = dict.fromkeys(Setting, "")
     values |= {setting: write_period(period) for setting, period in collect_periods(community).items()}
+    values[Setting.DAY_BEFORE] = "yes" if reminds_on_day_before(community) else "no"
     if profiles := community.plenary_profiles:
         values[Setting.QUORUM] = write_quorum(profiles[0].quorum)
     if calendar := community.calendar:

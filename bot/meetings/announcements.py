@@ -10,9 +10,11 @@ from bot.domain.meetings.attendance import list_people_present
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
+from bot.domain.prompts.daytime import choose_send_time
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, find_decent, list_send_times
+from bot.domain.settings import EVE
 from bot.facts import decisions as facts
-from bot.facts.briefing import NOT_RESENT_WITHIN
+from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time
 from bot.facts.meetings import (
     find_own_answer,
     list_all_delegates,
@@ -22,8 +24,9 @@ from bot.facts.meetings import (
 )
 from bot.facts.prompts import NEWS_FOR
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
-from bot.meetings.briefing import LateBriefing, send_late_briefing
+from bot.meetings.briefing import LateBriefing, ScheduledBriefing, list_briefing_times, send_late_briefing
 from bot.meetings.cards import announcements as cards
+from bot.meetings.cards.announcements import count_days
 from bot.meetings.cards.fates import say_meeting_fate
 from bot.meetings.cards.routine import PublishMinutesNotice
 from bot.meetings.sign_up_reminders import SignUpLastCall
@@ -48,7 +51,7 @@ def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
 class MeetingStartReminder(Reminder):
     """Tells the people who are coming when the meeting begins, usually on the day before."""
 
-    name = "eve"
+    name = EVE
     topic = gettext_noop("The meeting begins soon")
     label = topic
     whom = "participants"
@@ -65,14 +68,19 @@ class MeetingStartReminder(Reminder):
         """If the briefing or the last call has just told somebody the time, they need no reminder."""
         tx = ctx.tx
         deadline = ctx.deadline
+        meeting = read_meeting(tx, deadline.subject_id)
+        coming = list_attendees(tx, meeting)
+        if tx.community.is_of_people:
+            return list(_drop_briefed(ctx, meeting, list_recipients(tx, coming)))
         lately = deadline.at - max(ctx.rule.before) - NOT_RESENT_WITHIN / 2
         late = tx.deliveries.list_recent([LateBriefing.name, SignUpLastCall.name], deadline, lately)
-        coming = list_attendees(tx, read_meeting(tx, deadline.subject_id))
         return list_recipients(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
         if meeting is None or not _is_coming(ctx, meeting):
+            return None
+        if ctx.tx.community.is_of_people and _was_just_briefed(ctx, meeting):
             return None
         return cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, ctx.l10n)
 
@@ -90,6 +98,28 @@ class MeetingStartReminder(Reminder):
 
     def explain(self, ctx: RenderContext) -> Text:
         return explain_coming(ctx, self.meeting_id)
+
+
+def _drop_briefed(ctx: PlanningContext, meeting: Meeting, readers: list[Recipient]) -> Iterator[Recipient]:
+    """Leaves out those whose briefing is planned for their reminder's day, or has come on it or later."""
+    tx = ctx.tx
+    briefed = list_briefing_times(tx, meeting)
+    planned = find_briefing_time(tx, meeting) if ScheduledBriefing.is_switched_on(tx) else None
+    last = list_send_times(ctx.rule, ctx.deadline)[-1]
+    for reader in readers:
+        member = reader.member
+        at = find_decent(last, ctx.deadline, member.zone, member.hours)
+        has_come = any(count_days(at, sent_at, member.zone) >= 0 for sent_at in briefed.get(member.id, ()))
+        arrival = planned and choose_send_time(planned, meeting.starts_at, member.zone, member.hours)
+        is_planned = arrival is not None and count_days(at, arrival, member.zone) == 0
+        if not (has_come or is_planned):
+            yield reader
+
+
+def _was_just_briefed(ctx: RenderContext, meeting: Meeting) -> bool:
+    """A secretary can send the briefing while the reminder already waits in the outbox."""
+    times = list_briefing_times(ctx.tx, meeting).get(ctx.reader.id, ())
+    return any(count_days(at, ctx.sent_at, ctx.reader.zone) == 0 for at in times)
 
 
 def _is_coming(ctx: RenderContext, meeting: Meeting) -> bool:

@@ -29,6 +29,7 @@ from bot.notifications.overtaken import mark_overtaken
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
+from bot.ports.outgoing import PromptState
 from bot.views import Card, Text
 
 
@@ -138,6 +139,16 @@ def send_late_briefing(tx: Transaction, meeting: Meeting, member: Member) -> Non
     if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
         key = join_key(LateBriefing.name, meeting.id, write_stamp(latest.at))
         LateBriefing(meeting.id).send(tx, [member.id], key=key, deadline=meeting.starts_at)
+
+
+def list_briefing_times(tx: Transaction, meeting: Meeting) -> dict[int, list[datetime]]:
+    """When members have got the briefing, or when it is due if it waits in the outbox. By their ids."""
+    times: dict[int, list[datetime]] = {}
+    for posted in tx.deliveries.list_about([kind.name for kind in _BRIEFINGS], meeting.id):
+        at = posted.prompt.due_at if posted.fate is PromptState.NEW else posted.sent_at
+        if at and posted.prompt.member_id:
+            times.setdefault(posted.prompt.member_id, []).append(at)
+    return times
 
 
 def _has_briefing(

@@ -14,16 +14,19 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, LEADING, Group, Role
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.people.hours import Hours
-from bot.domain.people.people import Member
+from bot.domain.people.people import Member, Platform
 from bot.ports import Transaction
 from tests.simulation.reckoning import list_moments
 from tests.simulation.script import DAY
-from tests.simulation.timing import LONG_AGO
+from tests.simulation.society import Person
+from tests.simulation.timing import LONG_AGO, first_after, last_before
 
 SIGN_UP = "registration"
 NEWS = "any-news"
 REPORT = "update"
 BRIEFING = "briefing"
+EVE = "eve"
+BRIEFINGS = (BRIEFING, "briefing-now", "briefing-again")
 
 
 @dataclass(frozen=True)
@@ -43,6 +46,11 @@ class Owed:
     meeting_start: datetime
     has_notice: bool
     """whether the first time is a notice that the community has set"""
+
+    def build_person(self) -> Person:
+        """The member as `tests/simulation` describes them."""
+        hours = self.hours
+        return Person("", "", "", Platform.WEB, "", self.zone, hours.start, hours.end, hours.weekends)
 
 
 def list_owed(tx: Transaction, member_ids: set[int]) -> list[Owed]:
@@ -90,6 +98,21 @@ class _Preparation:
             leads = {one.member_id for one in self.tx.memberships.of_group(group.id) if one.role is Role.LEAD}
             yield from self._owe(REPORT, group.id, leads, reports_due)
         yield from self._owe(BRIEFING, self.meeting.id, self.readers.keys() - declined, self._find_briefing())
+        if self.tx.community.is_of_people:
+            coming = (answers.keys() - declined) & confirmed
+            yield from (
+                one for one in self._owe(EVE, self.meeting.id, coming, start) if not self._is_briefed(one)
+            )
+
+    def _is_briefed(self, eve: Owed) -> bool:
+        """Whether the briefing replaces the reminder on the day before."""
+        person = eve.build_person()
+        zone = ZoneInfo(eve.zone)
+        day = max(last_before(eve.moments[-1], person), eve.earliest).astimezone(zone).date()
+        posted = self.tx.deliveries.list_about(BRIEFINGS, self.meeting.id)
+        times = [one.sent_at for one in posted if one.sent_at and one.prompt.member_id == eve.member_id]
+        times.append(first_after(self._find_briefing(), person))
+        return max(times).astimezone(zone).date() >= day
 
     def _owe(self, kind: str, subject_id: int, member_ids: set[int], due: datetime) -> Iterator[Owed]:
         rules = [rule for rule in self.tx.community.prompts if rule.about == kind]

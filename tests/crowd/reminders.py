@@ -6,17 +6,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from bot.domain.people.people import Platform
 from tests.crowd.crowd import Crowd
-from tests.crowd.owed import BRIEFING, SIGN_UP, Owed, list_owed
+from tests.crowd.owed import BRIEFING, EVE, SIGN_UP, Owed, list_owed
 from tests.simulation.script import DAY, HOUR
-from tests.simulation.society import Person
 from tests.simulation.timing import FOREVER, Matter, Reader, Sort
 
 LATE = timedelta(minutes=20)
 """Plenary waits ten minutes for corrections of a meeting, and does no duties during a burst of moves."""
 NOTICE_WAITS = timedelta(minutes=10)
 """A notice of a change waits so long for corrections."""
+_NOTICES = (BRIEFING, EVE)
+"""These come once, and ask for nothing."""
 _SUBSTITUTES = {SIGN_UP: ("last-call",), BRIEFING: ("briefing-now", "briefing-again")}
 """Other kinds of messages that ask or say the same."""
 
@@ -121,18 +121,16 @@ def _expect(owed: Owed, since: datetime, cause: str, sent: list[datetime]) -> _E
 
 
 def _find_due(owed: Owed, since: datetime, sent: list[datetime]) -> datetime:
-    if owed.kind == BRIEFING and sent:
+    if owed.kind in _NOTICES and sent:
         return FOREVER
     moments = list(owed.moments)
     if any(at < owed.earliest for at in sent):
         # Another meeting was planned in between. The request that waits for its end may be sent already.
         notice = moments[:1] if owed.has_notice else []
         moments = [moment for moment in moments if moment > owed.earliest or moment in notice]
-    hours = owed.hours
-    person = Person("", "", "", Platform.WEB, "", owed.zone, hours.start, hours.end, hours.weekends)
     matter = Matter(
         owed.kind,
-        Sort.NOTICE if owed.kind == BRIEFING else Sort.QUESTION,
+        Sort.NOTICE if owed.kind in _NOTICES else Sort.QUESTION,
         owed.meeting_start,
         moments,
         concerns=lambda at: since <= at < owed.latest,
@@ -141,4 +139,4 @@ def _find_due(owed: Owed, since: datetime, sent: list[datetime]) -> datetime:
         has_notice=owed.has_notice,
         asked=sent,
     )
-    return Reader(person).find_due(matter)
+    return Reader(owed.build_person()).find_due(matter)

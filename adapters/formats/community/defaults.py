@@ -23,6 +23,8 @@ _OFF_IF_OMITTED = frozenset({
     "role-vacant",
 })  # fmt: skip
 """The kinds that are off if a file's `prompts` omits them. Every other default rule is added."""
+_OFF_IN_CLUBS_IF_OMITTED = frozenset({"eve"})
+"""Clubs have written their `prompts` without it, and such a file keeps its meaning without a warning."""
 
 
 def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
@@ -110,10 +112,16 @@ def find_voters(tree: dict[str, Any]) -> Voters | None:
 
 def list_implicit_rules(known: Mapping[str, str], members: Members) -> Iterator[tuple[str, dict[str, Any]]]:
     """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
-    for slug, rule in _read_defaults(is_club=members is Members.PEOPLE)["prompts"].items():
-        if rule["about"] not in {*_OFF_IF_OMITTED, *known.values()}:
-            names = chain([slug], (f"{slug}-{number}" for number in count(2)))
-            yield next(name for name in names if name not in known), rule
+    is_club = members is Members.PEOPLE
+    off = _OFF_IF_OMITTED | _OFF_IN_CLUBS_IF_OMITTED if is_club else _OFF_IF_OMITTED
+    for slug, rule in _read_defaults(is_club=is_club)["prompts"].items():
+        if rule["about"] not in {*off, *known.values()}:
+            yield find_free_slug(slug, known), rule
+
+
+def find_free_slug(slug: str, taken: Container[str]) -> str:
+    names = chain([slug], (f"{slug}-{number}" for number in count(2)))
+    return next(name for name in names if name not in taken)
 
 
 def list_omitted_prompts(tree: dict[str, Any]) -> list[str]:

@@ -165,6 +165,8 @@ class RemindersShape(Entry):
     notice: _Days | None = None
     reports: _Days | None = None
     briefing: _Days | None = None
+    day_before: bool | None = None
+    """whether those who come get a reminder on the day before"""
 
 
 class VotesShape(Entry):

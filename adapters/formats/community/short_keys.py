@@ -8,12 +8,22 @@ from datetime import timedelta
 from typing import Any
 
 from adapters.file_problems import Problem
+from adapters.formats.community.defaults import find_free_slug
 from adapters.formats.community.document import Document
 from adapters.formats.community.schema import CommunityShape, RemindersShape, VotesShape
 from adapters.formats.community.values import write_duration
 from bot.domain.community import Community, PromptRule, Setting
 from bot.domain.profiles import Profile
-from bot.domain.settings import Settings, collect_periods, find_invitation_rule, list_timed_profiles
+from bot.domain.settings import (
+    DAY,
+    EVE,
+    Settings,
+    collect_periods,
+    find_invitation_rule,
+    list_timed_profiles,
+    reminds_on_day_before,
+)
+from bot.prompts.kinds import REMINDERS
 
 _NIGHT = timedelta(hours=13)
 """The last request to sign up is due this long after the briefing, so that both come in one message."""
@@ -42,6 +52,7 @@ def apply_short_keys(community: Community, shape: CommunityShape, tree: dict[str
         overruled=frozenset(_list_overruled(community, tree)),
         profiles=tuple(_apply_votes(community, one, shape.votes, tree) for one in community.profiles),
     )
+    community = _switch_day_before(community, shape.reminders)
     return _move_phases(_move_invitations(community, shape.reminders), shape.reminders)
 
 
@@ -49,7 +60,7 @@ def _list_stated(tree: dict[str, Any]) -> Iterator[Setting]:
     yield from (setting for setting in Setting if setting.key in tree.get(setting.section, {}))
     yield from _list_stated_phases(tree)
     if "prompts" in tree:
-        yield Setting.NOTICE
+        yield from (Setting.NOTICE, Setting.DAY_BEFORE)
 
 
 def _list_stated_phases(tree: dict[str, Any]) -> list[Setting]:
@@ -78,6 +89,17 @@ def _apply_votes(community: Community, profile: Profile, votes: VotesShape, tree
         if not _has_own(tree, profile, "shortest"):
             profile = replace(profile, shortest=min(profile.shortest, profile.window))
     return profile
+
+
+def _switch_day_before(community: Community, reminders: RemindersShape) -> Community:
+    """A rule of the file keeps its times if the reminder is on."""
+    if reminders.day_before in (None, reminds_on_day_before(community)):
+        return community
+    rules = [rule for rule in community.prompts if rule.about != EVE]
+    if reminders.day_before:
+        slug = find_free_slug(EVE, {rule.slug for rule in rules})
+        rules.append(PromptRule(slug, EVE, (DAY,), REMINDERS[EVE].whom))
+    return replace(community, prompts=tuple(rules))
 
 
 def _move_phases(community: Community, reminders: RemindersShape) -> Community:

@@ -180,15 +180,30 @@ def _read_days(ctx: Context, setting: Setting) -> timedelta:
     return timedelta(days=days)
 
 
+def _list_switches(ctx: Context) -> list[tuple[str, str]]:
+    return [("yes", ctx.l10n.words("Send it")), ("no", ctx.l10n.words("Do not send it"))]
+
+
+_PERIODS = tuple(
+    Param(one.key, Takes.WORD, cards.LABELS[one], optional=True, hint="Days before a meeting")
+    for one in _REMINDERS
+)
+_DAY_BEFORE = Param(
+    "day_before",
+    Takes.WORD,
+    "Reminder on the day before",
+    optional=True,
+    hint="For those who have said that they come",
+    options=_list_switches,
+)
+
+
 @router.command(
     "set-reminders",
     Action.ADMINISTER,
     summary="Set when people are invited, reports are due and the briefing goes out",
     example="set-reminders",
-    params=tuple(
-        Param(one.key, Takes.WORD, cards.LABELS[one], optional=True, hint="Days before a meeting")
-        for one in _REMINDERS
-    ),
+    params=(*_PERIODS, _DAY_BEFORE),
     title="Reminders before a meeting",
     submit="Preview",
     hidden=True,
@@ -200,7 +215,10 @@ def set_reminders(ctx: Context) -> Reply:
         return _show_form(ctx)
     wanted = {setting: _read_days(ctx, setting) for setting in _REMINDERS if ctx.text(setting.key)}
     _check_order(collect_periods(ctx.tx.community) | wanted)
-    if not save_settings(ctx, {setting: write_period(period) for setting, period in wanted.items()}):
+    values = {setting: write_period(period) for setting, period in wanted.items()}
+    if ctx.text(_DAY_BEFORE.name):
+        values[Setting.DAY_BEFORE] = read_option(ctx, _DAY_BEFORE)
+    if not save_settings(ctx, values):
         return show_overview(ctx, ctx.l10n.words("Nothing changed"))
     ctx.confirm(
         ctx.l10n.words("Change the reminders?"),

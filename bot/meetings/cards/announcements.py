@@ -18,11 +18,12 @@ from bot.facts.meetings import find_own_answer, find_session_number, read_meetin
 from bot.meetings.cards.briefing_message import build_briefing_button, describe_own_part
 from bot.meetings.cards.fates import say_session_fate
 from bot.meetings.cards.sessions import name_session
+from bot.meetings.cards.whereabouts import name_place
 from bot.minutes.cards.item_names import name_item
 from bot.notifications.overtaken import mark_overtaken
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Button, Card, Strong, Style, Text, join_sentences, link_button
+from bot.views import Button, Card, Moment, Strong, Style, Text, join_sentences, link_button
 from bot.votes.cards import endorsements, questions
 from bot.votes.cards.results import say_outcome
 from bot.votes.cards.winners import say_seat
@@ -36,6 +37,8 @@ _BEGINS = {
 }
 """By the number of days until then."""
 _BEGINS_LATER = gettext_noop("{meeting} begins on {day} at {hour}")
+_TAKES_PLACE = {0: gettext_noop("{meeting} is today"), 1: gettext_noop("{meeting} is tomorrow")}
+_TAKES_PLACE_LATER = gettext_noop("{meeting} is on {day}")
 _COMING = (Attendance.IN, Attendance.ONLINE)
 
 
@@ -55,6 +58,8 @@ def describe_start(meeting: Meeting, name: str, sent_at: datetime, l10n: Localiz
 
 def render_eve(tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer) -> Card:
     """When the meeting begins, and what the reader does there."""
+    if tx.community.is_of_people:
+        return _render_club_eve(tx, meeting, member, sent_at, l10n)
     how = find_own_answer(tx, meeting, member)
     if how is Attendance.ONLINE:
         zone = member.zone
@@ -74,6 +79,24 @@ def render_eve(tx: Transaction, meeting: Meeting, member: Member, sent_at: datet
         title,
         describe_own_part(tx, meeting, member, how, l10n) if how in _COMING else None,
         build_briefing_button(meeting, l10n, Style.PRIMARY),
+    )
+
+
+def _render_club_eve(
+    tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer
+) -> Card:
+    takes_place = _TAKES_PLACE.get(count_days(sent_at, meeting.starts_at, member.zone), _TAKES_PLACE_LATER)
+    title = l10n.words(
+        takes_place,
+        meeting=tx.groups.plenary.title_in(l10n.language),
+        day=l10n.weekday(_find_day(meeting.starts_at, member.zone)),
+    )
+    place = name_place(tx, meeting, l10n)
+    return l10n.card(
+        title,
+        l10n.paragraph(Moment(meeting.starts_at), *((f", {place}",) if place else ())),
+        l10n.button("Agenda", "agenda", str(meeting.id)),
+        l10n.button("I can’t come", "attend", str(meeting.id), Attendance.NO.value),
     )
 
 

@@ -9,7 +9,7 @@ from bot.domain.community import CalendarRule, Community, Setting, choose_name
 from bot.domain.meetings.meeting_days import read_meeting_days
 from bot.domain.profiles import Roll
 from bot.domain.rhythms import LAST, WEEKS
-from bot.domain.settings import collect_periods
+from bot.domain.settings import collect_periods, reminds_on_day_before
 from bot.facts.votes import list_plenary_units
 from bot.groups.cards.call_series import name_days
 from bot.phrases import Localizer, gettext_noop
@@ -27,6 +27,7 @@ LABELS = {
     Setting.NOTICE: gettext_noop("People are asked to come"),
     Setting.REPORTS: gettext_noop("Reports are due"),
     Setting.BRIEFING: gettext_noop("The briefing goes out"),
+    Setting.DAY_BEFORE: gettext_noop("Reminder on the day before"),
     Setting.QUORUM: gettext_noop("Quorum"),
     Setting.OPEN_FOR: gettext_noop("Days to vote"),
 }
@@ -89,6 +90,13 @@ def name_period(period: timedelta, l10n: Localizer) -> str:
 
 
 def name_reminders(community: Community, l10n: Localizer) -> str:
+    times = _name_times(community, l10n)
+    if reminds_on_day_before(community):
+        return l10n.words("{times}, a reminder on the day before", times=times)
+    return l10n.words("{times}, no reminder on the day before", times=times)
+
+
+def _name_times(community: Community, l10n: Localizer) -> str:
     periods = {key: name_period(period, l10n) for key, period in collect_periods(community).items()}
     values = {"reports": periods[Setting.REPORTS], "briefing": periods[Setting.BRIEFING]}
     if Setting.NOTICE not in periods:
