@@ -94,7 +94,7 @@ def name_channels(tx: Transaction, group_id: int, reader_id: int | None) -> list
 
 
 def render_reach(reach: Reach, l10n: Localizer, zone: str, *, has_names: bool = True) -> Text | None:
-    """Such as “18 see it in #general. 6 get a message, tomorrow from 08:00”, and whom it misses."""
+    """Such as “18 see it in #general. 6 get a message, tomorrow from 08:00 UTC”, and whom it misses."""
     sentences = join_sentences(
         _say_channels(reach, l10n),
         *_say_messages(reach, l10n, zone),
@@ -128,7 +128,7 @@ def _say_messages(reach: Reach, l10n: Localizer, zone: str) -> Iterator[Spans]:
 def _write_start(start: datetime, now: datetime, l10n: Localizer, zone: str) -> str:
     local = to_local(start, zone)
     today = to_local(now, zone).date()
-    hour = f"{local:%H:%M}"
+    hour = l10n.hour(local, zone)
     if local.date() == today:
         return l10n.words("today from {hour}", hour=hour)
     if local.date() == today + timedelta(days=1):

@@ -50,10 +50,8 @@ def test_the_preview_says_who_gets_it_and_sends_nothing(club: ChatClub) -> None:
     club.settle()
 
     assert preview.startswith("Send this to all 5 members?")
-    assert (
-        "2 see it in a channel. 1 gets a message now. 1 gets a message, today from 13:00. I cannot reach Ivy"
-        in preview
-    )
+    assert "2 see it in a channel. 1 gets a message now. 1 gets a message, today from 13:00 UTC." in preview
+    assert "I cannot reach Ivy" in preview
     assert "People must sign in before I can send them announcements." in preview
     assert list_readers(club) == []
 

@@ -115,7 +115,7 @@ def test_an_email_that_waits_needs_no_correction(office: MailOffice, line: str, 
 def test_at_night_it_asks_and_can_be_sent_now(office: MailOffice) -> None:
     office.now = office.now.replace(hour=22)
     question = press(office, change(office, EDIT))
-    assert "1 gets a message, tomorrow from 08:00." in read_view(question.view)
+    assert "1 gets a message, tomorrow from 08:00 UTC." in read_view(question.view)
     assert collect_letters(office) == []
 
     press(office, question, "Send it now to all")

@@ -43,7 +43,7 @@ def test_the_draft_counts_those_who_then_get_the_vote(club: ChatClub) -> None:
     club.settle()
 
     assert (
-        "It will appear in a channel. 3 get a message now. 1 gets a message, today from 13:00. "
+        "It will appear in a channel. 3 get a message now. 1 gets a message, today from 13:00 UTC. "
         "I cannot reach Ivy." in preview
     )
     assert list_readers(club) == ["Jo", "Kim", "Sam", "general"]
