@@ -88,6 +88,16 @@ def test_an_announcement_comes_once_without_its_words_and_the_link_leads_to_it(c
     assert club.follow_link(mail) == "/updates/1"
 
 
+def test_an_urgent_announcement_comes_at_night_with_a_link_that_works_later(club: InvitingClub) -> None:
+    club.wait(hours=13)
+    club.presses("Sam", club.chats("Sam", "announce: Tomorrow is cancelled"), "Send it now to all")
+    club.settle()
+
+    (mail,) = club.mail.sent
+    club.wait(hours=24)
+    assert club.follow_link(mail) == "/updates/1"
+
+
 def test_somebody_who_is_only_listed_needs_an_invitation_first(club: InvitingClub) -> None:
     club.add_listed("Max")
 
