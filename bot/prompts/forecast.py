@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import islice
 
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
@@ -66,11 +67,7 @@ def _forecast_schedule(
         reached = (one for one, way in audience if way.arrives and reader in (None, one.member.id))
         return schedule_readers(tx, schedule, reached)
 
-    unanswered = {member: list(sent) for member, sent in history.items()}
-    for recipient, times in list_own_times(history):
-        sent = unanswered.setdefault(recipient.member.id, [])
-        sent += [time.at for time in times if tx.now < time.at <= until]
-    for recipient, times in list_own_times(unanswered):
+    def list_coming(recipient: Recipient, times: tuple[rules.SendTime, ...]) -> Iterator[ForecastPrompt]:
         ignored = {*history.get(recipient.member.id, ())}
         for time, at in _list_deliveries(tx, schedule, times, history, recipient):
             if at <= until and rules.may_remind(rule, deadline, time, ignored - {at}):
@@ -79,6 +76,20 @@ def _forecast_schedule(
                     at, recipient.member, rule.slug, time.name, rule.about,
                     deadline.subject_id, deadline.at, recipient.stored_data,
                 )  # fmt: skip
+
+    first_readers = list(list_own_times(history))
+    unanswered = {member: list(sent) for member, sent in history.items()}
+    for recipient, times in first_readers:
+        sent = unanswered.setdefault(recipient.member.id, [])
+        sent += [time.at for time in times if tx.now < time.at <= until]
+    later_readers = list(list_own_times(unanswered))
+    for recipient, times in later_readers:
+        yield from list_coming(recipient, times)
+    # Some kinds remind a person only once, such as that of a regular call.
+    later_ids = {recipient.member.id for recipient, _ in later_readers}
+    for recipient, times in first_readers:
+        if recipient.member.id not in later_ids:
+            yield from islice(list_coming(recipient, times), 1)
 
 
 def _list_deliveries(

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.domain.expecting import expect
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 
@@ -40,3 +41,18 @@ def test_the_list_mentions_a_pause_until_it_ends(tmp_path: Path) -> None:
     assert "Your reminders are paused until 2026-09-2" in during
     assert "Resume reminders" in during
     assert "paused" not in after
+
+
+def test_the_list_has_the_reminders_of_a_weekly_rehearsal(tmp_path: Path) -> None:
+    with ChatClub(tmp_path) as club:
+        club.does("Sam", "call everybody every Friday 19:00-21:00 “Rehearsal” place The Old Mill")
+        club.settle()
+        lines = read_view(club.chats("Lee", "reminders")).splitlines()
+        while club.now < datetime(2026, 9, 12, tzinfo=UTC):
+            due = expect(club.do(lambda tx: tx.timers.next_due()))
+            club.now = max(due, club.now + timedelta(seconds=1))
+            club.ticks()
+        came = [one.at.day for one in club.find_sent("Reminder: Rehearsal") if one.user == "Lee"]
+
+    listed = [int(line.split()[1]) for line in lines if "Rehearsal" in line]
+    assert listed[:2] == came == [3, 10]
