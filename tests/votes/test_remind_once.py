@@ -164,6 +164,13 @@ def test_the_typed_label_still_leads_a_secretary_to_all_reminders(team: Timely) 
     assert "Remind 3 people?" in read_view(team.chats_form("clerk", REMIND))
 
 
+def test_a_lead_keeps_the_reminder_while_the_first_request_waits_for_the_morning(team: Timely) -> None:
+    team.now = team.now.replace(hour=23)
+    team.open_motion("ana", "training “Buy a tent?” closes in 7d")
+
+    assert "nobody to remind" in team.reads("ana", "remindvote 1")
+
+
 def test_a_lead_keeps_the_reminder_if_everybody_was_just_asked(team: Timely) -> None:
     open_vote(team)
     team.now -= timedelta(hours=2)
@@ -183,6 +190,9 @@ def test_the_preview_of_a_secret_vote_has_no_numbers(team: Timely) -> None:
     team.says("ana", "motion training “Buy a tent?” closes in 9d")
     team.do(copy_as_secret)
     team.does("ana", "open 2")
+    team.later(minutes=1)
+    read_all(team)
+    team.now += timedelta(hours=25)
 
     preview = team.reads("ana", "remindvote 2")
 

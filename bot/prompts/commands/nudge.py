@@ -13,7 +13,7 @@ from bot.domain.expecting import expect
 from bot.domain.policy import Action
 from bot.domain.prompts.arrivals import Arrival
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal
+from bot.domain.refusal import NotAllowed, Refusal
 from bot.facts.votes import list_open_votes
 from bot.people.cards.unreachable import CUT_OFF, Lost
 from bot.people.unreachable import select_unreached
@@ -52,12 +52,14 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
     """A lead is also offered their own reminder."""
     if not ctx.is_allowed(Action.SEE):
         return refusal
-    refusal.offer("Who has not voted", "votes", "missing")
     own = [vote for vote in list_open_votes(ctx.tx) if offer_lead_reminder(ctx.tx, vote, ctx.actor, ctx.l10n)]
     if own:
+        refusal = NotAllowed(
+            "Only the secretariat can remind everybody.", remedy="You can remind your group’s voters once."
+        )
         number = [str(own[0].id)] if len(own) == 1 else []
         refusal.offer("Remind those who have not answered", "remindvote", *number)
-    return refusal
+    return refusal.offer("Who has not voted", "votes", "missing")
 
 
 @router.command(

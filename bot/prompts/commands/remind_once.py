@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
 from dataclasses import replace
-from datetime import datetime
 
 from bot.commands.context import Context
 from bot.commands.registry import Router
@@ -12,14 +10,12 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Secrecy
-from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.rights import MAY_OPEN
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.groups import list_polled_ids
 from bot.facts.votes import lock_vote
-from bot.notifications.notification import Notification
-from bot.notifications.reach import find_reach, render_reach
+from bot.notifications.reach import Reach, find_reach, render_reach
 from bot.ports.outgoing import PromptState
 from bot.prompts.planning import list_reminders
 from bot.requests import Reply
@@ -28,6 +24,7 @@ from bot.votes.cards.questions import name_question
 from bot.votes.choosers import choose_vote
 from bot.votes.commands.poll_answers import POLL, describe_poll, find_open_poll, list_latest_polls
 from bot.votes.commands.quick_polls import check_may_ask
+from bot.votes.group_notices import list_told
 from bot.votes.lead_reminders import BY_LEAD, check_lead_can_remind
 from bot.votes.lookup import find_vote
 from bot.votes.poll_notices import PollOpened, PollReminder
@@ -65,18 +62,19 @@ def _find_poll(ctx: Context) -> QuickPoll:
 def remind_of_poll(ctx: Context) -> Reply:
     poll = _find_poll(ctx)
     people = _list_silent(ctx, poll)
-    if not people:
-        raise Refusal(
-            "There is nobody to remind now.",
-            remedy="Everybody has answered, has paused reminders, or will get the poll soon.",
+    show = ctx.button("Show the poll", "answers", str(poll.id), "own")
+    reach = find_reach(ctx.tx, PollReminder, people, None, deadline=poll.closes_at, mails=ctx.mails)
+    if not (people if poll.anonymous else reach.arrivals):
+        reason = ctx.l10n.text(
+            "Everybody whom I can reach has answered, has paused reminders, or will get the poll soon."
         )
+        return ctx.show(ctx.l10n.words("There is nobody to remind now"), reason, show)
     if ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) is None:
         check_daily_limit(ctx)  # these are the poll's first private messages
-    readers = _say_readers(ctx, PollReminder, people, poll.closes_at, is_secret=poll.anonymous)
+    readers = _say_readers(ctx, reach, is_secret=poll.anonymous)
     key = Key.POLL.of(poll.id)
     _confirm(ctx, ctx.l10n.paragraph(Strong(poll.question)), readers, quotes=key)
     PollReminder(poll.id).send(ctx.tx, people, key=join_key(key, "reminded"), deadline=poll.closes_at)
-    show = ctx.button("Show the poll", "answers", str(poll.id), "own")
     return ctx.show(ctx.l10n.words("Reminders sent"), readers, show)
 
 
@@ -113,44 +111,32 @@ def _find_vote(ctx: Context) -> Vote:
 def remind_of_vote(ctx: Context) -> Reply:
     """These are the reminders of the secretariat's `nudge`, under keys that show who has sent them."""
     vote = _find_vote(ctx)
-    reminders = [
-        one for one in list_reminders(ctx.tx, VoteReminder, vote.id) if one.member_id != ctx.member.id
-    ]
-    if not reminders:
-        raise Refusal(
-            "There is nobody to remind now.",
-            remedy="Everybody is done, or was reminded in the last 24 hours.",
-        )
-    readers = _say_readers(
-        ctx,
-        VoteReminder,
-        {expect(reminder.member_id) for reminder in reminders},
-        vote.closes_at,
-        is_secret=vote.rule.secrecy is not Secrecy.OPEN,
-        awake=list_in_session(ctx.tx, vote.id),
+    asked = list_told(ctx.tx, vote.id) - {ctx.member.id}
+    reminders = [one for one in list_reminders(ctx.tx, VoteReminder, vote.id) if one.member_id in asked]
+    people = {expect(reminder.member_id) for reminder in reminders}
+    awake = list_in_session(ctx.tx, vote.id)
+    reach = find_reach(
+        ctx.tx, VoteReminder, people, None, deadline=vote.closes_at, mails=ctx.mails, awake=awake
     )
+    is_secret = vote.rule.secrecy is not Secrecy.OPEN
+    details = ctx.button("Details", "vote", str(vote.id))
+    if not (people if is_secret else reach.arrivals):
+        reason = ctx.l10n.text(
+            "Everybody whom I can reach has voted, was asked in the last 24 hours, or will be asked soon."
+        )
+        return ctx.show(ctx.l10n.words("There is nobody to remind now"), reason, details)
+    readers = _say_readers(ctx, reach, is_secret=is_secret)
     _confirm(ctx, ctx.l10n.paragraph(Strong(name_question(vote.rule, ctx.l10n))), readers)
     ctx.tx.deliveries.plan([replace(one, key=join_key(BY_LEAD, one.key)) for one in reminders])
-    return ctx.show(ctx.l10n.words("Reminders sent"), readers, ctx.button("Details", "vote", str(vote.id)))
+    return ctx.show(ctx.l10n.words("Reminders sent"), readers, details)
 
 
-def _say_readers(
-    ctx: Context,
-    kind: type[Notification],
-    people: Collection[int],
-    deadline: datetime,
-    *,
-    is_secret: bool,
-    awake: Collection[int] = (),
-) -> Text | None:
+def _say_readers(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
     """A secret question gets no numbers: a time zone or an unreachable person would show who is left."""
     if is_secret:
         return ctx.muted(
             "Those whom I can reach get one reminder, in their daytime. You will not see who they are."
         )
-    reach = find_reach(ctx.tx, kind, people, None, deadline=deadline, mails=ctx.mails, awake=awake)
-    if not reach.arrivals:
-        raise Refusal("I cannot reach those who have not answered.", remedy="Ask them in another way.")
     return render_reach(reach, ctx.l10n, ctx.member.zone, has_names=False)
 
 
