@@ -17,8 +17,8 @@ from bot.facts.minutes import (
     read_minutes_state,
 )
 from bot.facts.usage import shows_codes, uses_mandates
-from bot.minutes.cards.attendance import say_days
 from bot.minutes.cards.files import render_meeting_files
+from bot.minutes.cards.head import say_days
 from bot.minutes.cards.persons import show_persons
 from bot.minutes.cards.sheet import Sheet
 from bot.minutes.cards.summary import read_summary

@@ -21,7 +21,8 @@ from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.groups.cards.reports import name_state, render_text_and_links
-from bot.minutes.cards.attendance import render_attendance, render_meeting
+from bot.minutes.cards.attendance import render_attendance
+from bot.minutes.cards.head import render_meeting
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.persons import keep_person, mark_spans
 from bot.minutes.cards.votes import (
