@@ -54,6 +54,31 @@ class SignUps(Subject):
         answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(answer))
 
+    def follow_mark(
+        self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int
+    ) -> None:
+        """Stores the answer that follows from a mark of attendance. The person's own answer is kept."""
+        self._sql.execute(
+            delete(sign_ups).filter_by(meeting_id=meeting_id, member_id=member_id, is_from_mark=True)
+        )
+        answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
+        self._sql.insert(sign_ups, **asdict(answer), is_from_mark=True)
+
+    @remembered
+    def list_stated(self, meeting_id: int) -> Sequence[Registration]:
+        """Each person's latest sign-up or apology, without the answers that follow from marks.
+
+        Unlike `answers`, it includes those for an organisation that the person does not work for today.
+        """
+        stated = {(one.member_id, one.organisation_id): one for one in self.registrations(meeting_id)}
+        own = select(sign_ups).filter_by(meeting_id=meeting_id)
+        for row in self._sql.execute(own.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at)):
+            if row.is_from_mark:
+                stated.pop((row.member_id, row.organisation_id), None)
+            else:
+                stated[row.member_id, row.organisation_id] = _read_registration(row)
+        return list(stated.values())
+
     @remembered
     def answers(self, meeting_id: int, organisation_id: int | None = None) -> Mapping[int, Attendance]:
         """Each person's own answer, by member, as long as they work for the same organisation.
@@ -64,7 +89,8 @@ class SignUps(Subject):
             rows = self._sql.rows(_select_answers, meeting=meeting_id)
         else:
             rows = self._sql.rows(_answers_of, meeting=meeting_id, organisation=organisation_id)
-        return {row.member_id: row.attendance for row in sorted(rows, key=lambda row: (row.is_own, row.at))}
+        rows = sorted(rows, key=lambda row: (row.is_own, row.at, row.is_from_mark))
+        return {row.member_id: row.attendance for row in rows}
 
 
 def _registered() -> Select[Any]:
@@ -82,7 +108,11 @@ def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
     return union_all(
         *(
             select(
-                table.c.member_id, table.c.attendance, table.c.at, literal(table is sign_ups).label("is_own")
+                table.c.member_id,
+                table.c.attendance,
+                table.c.at,
+                literal(table is sign_ups).label("is_own"),
+                table.c.get("is_from_mark", literal(0)).label("is_from_mark"),
             )
             .join(members, members.c.id == table.c.member_id)
             .where(table.c.meeting_id == bindparam("meeting"), *conditions)

@@ -114,6 +114,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "phases": Holding(codes="phase"),
     "registrations": Holding(Kept.WORK, codes="attendance"),
     "sign_ups": _erased_with_member(Kept.WORK, codes="attendance"),
+    "guests": Holding(Kept.PEOPLE, words="name", codes="presence"),
     "backgrounds": Holding(Kept.WORK, words="text papers", codes="about"),
     "marks": Holding(Kept.WORK, codes="presence"),
     "agenda_items": Holding(Kept.WORK, words="title", codes="kind state source usual"),

@@ -79,9 +79,23 @@ sign_ups = table(
     words("attendance", Attendance),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant("at"),
+    Column("is_from_mark", Flag, nullable=False, server_default="0"),
     Index(None, "member_id", "meeting_id"),
 )
-"""Each person's own answer. Merged members have several rows, and the latest counts."""
+"""Each person's own answer, and one that follows from a later mark of attendance.
+
+Merged members have several rows too. The latest counts.
+"""
+
+guests = table(
+    "guests",
+    number(),
+    Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
+    words("name"),
+    Column("presence", Choice(Presence)),
+    numbered=True,
+)
+"""`name` is empty once it is erased. `presence` is null while a guest is only expected."""
 
 backgrounds = table(
     "backgrounds",

@@ -11,6 +11,7 @@ from store.schema.types import Choice, Json
 
 TABLES = [pytest.param(table, id=table.name) for table in metadata.sorted_tables]
 ABOUT_PEOPLE_BY_OTHER_MEANS = {
+    "guests",
     "conversations",
     "channel_members",
     "left_out_accounts",

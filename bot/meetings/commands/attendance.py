@@ -155,7 +155,7 @@ def follow_marks(
     for organisation in changed:
         register_organisation(ctx, meeting, organisation, _WAYS[how], source=_ROLL_CALL)
         if organisation.person_id is not None:  # their own answer decides whether they get the meeting's news
-            ctx.tx.sign_ups.answer(meeting.id, organisation.id, _WAYS[how], organisation.person_id)
+            ctx.tx.sign_ups.follow_mark(meeting.id, organisation.id, _WAYS[how], organisation.person_id)
     return changed
 
 

@@ -75,7 +75,7 @@ def say_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spa
 
 
 def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """A table with a row for each organisation and each place of its people. `list_participants` shows it."""
+    """A table with a row for each organisation and each place of its people, for `render_participants`."""
     presences = _group_by_place(tx, meeting)
     if not presences:
         return []
@@ -95,7 +95,7 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     return [l10n.text("Nobody was marked as present. This is how organisations had signed up."), table]
 
 
-def list_participants(tx: Transaction, table: Table, which: Edition, l10n: Localizer) -> Iterator[Text]:
+def render_participants(tx: Transaction, table: Table, which: Edition, l10n: Localizer) -> Iterator[Text]:
     """“In the room: Harbour Aid (Tomas Reyes), …”. Without names, a community of people gets a number."""
     for label in dict.fromkeys(plain(row[0]) for row in table.rows):
         rows = [row for row in table.rows if plain(row[0]) == label]

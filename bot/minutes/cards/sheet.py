@@ -12,7 +12,7 @@ from unicodedata import bidirectional
 
 from bot.domain.meetings.minutes import Edition, Part
 from bot.domain.prose import ProseLine, Run
-from bot.minutes.cards.attendance import list_participants
+from bot.minutes.cards.attendance import render_participants
 from bot.minutes.cards.course import Day
 from bot.minutes.cards.parts import NO_ITEM
 from bot.minutes.cards.persons import list_names, show_persons
@@ -233,7 +233,7 @@ class Sheet:
             yield self.l10n.text("Who took part", Style.HEADING)
         for element in stored:
             if isinstance(element, Table):
-                yield from list_participants(self.tx, element, self.edition, self.l10n)
+                yield from render_participants(self.tx, element, self.edition, self.l10n)
             else:
                 yield element
 
