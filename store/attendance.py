@@ -23,10 +23,13 @@ class Attendance(Subject):
         said_by: int,
         *,
         member_id: int | None = None,
+        has_left: bool = False,
     ) -> None:
         """Stores whether an organisation was present: reported by `member_id`, or in a roll-call if None."""
         mark = {"presence": presence, "member_id": member_id, "said_by": said_by, "at": self._sql.now}
-        self._sql.insert_prepared(marks, session_id=session_id, organisation_id=organisation_id, **mark)
+        self._sql.insert_prepared(
+            marks, session_id=session_id, organisation_id=organisation_id, has_left=has_left, **mark
+        )
 
     def of_meeting(self, meeting_id: int, before: datetime | None = None) -> Sequence[Mark]:
         """Attendance entries in order; with `before`, only those made by then."""

@@ -153,6 +153,7 @@ marks = table(
     Column("member_id", Id, ForeignKey("members.id")),
     Column("said_by", Id, ForeignKey("members.id"), nullable=False),
     instant("at"),
+    Column("has_left", Flag, nullable=False, server_default="0"),
 )
 """Reported attendance. Rows never change, but discarding a correction of the minutes deletes its rows."""
 

@@ -34,6 +34,8 @@ class Mark:
     """the person who checked in; None for a roll-call"""
     said_by: int
     at: datetime
+    has_left: bool = False
+    """whether they have left early. `presence` then says where they were, so they still took part"""
 
 
 def list_coming(registrations: Iterable[Registration]) -> tuple[int, ...]:

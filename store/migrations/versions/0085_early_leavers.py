@@ -1,0 +1,13 @@
+"""Adds whether a mark of attendance says that somebody has left early."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0085"
+down_revision = "0084"
+
+
+def upgrade() -> None:
+    op.add_column("marks", sa.Column("has_left", sa.Integer, nullable=False, server_default="0"))
