@@ -240,10 +240,14 @@ minutes = table(
     Column("item_id", Id, ForeignKey("agenda_items.id")),
     Column("markdown_from", Integer),
     instant_if_any("saved_at"),
+    Column("hands", Text),
+    Column("present", Integer),
+    Column("quorum", Integer),
+    Column("is_late", Flag),
     UniqueConstraint("meeting_id", "kind", "number"),
     numbered=True,
 )
-"""Decisions of the room and points of discussion."""
+"""Decisions of the room and points of discussion. `present`, `quorum` and `is_late` are a `Headcount`."""
 
 
 minute_versions = table(
@@ -253,6 +257,7 @@ minute_versions = table(
     Column("text", Text, nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant("at"),
+    Column("hands", Text),
     keyed=True,
 )
 
