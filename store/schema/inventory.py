@@ -118,6 +118,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "backgrounds": Holding(Kept.WORK, words="text papers", codes="about"),
     "marks": Holding(Kept.WORK, codes="presence"),
     "agenda_items": Holding(Kept.WORK, words="title", codes="kind state source usual"),
+    "item_series": Holding(words="title", codes="kind"),
     "agenda_freezes": Holding(Kept.WORK),
     "minutes": Holding(Kept.WORK, words="text", codes="kind hands"),
     "minute_versions": Holding(Kept.WORDINGS, words="text", codes="hands"),

@@ -207,7 +207,9 @@ agenda_items = table(
     instant_if_any("placed_at"),
     Column("usual", Text),
     instant_if_any("timed_at"),
+    Column("series_id", Id),
     Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
+    Index("uq_agenda_items_series", "meeting_id", "series_id", unique=True),
     numbered=True,
 )
 
@@ -216,6 +218,16 @@ BY_ITSELF = text("source <> ''")
 partial_index(
     "uq_agenda_items_source", agenda_items.c.meeting_id, agenda_items.c.source, unique=True, where=BY_ITSELF
 )
+
+
+item_series = table(
+    "item_series",
+    Column("id", Id, primary_key=True, autoincrement=False),
+    words("title"),
+    words("kind", ItemKind),
+    Column("minutes", Integer),
+)
+"""Items that repeat at every meeting. `id` is that of the first item. A series that stops is deleted."""
 
 
 agenda_freezes = table(
