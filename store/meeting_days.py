@@ -1,4 +1,4 @@
-"""How things were when a meeting ended: who was a member, and who owned its actions."""
+"""How things were when a meeting ended: who was a member, who owned its actions, and its quorum."""
 
 from __future__ import annotations
 
@@ -10,8 +10,10 @@ from sqlalchemy import ColumnElement, Select, Table, case, delete, exists, liter
 
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.votes.quorum import MeetingQuorum
+from bot.domain.votes.rule import read_quorum, write_quorum
 from store.actions import Actions
-from store.schema.meetings import actions, day_organisations, day_owners, day_people, meetings
+from store.schema.meetings import actions, day_organisations, day_owners, day_people, day_quorums, meetings
 from store.schema.people import community_roles, members, organisations
 from store.schema.types import Id
 from store.statements.queries import insert_or
@@ -39,6 +41,20 @@ class MeetingDays(Subject):
             meeting = literal(meeting_id, Id).label("meeting_id")
             self._copy(day_organisations, _ORGANISATIONS.add_columns(meeting))
             self._copy(day_people, _PEOPLE.add_columns(meeting).order_by(members.c.id))
+
+    def keep_quorum(self, meeting_id: int, rule: MeetingQuorum) -> None:
+        """Stores the rule, unless the meeting already has one."""
+        keeping = insert_or(day_quorums).values(
+            meeting_id=meeting_id, quorum=write_quorum(rule.quorum), non_voters=sorted(rule.non_voters)
+        )
+        self._sql.execute(keeping.on_conflict_do_nothing())
+
+    def find_quorum(self, meeting_id: int) -> MeetingQuorum | None:
+        row = self._sql.execute(select(day_quorums).filter_by(meeting_id=meeting_id)).first()
+        return MeetingQuorum(read_quorum(row.quorum), frozenset(row.non_voters)) if row else None
+
+    def forget_quorum(self, meeting_id: int) -> None:
+        self._sql.execute(delete(day_quorums).filter_by(meeting_id=meeting_id))
 
     def keep_owner(self, action_id: int) -> None:
         """Stores the owner of an action before it is handed over, if its meeting has ended."""

@@ -127,6 +127,7 @@ HOLDINGS: Mapping[str, Holding] = {
     "actions": Holding(Kept.WORK, words="text"),
     "day_organisations": Holding(words="name"),
     "day_people": _erased_with_member(Kept.ROLES, codes="role"),
+    "day_quorums": Holding(codes="quorum non_voters"),
     "day_owners": Holding(Kept.WORK),
     "notes": Holding(codes="erased"),
     "note_versions": Holding(Kept.WORK, words="content"),

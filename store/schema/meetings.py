@@ -336,6 +336,14 @@ day_people = table(
 )
 """Everybody's organisation when a meeting ended. Several roles or a merge give a person several rows."""
 
+day_quorums = table(
+    "day_quorums",
+    Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True, autoincrement=False),
+    Column("quorum", Json, nullable=False),
+    Column("non_voters", Json, nullable=False),
+)
+"""The rule for the quorum when a club's meeting began, and the ids of the organisations without a vote."""
+
 day_owners = table(
     "day_owners",
     Column("action_id", Id, ForeignKey("actions.id"), primary_key=True, autoincrement=False),

@@ -36,6 +36,15 @@ class Gathering:
         return max(0, self.needed - self.here)
 
 
+@dataclass(frozen=True, slots=True)
+class MeetingQuorum:
+    """The rule for the quorum of a club's meeting."""
+
+    quorum: Quorum
+    non_voters: frozenset[int]
+    """the ids of the organisations that do not count"""
+
+
 def count_needed(quorum: Quorum, eligible: int) -> int:
     """How many units make the quorum; 0 if there is none."""
     if quorum.of is QuorumOf.NONE:

@@ -222,11 +222,7 @@ def read_rule(stored: str) -> Rule:
         options=tuple(Option(o["key"], read_names(o["names"])) for o in data["options"]),
         kind=Kind(data["kind"]),
         body=data["body"],
-        quorum=Quorum(
-            QuorumOf(data["quorum"]["of"]),
-            _read_optional_share(data["quorum"]["share"]),
-            data["quorum"]["number"],
-        ),
+        quorum=read_quorum(data["quorum"]),
         threshold=Threshold(
             _read_share(threshold["share"]),
             Base(threshold["base"]),
@@ -242,6 +238,14 @@ def read_rule(stored: str) -> Rule:
         units=tuple(data["units"]),
         **later,
     )
+
+
+def write_quorum(quorum: Quorum) -> dict[str, Any]:
+    return dict(_convert_value(quorum))
+
+
+def read_quorum(data: dict[str, Any]) -> Quorum:
+    return Quorum(QuorumOf(data["of"]), _read_optional_share(data["share"]), data["number"])
 
 
 def _read_optional_share(data: dict[str, Any] | None) -> Share | None:
