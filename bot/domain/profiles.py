@@ -150,6 +150,10 @@ class Threshold:
     veto: bool = False
 
 
+MAJORITY = Threshold(Share(Fraction(1, 2), at_least=False))
+"""More votes for than against, and no other condition."""
+
+
 class Unopposed(StrEnum):
     """What happens if there are no more candidates than seats."""
 

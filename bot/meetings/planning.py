@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.elections.timing import move_nominations
+from bot.facts.meeting_quorum import read_present_rule
 from bot.facts.routine import wake_routine
 from bot.groups.standing import plan_standing
 from bot.meetings.agenda import plan_agenda
@@ -26,7 +29,22 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
 
 
 def _plan_day(tx: Transaction, meeting: Meeting) -> None:
-    """Has the members stored when the meeting ends, or at once if somebody has just ended it."""
+    """Has a club's quorum stored when the meeting begins, and the members when it ends or has been ended."""
     tx.days.keep_ended()
+    if tx.community.is_of_people and tx.now < meeting.starts_at:
+        start = meeting.starts_at
+        tx.timers.set(Key.MEETING.of(meeting.id, "begun", start), TimerKind.MEETING_DAY, meeting.id, start)
     end = meeting.ends_at + OVERRUN
     tx.timers.set(Key.MEETING.of(meeting.id, "day", end), TimerKind.MEETING_DAY, meeting.id, end)
+
+
+def keep_day(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
+    """Stores what the minutes need to know about the day of a meeting."""
+    tx.days.keep_ended()
+    meeting = tx.meetings.get(meeting_id)
+    if meeting is None or not meeting.has_begun(tx.now):
+        return
+    if due_at == meeting.starts_at:  # a postponed meeting begins a second time
+        tx.days.forget_quorum(meeting_id)
+    if rule := read_present_rule(tx):
+        tx.days.keep_quorum(meeting_id, rule)

@@ -13,8 +13,9 @@ from bot.domain.votes.endorsements import gives_endorsement
 from bot.domain.votes.votes import Vote
 from bot.elections.cards.elections import name_election
 from bot.facts.minutes import list_minuted_elections, list_results
-from bot.minutes.cards.summary import Outcome, Summary, read_summary, replace_summary, say_elected
-from bot.minutes.cards.votes import list_plain_votes, render_seats, say_tally
+from bot.minutes.cards.elections import is_provisional_result, is_waiting_seat, render_seats, say_elected
+from bot.minutes.cards.summary import Outcome, Summary, read_summary, replace_summary
+from bot.minutes.cards.votes import list_plain_votes, say_tally
 from bot.minutes.content import Content
 from bot.minutes.sections import Section, join_sections, read_heading, split_sections
 from bot.phrases import Localizer, Localizers
@@ -110,12 +111,16 @@ class _Editor:
         match section:
             case [heading, Table() as stored, *rest] if len(stored.rows) == len(seats.rows):
                 rows = tuple(
-                    (seat, max(holder, taken, key=_count_people))
+                    (seat, self._choose_holder(holder, taken))
                     for (seat, holder), (_, taken) in zip(stored.rows, seats.rows, strict=True)
                 )
-                return [heading, replace(stored, rows=rows), *rest]
+                kept = (one for one in rest if not is_provisional_result(one, self._l10n))
+                return [heading, replace(stored, rows=rows), *kept]
             case _:
                 return section
+
+    def _choose_holder(self, stored: Spans, present: Spans) -> Spans:
+        return present if is_waiting_seat(stored, self._l10n) else max(stored, present, key=_count_people)
 
 
 def _count_people(spans: Spans) -> int:

@@ -20,7 +20,7 @@ from bot.minutes.unsent import Unsent, find_unsent
 from bot.minutes.withdrawn_reports import drop_withdrawn
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
-from bot.views import Card
+from bot.views import Card, Fields
 
 
 def update_content(tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers) -> Content:
@@ -94,7 +94,24 @@ def _merge_part(
         return new
     if part is Part.AGENDA and (part, new.language) not in sent.replaced | fresh.replaced:
         return _merge_items(old, new, unsent)
+    if (
+        part is Part.MEETING
+        and part in corrected
+        and (part, new.language) not in sent.replaced | fresh.replaced
+    ):
+        return _merge_head(old, new, unsent)
     return new if part in corrected else old
+
+
+def _merge_head(old: Card, new: Card, unsent: Unsent) -> Card:
+    """A corrected attendance changes only the line with the place, and a corrected chair only the offices."""
+    changes = {correction.change for correction in unsent.corrections}
+    if Change.MEETING in changes:
+        return new
+    place = (new if Change.ATTENDANCE in changes else old).body[:1]
+    hours = (element for element in old.body[1:] if not isinstance(element, Fields))
+    offices = (one for one in (new if Change.CHAIR in changes else old).body if isinstance(one, Fields))
+    return replace(old, body=(*place, *hours, *offices))
 
 
 def _merge_items(old: Card, new: Card, unsent: Unsent) -> Card:

@@ -19,6 +19,7 @@ _ALLOWED = {
     Part.AGENDA: _WITHDRAWAL,
     Part.UPDATES: _WITHDRAWAL,
     Part.VOTES: ("Endorsed",),
+    Part.ELECTIONS: ("not filled", "Not decided"),
     _SUMMARY: (
         "Endorsed", "Elected", "No seat filled", "Not decided", "The meeting endorsed {subject}.",
         "{yes} for, {no} against, {abstain} abstained.",

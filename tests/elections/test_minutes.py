@@ -1,4 +1,4 @@
-"""Elections in the minutes: the complete count, with numbers until names may be shown."""
+"""Elections in the minutes: the winners, the turnout and a link to the count."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ import pytest
 from bot.domain.meetings.minutes import Part
 from bot.minutes.cards import parts as minutes_parts
 from bot.minutes.cards import persons as minutes_persons
-from bot.minutes.content import Content
 from bot.minutes.drafts import draft_content
 from bot.minutes.texts import Texts
 from bot.ports import Transaction
@@ -35,6 +34,11 @@ def part(harbour: Harbour) -> Card:
     return harbour.do(drafted)
 
 
+def draft(tx: Transaction) -> str:
+    meeting = next(m for m in tx.meetings.all() if m.title == "soon")
+    return draft_content(tx, meeting, None, [WORDS("en")]).to_json()
+
+
 def named(harbour: Harbour, body: tuple[Element, ...]) -> str:
     shown = harbour.do(lambda tx: minutes_persons.name_persons(tx, body))
     return read(Card("", shown, "en"))
@@ -45,7 +49,7 @@ def renamed(harbour: Harbour) -> None:
     harbour.do(lambda tx: [tx.people.set(tx.people.find_by_name(k)[0].id, name=v) for k, v in NAMES.items()])
 
 
-def test_a_count_is_kept_whole_and_without_a_name(founded: Founded) -> None:
+def test_an_election_is_its_winners_and_its_turnout_without_a_stored_name(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c")
@@ -69,10 +73,12 @@ def test_a_count_is_kept_whole_and_without_a_name(founded: Founded) -> None:
     members = named(harbour, kept.body)
     assert "Seat | Elected\nPilot | Organisation a" in public
     assert "Seat | Elected\nPilot | Aline (Organisation a)" in members
-    assert "A. Aline (Organisation a) | 2 | 3" in members
-    assert "A. Organisation a | 2 | 3" in public
-    assert "Clara (Organisation c) is excluded" in members
-    assert "Quota: 3" in public
+    assert members.endswith("(Organisation a)\nVote 1: 5 of 5 voted. The vote’s quorum of 3 was met.")
+    assert members.count("Aline") == 1
+    assert "Bruno" not in members
+    stored = harbour.do(draft)
+    assert "See the count" in stored
+    assert f"/votes/{vote.id}" in stored
 
 
 def test_candidates_who_are_elected_without_a_vote_are_there_too(founded: Founded) -> None:
@@ -87,9 +93,10 @@ def test_candidates_who_are_elected_without_a_vote_are_there_too(founded: Founde
     assert "Crew 1 | Aline (Organisation a)\nCrew 2 | Bruno (Organisation b)\nCrew 3 | not filled" in named(
         harbour, kept.body
     )
+    assert "Elected unopposed, without a vote." in named(harbour, kept.body)
 
 
-def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(founded: Founded) -> None:
+def test_whoever_is_confirmed_by_a_vote_is_stored_without_a_name(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("keeper until “in 2d” as confirmed", "a")
@@ -102,10 +109,8 @@ def test_whoever_is_confirmed_by_a_vote_is_no_name_in_its_question(founded: Foun
     kept = part(harbour)
 
     assert "Aline" not in encode_reply(Reply(kept))
-    assert "Shall Organisation a, who is unopposed" in read(
-        Card("", minutes_persons.hide_persons(kept.body), "en")
-    )
-    assert "Shall Aline (Organisation a), who is unopposed" in named(harbour, kept.body)
+    assert "Keeper 1 | Organisation a" in read(Card("", minutes_persons.hide_persons(kept.body), "en"))
+    assert "Keeper 1 | Aline (Organisation a)" in named(harbour, kept.body)
 
 
 def test_a_replaced_draft_does_not_keep_the_election_open(founded: Founded) -> None:
@@ -118,11 +123,7 @@ def test_a_replaced_draft_does_not_keep_the_election_open(founded: Founded) -> N
     harbour.rank(harbour.opens(election), a="a", b="b", d="a", e="a")
     harbour.later(days=6)
 
-    def draft(tx: Transaction) -> Content:
-        meeting = next(m for m in tx.meetings.all() if m.title == "soon")
-        return draft_content(tx, meeting, None, [WORDS("en")])
-
-    assert "Still open" not in harbour.do(draft).to_json()
+    assert "Still open" not in harbour.do(draft)
 
 
 def test_the_only_election_needs_no_number_and_a_first_place_is_not_shared(founded: Founded) -> None:

@@ -269,10 +269,11 @@ def test_stored_minutes_get_the_seats_once_the_result_is_final(certifying: Harbo
         return draft_content(tx, meeting, None, [WORDS("en")]).to_json()
 
     sent = harbour.do(draft)
-    assert "not filled" in sent
+    assert "Not final yet" in sent
+    assert "not filled" not in sent
     make_final(harbour, vote)
 
     final = harbour.do(lambda tx: mark_final(tx, meeting, read_content(sent), WORDS)).to_json()
 
-    assert "not filled" not in final
+    assert "Not final yet" not in final
     assert final == harbour.do(draft)

@@ -86,7 +86,7 @@ def test_a_correction_moves_one_person_and_can_be_repeated(
 
 def test_a_button_in_the_chat_leads_to_the_correction(held: HeldMeeting) -> None:
     held.says("clerk", "note 1 draft")
-    (button,) = as_form(held.office.chats_form("clerk", "edit-minutes 1")).others
+    button = as_form(held.office.chats_form("clerk", "edit-minutes 1")).others[0]
     form = as_form(held.office.chats_form("clerk", button))
 
     held.office.fills("clerk", form.command, {**dict(form.args), "person": "Cora", "where": "in"})

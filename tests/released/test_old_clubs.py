@@ -120,6 +120,20 @@ def test_minutes_that_go_round_get_no_new_statement(tmp_path: Path, is_corrected
         assert ("We buy a lathe." in published) is is_corrected
 
 
+@pytest.mark.parametrize("line", ["change-meeting 1 chair Ines Duarte", f"attendance 1 {SILENT} online"])
+def test_a_correction_adds_no_hours_and_no_quorum_to_minutes_that_go_round(tmp_path: Path, line: str) -> None:
+    with OldClub(tmp_path, "going-round", PACKED.with_name("more_clubs.tar.xz")) as club:
+        sent = club.reads(MEMBER, "read-minutes 1")
+        club.does(SECRETARY, line)
+        club.does(SECRETARY, "note 1 draft")
+
+        corrected = club.reads(MEMBER, "read-minutes 1")
+
+        assert corrected != sent
+        assert ("Chair: Ines Duarte" in corrected) is ("chair" in line)
+        assert not any(words in corrected for words in ("Start:", "Scheduled", "Quorum"))
+
+
 def test_an_election_follows_the_files_own_profile(tmp_path: Path) -> None:
     with OldClub(tmp_path, "own-profiles") as club:
         club.does(SECRETARY, "open 1")

@@ -9,7 +9,9 @@ from bot.domain.people.people import Member
 from bot.facts.decisions import list_discussion
 from bot.facts.meetings import find_named_chair
 from bot.minutes.cards.attendance import was_anybody_online
+from bot.minutes.cards.hours import say_hours
 from bot.minutes.cards.persons import keep_for_members
+from bot.minutes.chairs import infer_chair
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, plain
@@ -34,7 +36,7 @@ def _say_days_in_full(meeting: Meeting, l10n: Localizer) -> Spans:
 
 
 def render_meeting(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """The days and the place. The chair and the minute takers are fields, which only members get."""
+    """Days and place, then the hours. The chair and the minute takers are fields, which only members get."""
     days = _say_days_in_full(meeting, l10n)
     is_online = was_anybody_online(tx, meeting)
     place = ", ".join(list_places(meeting, tx.sites.of_meeting(meeting.id)))
@@ -47,13 +49,15 @@ def render_meeting(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[E
     takers = tuple(keep_for_members(member.id) for member in _list_minute_takers(tx, meeting))
     offices = ((l10n.words("Chair"), _keep_chair(tx, meeting)), (l10n.words("Minutes"), takers))
     pairs = [(office, people) for office, people in offices if people]
-    return [line, l10n.fields(pairs)] if pairs else [line]
+    hours = l10n.paragraph(*say_hours(tx, meeting, l10n))
+    return [line, hours, l10n.fields(pairs)] if pairs else [line, hours]
 
 
 def _keep_chair(tx: Transaction, meeting: Meeting) -> Spans:
     """A member is stored by id, so that visitors can have the bytes that are hashed. A guest has no id."""
     if not meeting.chair:
-        return ()
+        member_id = infer_chair(tx, meeting)
+        return (keep_for_members(member_id),) if member_id else ()
     if member := find_named_chair(tx, meeting):
         return (keep_for_members(member.id),)
     return () if "@" in meeting.chair else (Person(meeting.chair),)

@@ -22,17 +22,11 @@ from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.groups.cards.reports import name_state, render_text_and_links
 from bot.minutes.cards.attendance import render_attendance
+from bot.minutes.cards.elections import list_candidate_labels, list_election_votes, render_elections
 from bot.minutes.cards.head import render_meeting
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.persons import keep_person, mark_spans
-from bot.minutes.cards.votes import (
-    list_candidate_labels,
-    list_election_votes,
-    name_topic,
-    render_elections,
-    render_votes,
-    write_question,
-)
+from bot.minutes.cards.votes import name_topic, render_votes, write_question
 from bot.minutes.texts import Original, Texts
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction

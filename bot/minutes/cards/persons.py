@@ -104,12 +104,8 @@ def _name_person(tx: Transaction, span: Span) -> Spans:
     return Person(name), f" ({span.name})"
 
 
-def mark_persons(elements: Iterable[Element], labels: Mapping[str, Person]) -> tuple[Element, ...]:
-    """The elements with people wherever one of the labels appears, such as "Ana Reyes (Cordillera)"."""
-    return tuple(_change_spans(_as_table(element), partial(_mark_span, labels)) for element in elements)
-
-
 def mark_spans(spans: Spans, labels: Mapping[str, Person]) -> Spans:
+    """The spans with people wherever one of the labels appears, such as "Ana Reyes (Cordillera)"."""
     return tuple(new for span in spans for new in _mark_span(labels, span))
 
 
@@ -135,14 +131,6 @@ def _split_at_labels(text: str, labels: Mapping[str, Person]) -> Iterator[str | 
             return
     if text:
         yield text
-
-
-def _as_table(element: Element) -> Element:
-    """Turns charts into tables, because labels of charts cannot contain people."""
-    if not isinstance(element, Chart):
-        return element
-    rows = tuple(((label,), (str(number),)) for label, number in element.bars)
-    return Table((element.title, "#"), rows, element.language)
 
 
 def _change_spans(element: Element, change: Change) -> Element:

@@ -17,7 +17,6 @@ from bot.minutes.cards.course import Day
 from bot.minutes.cards.parts import NO_ITEM
 from bot.minutes.cards.persons import list_names, show_persons
 from bot.minutes.cards.summary import Outcome, Summary
-from bot.minutes.cards.votes import name_counts
 from bot.minutes.references import read_decisions, read_item_number
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -33,6 +32,7 @@ from bot.views import (
     Style,
     Table,
     Text,
+    join_facts,
     join_sentences,
     plain,
 )
@@ -195,13 +195,16 @@ class Sheet:
             if outcome:
                 body = (*passage.body, *self._add_proof(self.l10n.paragraph(), outcome))
                 yield _Matter(outcome.item, body, passage.heading, outcome.result, title=title)
-            elif title != name_counts(self.l10n):
+            elif title != self._name_counts():
                 yield _Matter(NO_ITEM, passage.body, title=title)
 
+    def _name_counts(self) -> str:
+        return self.l10n.words("How the elections were counted")
+
     def _render_counts(self) -> Iterator[Element]:
-        """The arithmetic of the elections is for few readers, so it ends the minutes."""
+        """Versions up to release 0.3.0 end with the arithmetic of their elections."""
         for passage in _split_passages(self.parts[Part.ELECTIONS].body):
-            if plain(passage.heading) == name_counts(self.l10n):
+            if plain(passage.heading) == self._name_counts():
                 yield self._render_heading(passage.heading)
                 yield from passage.body
 
@@ -210,7 +213,7 @@ class Sheet:
         links = [
             Link(one.text, self.url + one.url) for one in outcome.link if self.url and isinstance(one, Link)
         ]
-        spans = join_sentences(result.spans, tuple(links))
+        spans = join_sentences(result.spans, join_facts(*((link,) for link in links)))
         return [replace(result, spans=spans)] if spans else []
 
     def _list_decisions(self) -> Iterator[_Matter]:

@@ -1,7 +1,7 @@
 """What a version of the minutes stores next to its parts, and what no correction changes.
 
-That is how many took part, and for each vote, election and decision its item, its result and its proof.
-It also has the day of each item, and the items that were not reached.
+That is how many took part, the quorum, and for each vote, election and decision its item, its result and
+its proof. It also has the day of each item, and the items that were not reached.
 """
 
 from __future__ import annotations
@@ -10,28 +10,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.elections.elections import Election, ElectionState
+from bot.domain.elections.elections import Election
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import gives_endorsement
-from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards.elections import name_election
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections
 from bot.minutes.cards.attendance import say_participation
 from bot.minutes.cards.course import Course, Day, read_course
+from bot.minutes.cards.elections import list_election_votes, say_elected
 from bot.minutes.cards.parts import NO_ITEM, list_minuted_items, number_items
-from bot.minutes.cards.persons import keep_person
-from bot.minutes.cards.votes import (
-    list_election_votes,
-    list_plain_votes,
-    say_endorsement,
-    say_result,
-    say_tally,
-)
+from bot.minutes.cards.quorum import say_meeting_quorum
+from bot.minutes.cards.votes import list_plain_votes, say_endorsement, say_result, say_tally
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Card, Element, Fields, Language, Link, Spans, Strong, Text, join_list, plain
+from bot.views import Card, Element, Fields, Language, Link, Spans, Text, join_sentences, plain
 from bot.votes.cards.questions import name_vote
 
 
@@ -81,7 +75,9 @@ def render_outcomes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
         entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
         for entry in list_decisions(tx, meeting)
     }
-    participation = say_participation(tx, meeting, l10n)
+    participation = join_sentences(
+        say_participation(tx, meeting, l10n), say_meeting_quorum(tx, meeting, l10n)
+    )
     summary = Summary(participation, votes, elections, decisions, read_course(tx, meeting, l10n))
     return l10n.card(l10n.words("Decided"), *_write_summary(summary, l10n.language))
 
@@ -149,11 +145,7 @@ def _sum_up_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> Out
     statement = say_endorsement(tx, vote, l10n)
     if statement and gives_endorsement(vote):
         result = say_tally(tx, vote, l10n) or result
-    return Outcome(item, result, _link_count(vote, l10n), statement)
-
-
-def _link_count(vote: Vote, l10n: Localizer) -> Spans:
-    return (Link(l10n.words("Check this result"), f"/votes/{vote.id}"),)
+    return Outcome(item, result, (Link(l10n.words("Check this result"), f"/votes/{vote.id}"),), statement)
 
 
 def _sum_up_election(
@@ -168,24 +160,7 @@ def _sum_up_election(
     item = items.get(votes[0].id, NO_ITEM) if votes else own_item
     result = say_elected(tx, election, l10n)
     counted = [vote for vote in votes if vote.state in COUNTED_STATES]
-    if not counted:
-        return Outcome(item, result)
-    return Outcome(item, result, _link_count(counted[-1], l10n))
-
-
-def say_elected(tx: Transaction, election: Election, l10n: Localizer) -> Spans:
-    votes = [vote for held in tx.elections.votes(election.id) if (vote := tx.votes.get(held.vote_id))]
-    votes = [vote for vote in votes if vote.state is not VoteState.VOID]  # such as a replaced draft
-    seated = (candidate for candidate in tx.elections.candidates(election.id) if candidate.seat)
-    people = join_list(
-        (keep_person(tx, c.member_id, c.organisation_id, l10n, election.meeting_id),) for c in seated
-    )
-    if any(vote.result is None for vote in votes):
-        word = l10n.words("Still open")
-    elif not all(map(is_final, votes)):
-        word = l10n.words("Not final yet")
-    elif election.state is ElectionState.SETTLED and not people:
-        word = l10n.words("No seat filled")
-    else:
-        word = l10n.words("Elected") if people else l10n.words("Not decided")
-    return l10n.say("{label}: {text}", label=Strong(word), text=people) if people else (Strong(word),)
+    if len(counted) == 1:
+        return Outcome(item, result, (Link(l10n.words("See the count"), f"/votes/{counted[0].id}"),))
+    links = (Link(l10n.words("Count of vote {number}", number=one.id), f"/votes/{one.id}") for one in counted)
+    return Outcome(item, result, tuple(links))

@@ -1,36 +1,29 @@
-"""Votes and elections in the minutes: the question, then the result in one sentence."""
+"""Votes in the minutes: the question, then the result in one sentence."""
 
 from __future__ import annotations
 
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
-from bot.domain.elections.elections import Election
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
 from bot.domain.votes.endorsements import Subject, SubjectKind, gives_endorsement
 from bot.domain.votes.history import is_final
-from bot.domain.votes.votes import COUNTED_STATES, Result, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.elections.cards import elections
-from bot.facts import elections as election_facts
-from bot.facts.elections import name_seat
-from bot.facts.minutes import list_minuted_elections, list_minuted_votes
-from bot.facts.votes import find_shown_figures
-from bot.minutes.cards.persons import keep_person, keep_voters, mark_persons
-from bot.phrases import Cell, Localizer
+from bot.facts.minutes import list_minuted_votes
+from bot.facts.votes import find_disclosure, find_shown_figures
+from bot.minutes.cards.persons import keep_voters
+from bot.minutes.cards.quorum import say_majority, say_vote_quorum
+from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Element, Person, Spans, Strong, Style, Table, Text, join_sentences, plain
-from bot.votes.cards import consensus, count_stages, endorsements, history, results
+from bot.views import Element, Spans, Strong, Style, Text, join_sentences, plain
+from bot.votes.cards import consensus, endorsements, history, results
 from bot.votes.cards.questions import name_vote, say_question
 
 
 def list_plain_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes in the minutes that belong to no election."""
     return [vote for vote in list_minuted_votes(tx, meeting) if tx.elections.of_vote(vote.id) is None]
-
-
-def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -> list[Vote]:
-    own = {held.vote_id for held in tx.elections.votes(election.id)}
-    return [vote for vote in list_minuted_votes(tx, meeting) if vote.id in own]
 
 
 def render_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
@@ -87,13 +80,15 @@ def say_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 
 
 def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
-    sentences = join_sentences(say_result(tx, vote, l10n), _say_turnout(tx, vote, l10n))
+    sentences = join_sentences(
+        say_result(tx, vote, l10n), _say_turnout(tx, vote, l10n), _say_quorum(tx, vote, l10n)
+    )
     body: list[Element] = [l10n.paragraph(*sentences)]
     if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
         body += consensus.render_objections(tx, vote, l10n)
     elif vote.state in COUNTED_STATES and (figures := find_shown_figures(tx, vote)):
         body += history.render_vetoes(tx, vote, l10n)
-        if isinstance(figures, Contest) and tx.elections.of_vote(vote.id) is None:
+        if isinstance(figures, Contest):
             body.append(_render_options(vote, figures, l10n))
     if vote.rule.subject:
         subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), l10n)
@@ -115,7 +110,9 @@ def say_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return (Strong(l10n.words("Cancelled.")),)
     if vote.result is None:
         return l10n.say("It is open until {at}.", at=vote.closes_at)
-    return join_sentences(_say_outcome(tx, vote, l10n), _say_finality(vote, l10n))
+    return join_sentences(
+        _say_outcome(tx, vote, l10n), say_majority(vote.rule, l10n), _say_finality(vote, l10n)
+    )
 
 
 def say_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
@@ -159,70 +156,11 @@ def _say_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     return join_sentences(*results.say_turnout(figures, l10n)) if figures else ()
 
 
+def _say_quorum(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    if not _has_count(vote) or find_disclosure(tx, vote) is Disclosure.NOTHING:
+        return ()
+    return say_vote_quorum(vote, tx.ballots.turnout(vote.id).eligible, l10n)
+
+
 def _has_count(vote: Vote) -> bool:
     return vote.state in COUNTED_STATES and vote.rule.kind is not Kind.CONSENSUS
-
-
-def render_elections(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """Each election with its seats. The whole counts follow, because visitors cannot open the votes."""
-    body: list[Element] = []
-    counts: list[Element] = []
-    for election in list_minuted_elections(tx, meeting):
-        body.append(l10n.paragraph(elections.name_election(tx, election, l10n), style=Style.SUBHEADING))
-        body.append(render_seats(tx, election, l10n))
-        labels = list_candidate_labels(tx, election, l10n)
-        for vote in list_election_votes(tx, meeting, election):
-            body += mark_persons((_render_question(vote, l10n), *_render_result(tx, vote, l10n)), labels)
-            counts += mark_persons(_render_count(tx, vote, l10n), labels)
-    heading = l10n.paragraph(name_counts(l10n), style=Style.SUBHEADING)
-    return [*body, heading, *counts] if counts else body
-
-
-def name_counts(l10n: Localizer) -> str:
-    return l10n.words("How the elections were counted")
-
-
-def _render_question(vote: Vote, l10n: Localizer) -> Text:
-    return l10n.text("{label}: {text}", label=Strong(name_vote(vote, l10n)), text=write_question(vote, l10n))
-
-
-def _render_count(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    figures = find_shown_figures(tx, vote) if _has_count(vote) else None
-    if not isinstance(figures, Contest):
-        return []
-    stages = map(_flatten_heading, count_stages.render_count(vote.rule, figures, l10n))
-    return [_render_question(vote, l10n), _render_options(vote, figures, l10n), *stages]
-
-
-def _flatten_heading(element: Element) -> Element:
-    """Turns headings into normal text, because they would look like parts of the minutes."""
-    if not isinstance(element, Text) or element.style is not Style.HEADING:
-        return element
-    return Text(tuple(Strong(s) if isinstance(s, str) else s for s in element.spans), element.language)
-
-
-def render_seats(tx: Transaction, election: Election, l10n: Localizer) -> Table:
-    holders = {c.seat: c for c in tx.elections.candidates(election.id) if c.seat}
-    rows: list[tuple[Cell, ...]] = []
-    for slug in election.seats:
-        holder = holders.get(slug)
-        person = (
-            keep_person(tx, holder.member_id, holder.organisation_id, l10n, election.meeting_id)
-            if holder
-            else l10n.words("not filled")
-        )
-        rows.append((name_seat(tx, slug, l10n), person))
-    return l10n.table((l10n.words("Seat"), l10n.words("Elected")), rows)
-
-
-def list_candidate_labels(tx: Transaction, election: Election, l10n: Localizer) -> dict[str, Person]:
-    """The names of the candidates, now and as options in the votes."""
-    labels: dict[str, Person] = {}
-    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
-    for candidate in tx.elections.candidates(election.id):
-        who = keep_person(tx, candidate.member_id, candidate.organisation_id, l10n, election.meeting_id)
-        labels[election_facts.name_candidate(tx, candidate)] = who
-        for vote in filter(None, votes_held):
-            options = (option for option in vote.rule.options if option.key == candidate.key)
-            labels |= {text: who for option in options for _, text in option.names}
-    return labels

@@ -181,7 +181,17 @@ def read_minutes(ctx: Context) -> Reply:
         ctx.button("Give an action", "action", form=True),
     )
     steps = build_step_buttons(ctx.tx, minutes, ctx.l10n)
-    return ctx.show(card.title, *card.body, Actions(additions) if is_unsent else None, *steps, *comments)
+    editing = (*_ask_for_chair(ctx, minutes), Actions(additions)) if is_unsent else ()
+    return ctx.show(card.title, *card.body, *editing, *steps, *comments)
+
+
+def _ask_for_chair(ctx: Context, minutes: Minutes) -> list[Element]:
+    if read_meeting(ctx.tx, minutes.meeting_id).chair:
+        return []
+    hint = ctx.muted(
+        "Nobody has entered who chaired this meeting. Check that the draft names the right person."
+    )
+    return [hint, Actions((ctx.button("Correct the chair", "change-meeting", str(minutes.meeting_id)),))]
 
 
 def _find_latest(ctx: Context) -> Minutes:

@@ -73,12 +73,12 @@ def _ask_for_keys(ctx: Context, values: Mapping[str, str]) -> Form | None:
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
-def _offer_attendance(ctx: Context, form: Form) -> Form:
+def _offer_facts(ctx: Context, form: Form) -> Form:
     if not ctx.text("meeting") or is_under_way(open_editing(ctx).meeting, ctx.now):
         return form
-    return replace(
-        form, others=(ctx.button("Correct attendance", "correct-attendance", ctx.text("meeting")),)
-    )
+    meeting = ctx.text("meeting")
+    attendance = ctx.button("Correct attendance", "correct-attendance", meeting)
+    return replace(form, others=(attendance, ctx.button("Correct the chair", "change-meeting", meeting)))
 
 
 def _read_saved(ctx: Context) -> Saved | None:
@@ -90,7 +90,7 @@ def _read_saved(ctx: Context) -> Saved | None:
 
 def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     if form := _ask_for_keys(ctx, values):
-        return _offer_attendance(ctx, form)
+        return _offer_facts(ctx, form)
     editing = open_editing(ctx)
     passage = editing.find_passage()
     outcomes = list(editors.list_outcome_rows(ctx.tx, passage, ctx.l10n))

@@ -77,7 +77,7 @@ def test_only_members_read_who_chaired(site: Website, chair: str, has_content: b
 
     public = [visitor.get(address + path).html for path in ("", "/1/public.en.md", "/1/content.json")]
 
-    assert f"in Thiès. Chair: {chair}." in site.member(SECRETARY).get(f"{address}/members.en.md").html
+    assert f"(Dakar time). Chair: {chair}." in site.member(SECRETARY).get(f"{address}/members.en.md").html
     assert "in Thiès." in public[0]
     assert ("their full names" in visitor.get(f"{address}/1/downloads").text) is not has_content
     assert not any(name in text for text in public for name in (chair, SECRETARY))

@@ -1,0 +1,75 @@
+"""When a meeting began and ended, for its minutes. A time that Plenary has not seen is called scheduled."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from bot.domain.instants import to_local
+from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Session
+from bot.facts.agenda import list_agenda_items
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Spans, join_sentences
+
+
+def say_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
+    sessions = tx.sessions.of_meeting(meeting.id)
+    if not sessions:
+        return ()
+    first = sessions[0]
+    last = max(sessions, key=lambda session: session.ends_at)
+    began_at = _find_start(tx, meeting, first)
+    ended_at = _find_end(meeting, last)
+    start = began_at or first.starts_at
+    end = ended_at or last.ends_at
+    if len(sessions) == 1 and _is_same_day(start, end, first.sitting.zone):
+        begins = f"{to_local(start, first.sitting.zone):%H:%M}"
+        ends = l10n.hour(to_local(end, first.sitting.zone), first.sitting.zone)
+    else:
+        begins = l10n.day_and_hour(start, first.sitting.zone)
+        ends = l10n.day_and_hour(end, last.sitting.zone)
+    return join_sentences(
+        l10n.say("Start: {at}.", at=begins) if began_at else l10n.say("Scheduled start: {at}.", at=begins),
+        l10n.say("End: {at}.", at=ends) if ended_at else l10n.say("Scheduled end: {at}.", at=ends),
+        _say_timetable(sessions, l10n),
+    )
+
+
+def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime | None:
+    """When the first item began. None if the chair only began to follow the agenda at a later item."""
+    items = [item for item in list_agenda_items(tx, meeting) if not item.is_waiting]
+    if not items or items[0].begun_at is None:
+        return None
+    began_at = min(item.begun_at for item in items if item.begun_at)
+    return began_at if first.admits(began_at) else None
+
+
+def _find_end(meeting: Meeting, last: Session) -> datetime | None:
+    """None if nobody ended the meeting, or only did so long after its last session."""
+    ended_at = meeting.adjourned_at
+    return ended_at if ended_at and ended_at <= last.ends_at + OVERRUN else None
+
+
+def _is_same_day(start: datetime, end: datetime, zone: str) -> bool:
+    return to_local(start, zone).date() == to_local(end, zone).date()
+
+
+def _say_timetable(sessions: Sequence[Session], l10n: Localizer) -> Spans:
+    if len(sessions) == 1:
+        return ()
+    return l10n.say(
+        "Timetable: {sessions}.", sessions="; ".join(_write_session(one, l10n) for one in sessions)
+    )
+
+
+def _write_session(session: Session, l10n: Localizer) -> str:
+    zone = session.sitting.zone
+    start = to_local(session.starts_at, zone)
+    if _is_same_day(session.starts_at, session.ends_at, zone):
+        ends = l10n.hour(to_local(session.ends_at, zone), zone)
+    else:
+        ends = l10n.day_and_hour(session.ends_at, zone)
+    return f"{l10n.weekday(start.date())}, {start:%H:%M}–{ends}"

@@ -1,0 +1,75 @@
+"""The quorum of a club's meeting or of a vote, and special majorities, for the minutes."""
+
+from __future__ import annotations
+
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.profiles import MAJORITY, Kind
+from bot.domain.votes.quorum import count_needed
+from bot.domain.votes.rule import Rule
+from bot.domain.votes.votes import Result, Vote
+from bot.facts.meeting_quorum import SessionCount, count_quorum
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.views import Spans, join_sentences
+from bot.votes.cards.rule_words import BASES, name_share, say_conditions
+
+
+def say_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
+    """“Quorum: 8 of 15 members. It was met, with 9 present.” Nothing if Plenary does not know."""
+    quorum = count_quorum(tx, meeting)
+    if quorum is None:
+        return ()
+    if not quorum.needed:
+        return l10n.say("No quorum needed.")
+    sentences = [l10n.say("Quorum: {needed} of {all} members.", needed=quorum.needed, all=quorum.eligible)]
+    for number, session in enumerate(quorum.sessions, 1):
+        said = _say_session(session, quorum.needed, l10n)
+        if len(quorum.sessions) > 1:
+            said = l10n.say("{label}: {text}", label=l10n.words("Session {number}", number=number), text=said)
+        sentences.append(said)
+    return join_sentences(*sentences)
+
+
+def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> Spans:
+    if session is None:
+        return l10n.say("Attendance was not taken.")
+    if session.present < needed:
+        return l10n.count(
+            "It was not met, with {count} present.", "It was not met, with {count} present.", session.present
+        )
+    met = l10n.count(
+        "It was met, with {count} present.", "It was met, with {count} present.", session.together
+    )
+    lost = l10n.count(
+        "After some had left early, only {count} was present.",
+        "After some had left early, only {count} were present.",
+        session.remaining,
+    )
+    return join_sentences(
+        met if session.together >= needed else (), lost if session.remaining < needed else ()
+    )
+
+
+def say_vote_quorum(vote: Vote, eligible: int, l10n: Localizer) -> Spans:
+    """For a vote that was counted."""
+    needed = count_needed(vote.rule.quorum, eligible)
+    if not needed or vote.rule.straw:
+        return ()
+    if vote.result is Result.NO_QUORUM:
+        return l10n.say("The vote’s quorum of {needed} was not met.", needed=needed)
+    return l10n.say("The vote’s quorum of {needed} was met.", needed=needed)
+
+
+def say_majority(rule: Rule, l10n: Localizer) -> Spans:
+    """Nothing if a motion only needs more votes for than against."""
+    threshold = rule.threshold
+    if rule.kind is not Kind.MOTION or rule.straw or threshold == MAJORITY:
+        return ()
+    base = BASES[threshold.base]
+    if threshold.unanimous:
+        required = l10n.say("Required majority: unanimity, counting {base}.", base=base)
+    else:
+        required = l10n.say(
+            "Required majority: {share} of {base}.", share=name_share(threshold.share), base=base
+        )
+    return join_sentences(required, *say_conditions(threshold, l10n))
