@@ -13,6 +13,7 @@ from bot.domain.meetings.attendance import (
     find_presences,
     find_recorded_presences,
     group_by_session,
+    list_departed,
     list_present,
 )
 from bot.domain.meetings.meetings import Meeting
@@ -73,8 +74,41 @@ def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
     session_id = marked[-1].session_id
     if tx.community.is_of_people:  # yesterday's marks make no quorum today
         session_id = _find_room_session(tx, meeting, marked)
-    marks = sorted((*marked, *mark_voters(tx, meeting)), key=lambda mark: mark.at)
-    return list_present(mark for mark in marks if mark.session_id == session_id)
+    marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.session_id == session_id]
+    return list_present(marks) - list_departed(marks)
+
+
+def list_early_leavers(tx: Transaction, meeting: Meeting, session: Session | None = None) -> frozenset[int]:
+    """The organisations that have left the meeting, or this session, and have not come back."""
+    marked = tx.attendance.of_meeting(meeting.id)
+    if not any(mark.has_left for mark in marked):
+        return frozenset()
+    marks = _add_voters(tx, meeting, marked)
+    return list_departed([mark for mark in marks if session is None or mark.session_id == session.id])
+
+
+def list_gone_before(tx: Transaction, meeting: Meeting, vote: Vote) -> frozenset[int]:
+    """The organisations that left before a vote opened, and have neither come back nor voted openly in it."""
+    closed_at = min(vote.closed_at or tx.now, vote.closes_at)
+    opened_at = vote.opened_at or tx.now
+    marked = tx.attendance.of_meeting(meeting.id, closed_at)
+    marked = [mark for mark in marked if not mark.has_left or mark.at <= opened_at]
+    if not any(mark.has_left for mark in marked):
+        return frozenset()
+    marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.at <= closed_at]
+    ballots = tx.ballots.list_cast(vote.id) if vote.rule.secrecy is Secrecy.OPEN else ()
+    return list_departed(marks) - {read_unit_id(ballot.unit) for ballot in ballots}
+
+
+def _add_voters(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> list[Mark]:
+    """Marks and ballots in order. A ballot brings no leaver back, because people vote on the way home."""
+    left = {(mark.session_id, mark.organisation_id, mark.member_id) for mark in marked if mark.has_left}
+    voters = (
+        voter
+        for voter in mark_voters(tx, meeting)
+        if left.isdisjoint((voter.session_id, voter.organisation_id, one) for one in (voter.member_id, None))
+    )
+    return sorted((*marked, *voters), key=lambda mark: mark.at)
 
 
 def _find_room_session(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> int:
@@ -106,6 +140,11 @@ def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
     return frozenset(read_unit_id(ballot.unit) for _, ballot in list_ballots_in_hall(tx, meeting))
 
 
+def list_session_voters(tx: Transaction, meeting: Meeting, session: Session) -> frozenset[int]:
+    ballots = (ballot for held, ballot in list_ballots_in_hall(tx, meeting) if held.id == session.id)
+    return frozenset(read_unit_id(ballot.unit) for ballot in ballots)
+
+
 def find_minuted_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
     """The attendance of each organisation. If nobody was marked, the registrations count."""
     answers, voted = tx.sign_ups.registrations(meeting.id), list_voters_in_hall(tx, meeting)
@@ -117,7 +156,6 @@ def find_session_presences(
 ) -> tuple[Mapping[int, Presence], Mapping[int, Presence]]:
     """The organisations that are marked at a session, and those that are there only by their vote."""
     marked = find_presences(m for m in tx.attendance.of_meeting(meeting.id) if m.session_id == session.id)
-    ballots = (ballot for held, ballot in list_ballots_in_hall(tx, meeting) if held.id == session.id)
-    voted = (read_unit_id(ballot.unit) for ballot in ballots)
+    voted = list_session_voters(tx, meeting, session)
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
     return marked, find_missed_voters(expected, marked, voted)

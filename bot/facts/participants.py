@@ -9,8 +9,8 @@ from bot.domain.meetings.attendance import Presence, find_presences
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.organisations import Organisation
 from bot.domain.spelling import fold_text
-from bot.facts.hall import list_marks_with_voters
-from bot.facts.places import find_places, read_parties
+from bot.facts.hall import list_early_leavers, list_marks_with_voters
+from bot.facts.places import find_places, list_people_departed, read_parties
 from bot.ports import Transaction
 
 
@@ -29,6 +29,8 @@ class Participant:
     member_id: int | None = None
     organisation_id: int | None = None
     guest_id: int | None = None
+    has_left: bool = False
+    """whether they have left early; `presence` still says where they were"""
 
     @property
     def is_guest(self) -> bool:
@@ -81,6 +83,7 @@ def _list_people(
         for member_id, place in found.items():
             places[member_id] = place
             homes.setdefault(member_id, organisation_id)
+    departed = list_people_departed(tx, meeting)
     for member in tx.people.list_by_ids({*answers, *places}):
         home = homes[member.id]
         is_home_absent = presences.get(home) is Presence.ABSENT
@@ -91,6 +94,7 @@ def _list_people(
             places.get(member.id, Presence.ABSENT if is_home_absent else None),
             member.id,
             home,
+            has_left=member.id in departed,
         )
 
 
@@ -105,12 +109,16 @@ def _list_unnamed(
     }
     expected = {one.organisation_id for one in people if one.answer not in (None, Attendance.NO)}
     placed = {(one.organisation_id, one.presence) for one in people}
+    gone = list_early_leavers(tx, meeting)
     for organisation in (organisations[one] for one in sorted({*answers, *presences})):
         presence = presences.get(organisation.id)
         is_named = (organisation.id, presence) in placed if presence else organisation.id in expected
         if not is_named and not organisation.is_person:
             name = _name_organisation(tx, meeting, organisation)
-            yield Participant("", name, answers.get(organisation.id), presence, None, organisation.id)
+            answer = answers.get(organisation.id)
+            yield Participant(
+                "", name, answer, presence, None, organisation.id, has_left=organisation.id in gone
+            )
 
 
 def _name_organisation(tx: Transaction, meeting: Meeting, organisation: Organisation) -> str:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from bot.domain.meetings.attendance import PRESENCES, Mark, Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
-from bot.facts.hall import mark_voters
+from bot.facts.hall import list_early_leavers, mark_voters
 from bot.facts.meetings import list_attendees
 from bot.ports import Transaction
 
@@ -34,6 +34,18 @@ def find_places(parties: Mapping[int, Party]) -> dict[int, dict[int, Presence]]:
     """The place of each person who took part, by organisation."""
     checked_in = dict(pair for party in parties.values() for pair in party.find_checked_in().items())
     return {organisation: party.find_places(checked_in) for organisation, party in parties.items()}
+
+
+def list_people_departed(tx: Transaction, meeting: Meeting) -> set[int]:
+    """The members who have left early, alone or with their organisation, and have not come back."""
+    if not any(mark.has_left for mark in tx.attendance.of_meeting(meeting.id)):
+        return set()
+    parties = read_parties(tx, meeting)
+    departed = {person for party in parties.values() for person in party.list_departed()}
+    places = find_places(parties)
+    for organisation_id in list_early_leavers(tx, meeting):
+        departed.update(places[organisation_id])
+    return departed
 
 
 def _group_marks(marks: Iterable[Mark]) -> defaultdict[int, list[Mark]]:

@@ -10,7 +10,7 @@ from bot.domain.profiles import Roll
 from bot.domain.votes.quorum import Gathering, count_needed
 from bot.domain.votes.rolls import as_unit, find_top_organisation
 from bot.facts.closed_accounts import list_locked_out_units
-from bot.facts.hall import is_show_of_hands, list_in_room, list_marks_with_voters
+from bot.facts.hall import is_show_of_hands, list_early_leavers, list_in_room, list_marks_with_voters
 from bot.facts.meetings import list_votes_held
 from bot.facts.votes import list_plenary_units
 from bot.ports import Transaction
@@ -33,17 +33,21 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
 
 
 def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
-    """Counts who was marked or has voted at the current session; during a break, at any session."""
+    """Counts who was marked or has voted at the current session; during a break, at any session.
+
+    Those who have left do not count.
+    """
     running = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
     marks = list_marks_with_voters(tx, meeting)
     present = list_present(mark for mark in marks if not running or mark.session_id in running)
+    gone = list_early_leavers(tx, meeting)
     # A secret vote does not say who has voted, but at least so many are here.
     turnouts = (
-        tx.ballots.turnout(vote.id).cast
+        tx.ballots.turnout(vote.id).cast - _count_on_roll(tx, gone, set(vote.rule.units))
         for vote in list_votes_held(tx, meeting)
         if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - _RECENT
     )
-    return max([_count_on_roll(tx, present, roll), *turnouts])
+    return max([_count_on_roll(tx, present - gone, roll), *turnouts])
 
 
 def _count_on_roll(tx: Transaction, organisation_ids: frozenset[int], roll: set[str]) -> int:

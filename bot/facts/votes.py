@@ -38,7 +38,7 @@ from bot.domain.votes.votes import OUTAGE, Ballot, Disclosure, Unit, Vote, VoteS
 from bot.facts.addresses import is_reachable
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
-from bot.facts.hall import list_in_room, list_voters_in_hall
+from bot.facts.hall import list_gone_before, list_in_room, list_voters_in_hall
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED
@@ -292,7 +292,8 @@ def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
 def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
     """How many units of the roll were at the meeting before the close.
 
-    If the rule counts presence, a unit that votes during a session is present too.
+    If the rule counts presence, a unit that votes during a session is present too. One that had left before
+    the vote opened is not.
     """
     if vote.meeting_id is None:
         return 0
@@ -306,6 +307,7 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
         for event in closings:
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                 return int(event.payload["present"])
+    present -= list_gone_before(tx, read_meeting(tx, vote.meeting_id), vote)
     return len(
         _find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
     )

@@ -11,6 +11,7 @@ from bot.domain.votes.votes import Result
 from bot.facts.meetings import list_attendees
 from bot.facts.votes import find_circumstances, read_vote
 from bot.meetings.cards.briefing_message import describe_tasks
+from tests.crowd.screens import read_view
 from tests.meetings.planning import DAY, HOUR, now_is
 from tests.rigs.club import Club
 from tests.rigs.office import HOME, WORDS, Office, add_delegate
@@ -151,7 +152,7 @@ def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
     assert there(office) == {organisations[HOME]: Presence.IN}
     assert len(office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1)))) == 2
 
-    reads(office, "delegate", "attend 1 no")
+    office.presses("delegate", office.chats("delegate", "attend 1 no"), "I was never here")
     assert there(office) == {organisations[HOME]: Presence.ONLINE}
     assert office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1))) == {colleague.id}
     assert answered(office)[organisations[HOME]] is Attendance.IN  # the organisation stays on the roll
@@ -194,7 +195,8 @@ def test_the_roll_is_called_for_several_at_once(office: Office, organisations: M
         organisations["Harbour, Aid and Co"]: Presence.IN, organisations["Ridge Relief"]: Presence.IN,
     }  # fmt: skip
 
-    reads(office, "clerk", f"attendance 1 “#{organisations['Ridge Relief']}” as absent")
+    left = office.types("clerk", f"attendance 1 “#{organisations['Ridge Relief']}” as absent")
+    office.presses("clerk", left, "Was never here")
     assert there(office)[organisations["Ridge Relief"]] is Presence.ABSENT
     assert "Organisations present" in reads(office, "delegate", "meeting 1")
 
@@ -242,7 +244,7 @@ def test_a_person_who_had_declined_is_expected_once_they_are_marked(tmp_path: Pa
         club.says("clerk", f"attendance {spring.id} ana online")
 
         assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.ONLINE}
-        club.says("clerk", f"attendance {spring.id} ana absent")
+        club.presses("clerk", club.types("clerk", f"attendance {spring.id} ana absent"), "Was never here")
         assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.NO}
 
 
@@ -296,7 +298,9 @@ def test_a_corrected_mark_takes_back_only_the_sign_up_that_it_made(
     before = answered(office)
     reads(office, "clerk", f"attendance 1 Harbour, Aid and Co, Ridge Relief, {HOME} in")
 
-    answer = reads(office, "clerk", f"attendance 1 Harbour, Aid and Co, Ridge Relief, {HOME} absent")
+    left = office.types("clerk", f"attendance 1 Harbour, Aid and Co, Ridge Relief, {HOME} absent")
+
+    answer = read_view(office.presses("clerk", left, "Were never here"))
 
     assert answered(office) == before | {organisations["Harbour, Aid and Co"]: Attendance.NO}
     assert "I have also taken back the sign-up of Harbour, Aid and Co." in answer
@@ -308,6 +312,6 @@ def test_a_sign_up_by_a_mark_stays_once_somebody_has_checked_in(office: Office, 
     reads(office, "clerk", "attendance 1 Alba Aid in")
     reads(office, "Alba", "attend 1 in")
 
-    reads(office, "clerk", "attendance 1 Alba Aid absent")
+    office.presses("clerk", office.types("clerk", "attendance 1 Alba Aid absent"), "Was never here")
 
     assert answered(office)[home] is Attendance.IN

@@ -43,7 +43,7 @@ def hold(office: Office, *steps: str) -> HeldMeeting:
         (("Dede: attend 1 online", "Dede: vote 1 yes"), f"{ROOM}\n{ONLINE}, Dede Aid (Dede)"),
         (("clerk: attendance 1 Dede Aid online", "Dede: vote 1 yes"), f"{ROOM}\n{ONLINE}, Dede Aid (Dede)"),
         (("clerk: attendance 1 Cora Aid in",), f"{ROOM}, Cora Aid (Cora)\nSigned up"),
-        (("Nora: attend 1 in", "clerk: attendance 1 Dede Aid absent"), "Did not take part: Dede Aid\n"),
+        (("Nora: attend 1 in", "clerk: attendance 1 Dede Aid absent"), f"{ROOM}, Dede Aid (Nora)\n"),
     ],
 )
 def test_each_person_is_listed_where_they_were(office: Office, steps: tuple[str, ...], listed: str) -> None:

@@ -302,6 +302,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         },
         "leave": {g: Row((g,), CONFIRMED) for g in GROUPS},
         "update": {g: Row((g, "Nothing to report"), CONFIRMED) for g in GROUPS},
+        "cancel-check-in": {"-": Row((str(world.meeting),), CONFIRMED)},
         "signoff": {
             "-": Row((str(world.meeting), world.own.name), frozenset({"delegate", "alternate", "secretary"}))
         },

@@ -26,7 +26,7 @@ from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import find_timetable
 from bot.facts.early_close import is_answered
-from bot.facts.hall import find_hands_profile, is_show_of_hands
+from bot.facts.hall import find_hands_profile, is_show_of_hands, list_early_leavers
 from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
@@ -86,8 +86,8 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "notes": build_notes(tx, item, visit) if item else None,
         "rows": _list_rows(tx, proceedings, visit),
         "draft": _describe_draft(tx, item, visit),
-        "panels": [_build_panel(tx, vote, visit) for vote in in_room],
-        "other_panels": [_build_panel(tx, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
+        "panels": [_build_panel(tx, meeting, vote, visit) for vote in in_room],
+        "other_panels": [_build_panel(tx, meeting, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
         "results": [
             (vote.id, say_question(vote.rule, visit.l10n), say_outcome(tx, vote, visit.l10n))
             for vote in _list_results(tx, meeting, held)
@@ -163,8 +163,8 @@ def _split_open_votes(
     return in_room, [vote for vote in votes if vote not in in_room]
 
 
-def _build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
-    present = list_present(tx.attendance.of_meeting(expect(vote.meeting_id)))
+def _build_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) -> Content:
+    present = list_present(tx.attendance.of_meeting(meeting.id)) - list_early_leavers(tx, meeting)
     return build_panel(tx, vote, visit) | {
         "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
         "can_close": is_answered(tx, vote),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
@@ -49,16 +49,38 @@ def group_by_session(marks: Iterable[Mark]) -> Mapping[tuple[int, int], Presence
     `marks` are in their order, and a roll-call replaces everything before it. If one of several people is in
     the room, their organisation is in the room.
     """
-    by_session: dict[tuple[int, int], dict[int | None, Presence]] = {}
-    for mark in marks:
-        place = by_session.setdefault((mark.session_id, mark.organisation_id), {})
-        if mark.member_id is None:
-            place.clear()
-        place[mark.member_id] = mark.presence
-    return {key: min(words.values(), key=_ORDER.index) for key, words in by_session.items()}
+    return {
+        key: min((mark.presence for mark in latest.values()), key=_ORDER.index)
+        for key, latest in _find_latest(marks).items()
+    }
 
 
 _ORDER = (Presence.IN, Presence.ONLINE, Presence.ABSENT)
+
+
+def _find_latest(marks: Iterable[Mark]) -> Mapping[tuple[int, int], Mapping[int | None, Mark]]:
+    """The marks that no later one has replaced, by (session, organisation) and then by person."""
+    by_session: dict[tuple[int, int], dict[int | None, Mark]] = {}
+    for mark in marks:
+        latest = by_session.setdefault((mark.session_id, mark.organisation_id), {})
+        if mark.member_id is None:
+            latest.clear()
+        latest[mark.member_id] = mark
+    return by_session
+
+
+def list_departed(marks: Sequence[Mark]) -> frozenset[int]:
+    """The organisations that have left the last session they were at, with all of their people."""
+    latest = _find_latest(marks)
+    attended = {m.organisation_id: m.session_id for m in marks if m.presence is not Presence.ABSENT}
+    departed = set()
+    for organisation, session in attended.items():
+        present = [
+            mark for mark in latest[session, organisation].values() if mark.presence is not Presence.ABSENT
+        ]
+        if present and all(mark.has_left for mark in present):
+            departed.add(organisation)
+    return frozenset(departed)
 
 
 def find_presences(marks: Iterable[Mark]) -> Mapping[int, Presence]:
@@ -81,9 +103,17 @@ def list_people_present(marks: Iterable[Mark]) -> frozenset[int]:
 
 
 def find_own_presence(marks: Iterable[Mark], session_id: int, member_id: int) -> Presence | None:
-    """How a member has checked in to a session; None if they have not."""
-    own = [m.presence for m in marks if (m.session_id, m.member_id) == (session_id, member_id)]
-    return own[-1] if own and own[-1] is not Presence.ABSENT else None
+    """How a member has checked in to a session; None if they have not, or have left.
+
+    `marks` are those of their organisation.
+    """
+    presence = None
+    for mark in (mark for mark in marks if mark.session_id == session_id):
+        if mark.has_left and mark.member_id in (member_id, None):
+            presence = None
+        elif mark.member_id == member_id:
+            presence = mark.presence
+    return None if presence is Presence.ABSENT else presence
 
 
 def list_to_call(answers: Iterable[Registration], marks: Iterable[Mark], session_id: int) -> frozenset[int]:

@@ -1,9 +1,9 @@
-"""Where each person was at a meeting. Only the minutes ask this; quorums count organisations."""
+"""Where each person was at a meeting. Quorums do not ask this, because they count organisations."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.domain.meetings.attendance import Mark, Presence
 
@@ -30,18 +30,35 @@ class Party:
         """The place of each person who has checked in, or whom the secretariat has listed."""
         named = {mark.member_id for mark in self.marks}
         sessions = [self._find_in_session(one) for one in {mark.session_id for mark in self.marks}]
-        people = {person for places in sessions for person in places if person in named}
-        return {one: choose_nearest(places[one] for places in sessions if one in places) for one in people}
+        people = {person for marks in sessions for person in marks if person in named}
+        return {
+            one: choose_nearest(marks[one].presence for marks in sessions if one in marks) for one in people
+        }
 
-    def _find_in_session(self, session_id: int) -> dict[int, Presence]:
-        """The last place of each person who is marked as present in a session."""
-        places: dict[int, Presence] = {}
+    def find_attendees(self, session_id: int) -> dict[int, Mark]:
+        """The last mark of each person who was at a session; for a voter without a mark, their ballot."""
+        ballots = (ballot for ballot in self.ballots if ballot.session_id == session_id)
+        voters = {one.said_by: replace(one, presence=self._place_voter(one)) for one in ballots}
+        return voters | self._find_in_session(session_id)
+
+    def list_departed(self) -> set[int]:
+        """The people who have left the last session they were at."""
+        last: dict[int, Mark] = {}
+        for session_id in dict.fromkeys(mark.session_id for mark in (*self.marks, *self.ballots)):
+            last |= self.find_attendees(session_id)
+        return {person for person, mark in last.items() if mark.has_left}
+
+    def _find_in_session(self, session_id: int) -> dict[int, Mark]:
+        """The last mark of each person who is marked as present in a session."""
+        last: dict[int, Mark] = {}
         for mark in (mark for mark in self.marks if mark.session_id == session_id):
             if mark.member_id is None and mark.presence is Presence.ABSENT:
-                places.clear()
+                last.clear()
             elif person := mark.member_id or self.only_person:
-                places[person] = mark.presence
-        return {person: place for person, place in places.items() if place is not Presence.ABSENT}
+                last[person] = mark
+            elif mark.has_left:
+                last = {person: replace(own, has_left=True) for person, own in last.items()}
+        return {person: mark for person, mark in last.items() if mark.presence is not Presence.ABSENT}
 
     def find_roll_calls(self) -> dict[int, Presence]:
         """The last roll-call of each session."""

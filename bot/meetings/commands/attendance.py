@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
@@ -20,7 +20,7 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text, read_number
-from bot.facts.hall import find_session_presences, list_marks_with_voters
+from bot.facts.hall import find_session_presences, list_marks_with_voters, list_session_voters
 from bot.facts.meetings import find_session_number, list_attendees
 from bot.facts.minutes import is_being_written
 from bot.facts.votes import list_open_votes
@@ -29,6 +29,7 @@ from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
+from bot.meetings.leaving import list_sessions_to_leave
 from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
 from bot.meetings.room_questions import carry_question, return_to_question
 from bot.minutes.versions import follow_changed_entry
@@ -51,6 +52,8 @@ _PART = "part"
 """The hidden field that says which part of the list a form shows."""
 _TICK = "tick"
 """The hidden field of the button that ticks all who have signed up."""
+_NEVER = "never"
+"""The hidden field with which “absent” removes a mark as present, instead of meaning “has left”."""
 _AS_SIGNED_UP = "signed-up"
 """Marks each organisation as in the room or online, as its sign-up says."""
 
@@ -96,11 +99,17 @@ def attendance(ctx: Context) -> Reply:
         return Reply(_ask_for_marks(ctx, meeting, session, (), Presence.IN.value))
     if not ctx.text("called"):
         return _show_roll(ctx, meeting, session)
-    marks, notes = [], []
+    marks: list[Text] = []
+    notes: list[Text | Button] = []
     for how, organisations in _group_by_presence(ctx, meeting).items():
-        marked, *more = _mark(ctx, meeting, session, organisations, how)
-        marks.append(marked)
-        notes += more
+        leavers = _find_leavers(ctx, meeting, session, organisations) if how is Presence.ABSENT else {}
+        if leavers:
+            marks.append(_mark_leavers(ctx, meeting, session, leavers))
+            notes += _explain_leaving(ctx, meeting, session, list(leavers))
+        if others := [one for one in organisations if one not in leavers]:
+            marked, *more = _mark(ctx, meeting, session, others, how)
+            marks.append(marked)
+            notes += more
     ctx.exact["session"] = str(find_session_number(ctx.tx, session))
     return return_to_question(ctx, meeting, marks) or _show_roll(ctx, meeting, session, marks, notes)
 
@@ -136,6 +145,40 @@ def _mark(
     for vote in list_open_votes(ctx.tx):
         lines += render_latecomers(ctx.tx, vote, present, ctx.l10n)
     return lines
+
+
+def _find_leavers(
+    ctx: Context, meeting: Meeting, session: Session, organisations: Sequence[Organisation]
+) -> dict[Organisation, Presence]:
+    """Those for whom “absent” means that they have left, with the place where they were."""
+    if _NEVER in ctx.request.args.by_name or session not in list_sessions_to_leave(ctx.tx, meeting):
+        return {}
+    marked, voters = find_session_presences(ctx.tx, meeting, session)
+    places = {one: how for one, how in {**marked, **voters}.items() if how is not Presence.ABSENT}
+    return {one: places[one.id] for one in organisations if one.id in places}
+
+
+def _mark_leavers(
+    ctx: Context, meeting: Meeting, session: Session, leavers: Mapping[Organisation, Presence]
+) -> Text:
+    for organisation, place in leavers.items():
+        ctx.tx.attendance.mark(session.id, organisation.id, place, ctx.member.id, has_left=True)
+        ctx.log("checked-out", Key.MEETING.of(meeting.id), organisation=organisation.id, session=session.id)
+    names = ctx.l10n.join_some([one.name for one in leavers][:MOST_NAMED], len(leavers))
+    return ctx.l10n.text("Marked as absent from now on: {names}.", names=names)
+
+
+def _explain_leaving(
+    ctx: Context, meeting: Meeting, session: Session, leavers: Sequence[Organisation]
+) -> Iterator[Text | Button]:
+    """Offers to remove the leavers altogether, except those whose vote shows that they were there."""
+    yield ctx.l10n.text("Those who have left do not count for the quorum. The minutes list them as present.")
+    voters = list_session_voters(ctx.tx, meeting, session)
+    mistaken = [f"#{one.id}" for one in leavers if one.id not in voters]
+    if 0 < len(mistaken) <= MOST_IN_FORM:
+        label = ctx.l10n.words("Were never here") if mistaken[1:] else ctx.l10n.words("Was never here")
+        values = {"called": ",".join(mistaken), "how": Presence.ABSENT.value, _NEVER: "yes"}
+        yield _build_form_button(ctx, label, meeting, session, _read_part(ctx), **values)
 
 
 def follow_marks(
@@ -195,7 +238,11 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
 
 
 def _show_roll(
-    ctx: Context, meeting: Meeting, session: Session, marks: Sequence[Text] = (), notes: Sequence[Text] = ()
+    ctx: Context,
+    meeting: Meeting,
+    session: Session,
+    marks: Sequence[Text] = (),
+    notes: Sequence[Text | Button] = (),
 ) -> Reply:
     """The roll under its news. A page shows only the title, so that has all new `marks`."""
     number = find_session_number(ctx.tx, session)

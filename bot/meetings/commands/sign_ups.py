@@ -32,6 +32,7 @@ from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import name_not_coming, render_answers
+from bot.meetings.commands.check_out import leave_meeting
 from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
 from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
@@ -145,6 +146,8 @@ def attend(ctx: Context) -> Reply:
     ctx.exact["meeting"] = str(meeting.id)
     if "person" in ctx.values:
         _name_delegate(ctx, organisation)
+    if how is Attendance.NO and (left := leave_meeting(ctx, meeting)):
+        return left
     current = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
     if current and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
