@@ -103,7 +103,8 @@ def test_each_session_has_its_hours_and_its_quorum(evening: Evening) -> None:
 
     minutes = evening.draft()
 
-    assert "18:00–20:00 UTC; " in minutes
+    assert "18:00–20:00 UTC · " in minutes
+    assert "Scheduled" not in minutes
     assert "03:00–04:00 (Tokyo time)." in minutes
     assert (
         "Session 1: It was not met, with 2 present. Session 2: It was met, with 3 present. "

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from datetime import datetime
 
 from bot.domain.instants import to_local
@@ -31,10 +30,16 @@ def say_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
     else:
         begins = l10n.day_and_hour(start, first.sitting.zone)
         ends = l10n.day_and_hour(end, last.sitting.zone)
+    if len(sessions) > 1:  # the timetable has the scheduled hours
+        timetable = " · ".join(_write_session(session, l10n) for session in sessions)
+        return join_sentences(
+            l10n.say("Timetable: {sessions}.", sessions=timetable),
+            l10n.say("Start: {at}.", at=begins) if began_at else (),
+            l10n.say("End: {at}.", at=ends) if ended_at else (),
+        )
     return join_sentences(
         l10n.say("Start: {at}.", at=begins) if began_at else l10n.say("Scheduled start: {at}.", at=begins),
         l10n.say("End: {at}.", at=ends) if ended_at else l10n.say("Scheduled end: {at}.", at=ends),
-        _say_timetable(sessions, l10n),
     )
 
 
@@ -55,14 +60,6 @@ def _find_end(meeting: Meeting, last: Session) -> datetime | None:
 
 def _is_same_day(start: datetime, end: datetime, zone: str) -> bool:
     return to_local(start, zone).date() == to_local(end, zone).date()
-
-
-def _say_timetable(sessions: Sequence[Session], l10n: Localizer) -> Spans:
-    if len(sessions) == 1:
-        return ()
-    return l10n.say(
-        "Timetable: {sessions}.", sessions="; ".join(_write_session(one, l10n) for one in sessions)
-    )
 
 
 def _write_session(session: Session, l10n: Localizer) -> str:
