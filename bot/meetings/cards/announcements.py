@@ -143,7 +143,7 @@ def render_session(
         ),
         see_agenda,
     )
-    fate = say_session_fate(meeting, session, tx.now, l10n, has_moved=has_moved)
+    fate = say_session_fate(tx, meeting, session, l10n, has_moved=has_moved)
     return mark_overtaken(card, fate, see_agenda) if fate else card
 
 

@@ -6,7 +6,9 @@ from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
+from bot.facts.usage import uses_sessions
 from bot.phrases import Localizer
+from bot.ports import Transaction
 from bot.views import Spans
 
 
@@ -27,11 +29,16 @@ def say_meeting_end(meeting: Meeting, now: datetime, l10n: Localizer) -> Spans:
 
 
 def say_session_fate(
-    meeting: Meeting, session: Session, now: datetime, l10n: Localizer, *, has_moved: bool
+    tx: Transaction, meeting: Meeting, session: Session, l10n: Localizer, *, has_moved: bool
 ) -> Spans:
     """Empty while people can still join the session at the time that they have read."""
-    if session.dropped_at or meeting.dropped_at:
+    if meeting.dropped_at:
+        return say_meeting_end(meeting, tx.now, l10n)
+    if session.dropped_at:
         return l10n.say("This session is cancelled.")
-    if session.ends_at <= now:
+    if not uses_sessions(tx):
+        moved = l10n.say("This meeting has moved.") if has_moved else ()
+        return say_meeting_end(meeting, tx.now, l10n) or moved
+    if session.ends_at <= tx.now:
         return l10n.say("This session is over.")
     return l10n.say("This session has moved. It begins {at}.", at=session.starts_at) if has_moved else ()
