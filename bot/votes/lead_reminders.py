@@ -20,7 +20,7 @@ def check_lead_can_remind(tx: Transaction, vote: Vote) -> None:
     if not is_open(tx, vote):
         raise Refusal("Vote {number} is not open.", number=vote.id)
     if vote.rule.kind is Kind.CONSENSUS:
-        raise Refusal("Nobody has to answer a consensus call, so there is nobody to remind.")
+        raise Refusal("Only people who object have to answer, so there is nobody to remind.")
     if tx.deliveries.find_first_planned([VoteReminder.name], vote.id, BY_LEAD):
         raise Refusal("The reminder was already sent.", remedy="You can do this once.")
 
