@@ -31,7 +31,8 @@ def test_an_update_redraws_no_digest_no_briefing_and_only_its_authors_request(tm
         outdated = club.do(list_outdated)
     assert "this week" in sent
     assert "Briefing for" in sent
-    assert {prompt.kind for prompt in outdated} == {"any-news"}
+    # A lead's request for a report keeps its count of the group's updates.
+    assert {prompt.kind for prompt in outdated} == {"any-news", "update"}
     assert {prompt.member_id for prompt in outdated if prompt.kind == "any-news"} == {author.id}
 
 
