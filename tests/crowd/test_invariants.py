@@ -293,13 +293,13 @@ def remind_nobody(patch: pytest.MonkeyPatch, kind: str) -> None:
 
 
 def remind_late(patch: pytest.MonkeyPatch) -> None:
-    plan_prompt = planning._plan_prompt
+    plan_prompt = planning.plan_prompt
 
     def delay(*details: Any) -> Any:
         prompt = plan_prompt(*details)
         return replace(prompt, due_at=prompt.due_at + timedelta(hours=1))
 
-    patch.setattr(planning, "_plan_prompt", delay)
+    patch.setattr(planning, "plan_prompt", delay)
 
 
 def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:
