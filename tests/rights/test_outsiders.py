@@ -47,9 +47,9 @@ SENTENCES = (
     "I cannot come to the Training call",
 )
 FOR_ANYBODY = {
-    "account-ended", "admitted", "calendar-invitation", "enquiry-reply", "left", "link", "mail-code",
-    "mail-invitation", "mail-sign-in", "mail-welcome", "office", "refused-claim", "reply-unconfirmed",
-    "rewritten", "to-be-forgotten",
+    "account-ended", "accounts-apart", "admitted", "calendar-invitation", "enquiry-reply", "left", "link",
+    "mail-account-code", "mail-code", "mail-invitation", "mail-sign-in", "mail-welcome", "office",
+    "refused-claim", "reply-unconfirmed", "rewritten", "to-be-forgotten",
 }  # fmt: skip
 """Messages about the reader's own account, cancellations for their calendar, and edits of other messages."""
 
@@ -122,9 +122,10 @@ def draw_messages(tx: Transaction, reader: str, name: str) -> list[object]:
     """Everything that a message of this kind can show, about each subject."""
     (member,) = tx.people.find_by_name(NAMES[reader])
     l10n = WORDS("en")
+    data = "1" if name == "mail-account-code" else "o1"
     drawn: list[object] = []
     for number in range(1, LAST_NUMBER + 1):
-        prompt = Prompt("k", name, number, tx.now, tx.now, "o1", member.id)
+        prompt = Prompt("k", name, number, tx.now, tx.now, data, member.id)
         drawn.append(kinds.render_prompt(tx, prompt, member, l10n, ""))
         drawn.append(kinds.render_afterwards(tx, prompt, member, l10n, ""))
         drawn.append(kinds.name_topic(tx, prompt, member, l10n))
