@@ -15,6 +15,7 @@ def test_the_options_of_a_leads_poll_in_the_groups_channel_are_times(stage: Town
         person.says("join training")
     stage.makes_lead(lead, "training")
     lead.says("follow training", channel=CHANNEL)
+    stage.rests()  # the preview's audience depends on who is in the channel
     days = [(stage.now + timedelta(days=ahead)).date() for ahead in (10, 17)]
 
     words = f"poll Next call? {days[0]} 15:00, {days[1]} 15:00"
