@@ -57,9 +57,11 @@ class Archive(Subject):
     def erase(self, kind: PieceKind, number: int) -> None:
         self._sql.execute(delete(archive).where(*_is(kind, number)))
 
-    def erase_minutes(self) -> None:
+    def erase_minutes(self, meeting_id: int | None = None) -> None:
+        """Deletes the minutes of one meeting from the index; by default those of all."""
         kinds = (PieceKind.MINUTES.value, PieceKind.PUBLIC_MINUTES.value)
-        self._sql.execute(delete(archive).where(archive.c.kind.in_(kinds)))
+        erasing = delete(archive).where(archive.c.kind.in_(kinds))
+        self._sql.execute(erasing if meeting_id is None else erasing.filter_by(number=meeting_id))
 
     def replace_words(self, kind: PieceKind, number: int, content: str) -> None:
         """Gives an entry other words, if it is in the archive. A call that is there without a topic stays."""

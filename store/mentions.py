@@ -21,7 +21,16 @@ from store.schema import metadata
 from store.schema.archive import archive
 from store.schema.groups import calls, outputs, updates
 from store.schema.inventory import HOLDINGS
-from store.schema.meetings import minutes, note_versions
+from store.schema.meetings import (
+    actions,
+    agenda_items,
+    meetings,
+    minute_texts,
+    minute_versions,
+    minuted_facts,
+    minutes,
+    note_versions,
+)
 from store.schema.people import channel_members, conversations, identities, mailboxes, members
 from store.schema.record import events, quotes
 from store.schema.votes import rolls, votes
@@ -49,16 +58,33 @@ def find_mentions(sql: Sql, spellings: Spellings) -> Iterator[Mention]:
             continue
         holding = HOLDINGS[table.name]
         for name in (*holding.own.split(), *holding.words.split()):
-            for *key, text in _read_texts(sql, table.c[name]):
-                if spellings.is_in(text):
-                    yield Mention(table.name, name, tuple(key))
+            yield from find_in_column(sql, spellings, table.c[name])
 
 
-def _read_texts(sql: Sql, column: Column[Any]) -> Iterator[Any]:
+def find_meeting_mentions(sql: Sql, spellings: Spellings, meeting_id: int) -> Iterator[Mention]:
+    """The mentions in the agenda, notes, decisions, actions and minutes of one meeting, and as its chair."""
+    tables = (agenda_items, minutes, minute_texts, minuted_facts, actions, note_versions)
+    scopes = {table: table.c.meeting_id == meeting_id for table in tables}
+    scopes[minute_versions] = minute_versions.c.minute_id.in_(select(minutes.c.id).where(scopes[minutes]))
+    scopes[meetings] = meetings.c.id == meeting_id
+    for table, scope in scopes.items():
+        for name in HOLDINGS[table.name].words.split():
+            yield from find_in_column(sql, spellings, table.c[name], scope)
+
+
+def find_in_column(
+    sql: Sql, spellings: Spellings, column: Column[Any], *conditions: ColumnElement[bool]
+) -> Iterator[Mention]:
+    for *key, text in _read_texts(sql, column, *conditions):
+        if spellings.is_in(text):
+            yield Mention(column.table.name, column.name, tuple(key))
+
+
+def _read_texts(sql: Sql, column: Column[Any], *conditions: ColumnElement[bool]) -> Iterator[Any]:
     """The key and the text of each row that has one."""
     keys = list(column.table.primary_key.columns)
     text = type_coerce(column, Text)
-    query = select(*keys, text).where(text != "").order_by(*keys).limit(AT_ONCE)
+    query = select(*keys, text).where(text != "", *conditions).order_by(*keys).limit(AT_ONCE)
     rows = sql.execute(query).all()
     yield from rows
     while len(rows) == AT_ONCE:

@@ -114,7 +114,15 @@ def note_changed_text(sql: Sql, meeting_id: int, version: int) -> None:
 
 def note_erased_person(sql: Sql, member_id: int) -> None:
     """Stores which published minutes have shown the name of a member who is erased."""
-    named = or_(*(note_versions.c.content.contains(f'"member_id":{member_id}{end}') for end in ",}"))
+    _note_erased(sql, f'"member_id":{member_id}')
+
+
+def note_erased_guest(sql: Sql, guest_id: int) -> None:
+    _note_erased(sql, f'"guest_id":{guest_id}')
+
+
+def _note_erased(sql: Sql, reference: str) -> None:
+    named = or_(*(note_versions.c.content.contains(f"{reference}{end}") for end in ",}"))
     unchanged = update(notes).where(notes.c.erased.is_(None), _is_published(named))
     sql.execute(unchanged.values(erased=Erased.PERSON))
 

@@ -60,6 +60,7 @@ _OTHERWISE: Mapping[str, Whose] = {
     ),
     "channel_members": lambda table, _, accounts: lists_accounts(table, accounts),
     "left_out_accounts": lambda table, _, accounts: lists_accounts(table, accounts),
+    "guests": lambda *_: false(),  # no guest is a member
     "clicks": lambda _, __, accounts: clicks.c.identity_id.in_([account.id for account in accounts]),
     "requests": lambda _, __, accounts: or_(
         false(), *(requests.c.id.startswith(f"{account.id}:") for account in accounts)

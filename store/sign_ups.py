@@ -19,7 +19,7 @@ from sqlalchemy import (
     union_all,
 )
 
-from bot.domain.meetings.meetings import Attendance, Registration
+from bot.domain.meetings.meetings import Attendance, Meeting, Registration
 from store.schema.meetings import registrations, sign_ups
 from store.schema.people import members
 from store.statements.queries import read_row
@@ -64,6 +64,20 @@ class SignUps(Subject):
         answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(answer), is_from_mark=True)
 
+    def add_late_apology(self, meeting_id: int, organisation_id: int, member_id: int) -> None:
+        """Stores an apology after the meeting. The earlier answer is kept, so that this can be undone."""
+        apology = Registration(meeting_id, organisation_id, Attendance.NO, member_id, self._sql.now)
+        self._sql.insert(sign_ups, **asdict(apology))
+
+    def list_late_apologies(self, meeting: Meeting) -> Mapping[int, Registration]:
+        """The apologies that were entered after the meeting's end, by their id."""
+        own = select(sign_ups).filter_by(meeting_id=meeting.id, attendance=Attendance.NO, is_from_mark=False)
+        rows = self._sql.execute(own.where(sign_ups.c.at >= meeting.ends_at))
+        return {row.id: _read_registration(row) for row in rows}
+
+    def drop_late_apology(self, apology_id: int) -> None:
+        self._sql.execute(delete(sign_ups).filter_by(id=apology_id))
+
     @remembered
     def list_stated(self, meeting_id: int) -> Sequence[Registration]:
         """Each person's latest sign-up or apology, without the answers that follow from marks.
@@ -72,7 +86,9 @@ class SignUps(Subject):
         """
         stated = {(one.member_id, one.organisation_id): one for one in self.registrations(meeting_id)}
         own = select(sign_ups).filter_by(meeting_id=meeting_id)
-        for row in self._sql.execute(own.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at)):
+        for row in self._sql.execute(
+            own.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at, sign_ups.c.id)
+        ):
             if row.is_from_mark:
                 stated.pop((row.member_id, row.organisation_id), None)
             else:

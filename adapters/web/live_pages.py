@@ -19,9 +19,8 @@ from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.domain.spelling import read_number
 from bot.facts.meetings import read_meeting
-from bot.facts.quorum import count_present
 from bot.facts.votes import find_open_vote, list_open_votes
-from bot.meetings.cards.attendance import render_attendance
+from bot.meetings.cards.participants import render_list
 from bot.ports import Transaction
 from bot.prompts.arrivals import count_recent_sendings
 from bot.prompts.cards.desk import describe_progress
@@ -125,9 +124,9 @@ def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole:
             return hall.describe_gathering(tx, read_meeting(tx, int(number)), l10n)
         case ["names", number]:
             held = read_meeting(tx, int(number))
-            if not is_whole and share(tx, count_present, held).here > hall.FEW:
+            if not is_whole and not hall.has_few_members(tx):
                 return None
-            names = share(tx, render_attendance, held, l10n, names=True)
+            names = share(tx, render_list, held, l10n)
             return {"html": site.make_renderer(visit).elements(tuple(names), 3)}
         case [number] if number.isdigit():
             vote = find_open_vote(tx, int(number))

@@ -28,6 +28,13 @@ def list_present_facts(tx: Transaction, meeting_id: int) -> Iterator[MinutedFact
     yield MinutedFact(FactKind.CHAIR, text=meeting.chair or "")
     yield MinutedFact(FactKind.PLACE, text=meeting.place or "")
     yield MinutedFact(FactKind.ATTENDANCE, detail=str(len(tx.attendance.of_meeting(meeting_id))))
+    for number, apology in tx.sign_ups.list_late_apologies(meeting).items():
+        yield MinutedFact(
+            FactKind.APOLOGY, str(number), None, str(apology.organisation_id), apology.member_id
+        )
+    for guest in tx.guests.of_meeting(meeting_id):
+        if guest.has_come:
+            yield MinutedFact(FactKind.GUEST, str(guest.id), detail=expect(guest.presence).value)
     for entry in tx.decisions.of_meeting(meeting_id):
         if entry.text:
             detail = "" if entry.is_markdown(entry.version) else PLAIN
@@ -60,9 +67,20 @@ def _has_effect(tx: Transaction, minutes: Minutes, difference: Difference) -> bo
     if fact.kind is FactKind.ATTENDANCE:
         marks = tx.attendance.of_meeting(minutes.meeting_id)
         return _sum_up(marks[: int(expect(difference.before).detail)]) != _sum_up(marks)
+    if fact.kind is FactKind.APOLOGY:
+        return _has_changed_apology(tx, minutes, difference)
     if fact.kind is FactKind.TEXT and difference.before is None and fact.text is None:
         return minutes.latest.has_overlay  # it may take back the correction of an earlier release
     return True
+
+
+def _has_changed_apology(tx: Transaction, minutes: Minutes, difference: Difference) -> bool:
+    """An erasure is no correction. Nor is an answer that an earlier release has stored before the version."""
+    fact = difference.fact
+    if difference.after is None:
+        return tx.erasures.is_known(expect(fact.member_id))
+    apologies = tx.sign_ups.list_late_apologies(read_meeting(tx, minutes.meeting_id))
+    return apologies[int(fact.key)].at >= minutes.latest.at
 
 
 def _sum_up(marks: Sequence[Mark]) -> tuple[object, Mapping[tuple[int, int], str]]:

@@ -158,6 +158,15 @@ def is_unattended(tx: Transaction, registration: Registration) -> bool:
     return is_coming and registration.member_id in answers and set(answers.values()) == {Attendance.NO}
 
 
+def list_unattended(tx: Transaction, meeting: Meeting) -> set[int]:
+    """The organisations that are signed up although none of their people is expected."""
+    answers = tx.sign_ups.answers(meeting.id)
+    declined = (
+        one for one in tx.sign_ups.registrations(meeting.id) if answers.get(one.member_id) is Attendance.NO
+    )
+    return {one.organisation_id for one in declined if is_unattended(tx, one)}
+
+
 def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:
     """Whether a member does not come. If they have not answered, their organisation's answer counts."""
     if own := find_own_answer(tx, meeting, member):

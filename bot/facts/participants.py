@@ -55,6 +55,7 @@ def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
     guests = [
         Participant(guest.name, presence=guest.presence, guest_id=guest.id)
         for guest in tx.guests.of_meeting(meeting.id)
+        if guest.name or guest.has_come
     ]
     return rows + sorted(guests, key=lambda row: (not row.name, fold_text(row.name)))
 

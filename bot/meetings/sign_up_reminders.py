@@ -16,9 +16,11 @@ from bot.facts.meetings import (
 )
 from bot.meetings.cards.announcements import count_days, describe_start
 from bot.meetings.cards.fates import say_meeting_end, say_meeting_fate
+from bot.meetings.cards.meetings import render_line
 from bot.meetings.cards.sign_ups import (
     ask_whether_coming,
     build_registration_buttons,
+    describe_own_answer,
     must_sign_up,
     render_answers,
 )
@@ -171,10 +173,45 @@ class SignUpWithdrawn(Notification):
         return _render_answered(ctx, self.meeting_id)
 
 
+class AnswerEntered(Notification):
+    """Tells somebody that a secretary has entered their sign-up or their apology."""
+
+    name = "answer-entered"
+    topic = SignUpReminder.topic
+
+    meeting_id: int
+    how: str
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        l10n = ctx.l10n
+        meeting = read_meeting(tx, self.meeting_id)
+        if meeting.dropped_at or find_own_answer(tx, meeting, ctx.reader) != self.how:
+            return None
+        how = Attendance(self.how)
+        if how is Attendance.NO:
+            title = l10n.words("The secretariat has entered your apology")
+        else:
+            title = l10n.words("The secretariat has signed you up")
+        if not meeting.is_ahead(tx.now):
+            return l10n.card(title, render_line(meeting, l10n))
+        buttons = build_registration_buttons(meeting, l10n).buttons
+        return l10n.card(
+            title,
+            render_line(meeting, l10n),
+            describe_own_answer(how, l10n),
+            l10n.text("If that is wrong, choose another answer.", Style.MUTED),
+            *(button for button in buttons if how.value not in button.args),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        return _render_answered(ctx, self.meeting_id)
+
+
 def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
     """Whether a private message only asks its reader to sign up. It then shows the answer by itself."""
     message = tx.messages.find(reference, reader_id) if reference else None
-    asking = (SignUpReminder.name, SignUpLastCall.name, SignUpWithdrawn.name)
+    asking = (SignUpReminder.name, SignUpLastCall.name, SignUpWithdrawn.name, AnswerEntered.name)
     return message is not None and all(prompt.kind in asking for prompt in message.prompts)
 
 

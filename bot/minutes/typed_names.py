@@ -50,10 +50,12 @@ _WORD = re.compile(r"[^\W\d_]{3,}")
 _CHAIR = "the chair"
 _SECRETARIAT = "the secretariat"
 _MEMBER = "a member"
+_GUEST = "a guest"
 _PHRASES = {
     _CHAIR: gettext_noop("The chair"),
     _SECRETARIAT: gettext_noop("The secretariat"),
     _MEMBER: gettext_noop("A member"),
+    _GUEST: gettext_noop("A guest"),
 }
 """The words for the labels that are no organisation. Versions store the keys."""
 _FIRST_MARK = 0x100000
@@ -163,6 +165,8 @@ def _label_people(tx: Transaction, meeting_id: int) -> dict[str, str]:
         else:
             choices[member_id].append(organisations.get(organisation_id or 0) or _MEMBER)
     pairs = [(name, max(choices[member_id], key=_rank_label)) for member_id, name in tx.erasures.list_names()]
+    guests = (guest.name.partition(" (")[0] for guest in tx.guests.of_meeting(meeting_id))
+    pairs += [(name, _GUEST) for name in guests if name and name != meeting.chair]
     return _settle_namesakes(pair for pair in (*pairs, (meeting.chair, _CHAIR)) if "@" not in pair[0])
 
 

@@ -22,6 +22,8 @@ _OF_MEETING: Mapping[FactKind, _Found] = {
     FactKind.CHAIR: (Part.MEETING, Change.CHAIR, None),
     FactKind.PLACE: (Part.MEETING, Change.MEETING, None),
     FactKind.ATTENDANCE: (Part.ATTENDANCE, Change.ATTENDANCE, None),
+    FactKind.APOLOGY: (Part.ATTENDANCE, Change.ATTENDANCE, None),
+    FactKind.GUEST: (Part.ATTENDANCE, Change.ATTENDANCE, None),
 }
 _OF_PART = {
     Part.MEETING: Change.MEETING,

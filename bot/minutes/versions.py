@@ -23,6 +23,7 @@ from bot.facts.meetings import find_phases, read_meeting
 from bot.facts.minutes import (
     can_publish,
     find_minutes_of,
+    is_being_written,
     list_awaited_votes,
     list_minutes_calls,
     needs_new_version,
@@ -156,6 +157,14 @@ def follow_changed_entry(tx: Transaction, meeting_id: int) -> None:
     """Takes back the notice that Plenary will publish the minutes, after a correction."""
     if find_notice(tx, Routine.PUBLISH, meeting_id):
         wake_routine(tx)
+
+
+def follow_changed_list(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int) -> None:
+    """Brings changed apologies or guests into a draft. In sent minutes they are a correction."""
+    if not is_being_written(tx, meeting.id):
+        follow_changed_entry(tx, meeting.id)
+    elif tx.minutes.get(meeting.id) and meeting.has_begun(tx.now):
+        draft_minutes(tx, meeting, localizers, by)
 
 
 def plan_minutes(tx: Transaction, meeting: Meeting) -> None:

@@ -59,7 +59,7 @@ from bot.meetings.changes import (
     MeetingMoved,
     SessionChanged,
 )
-from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder, SignUpWithdrawn
+from bot.meetings.sign_up_reminders import AnswerEntered, SignUpLastCall, SignUpReminder, SignUpWithdrawn
 from bot.minutes.cards.actions import ActionAssigned, ActionReminder, ActionUnassigned
 from bot.minutes.cards.minutes import MinutesCorrected
 from bot.minutes.cards.steps import MinutesStepDue
@@ -244,6 +244,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     SettingsOverruled,
     SignInMail,
     SignUpWithdrawn,
+    AnswerEntered,
     StandingAtRisk,
     StandingDecided,
     StandingLost,

@@ -32,8 +32,8 @@ def test_a_meeting_shows_who_comes_in_the_room_and_who_online(
 ) -> None:
     shown = reads(office, "clerk", "meeting 1 everything").splitlines()
 
-    assert f"In the room: 1: {HOME}" in shown
-    assert "Online: 1: Ridge Relief" in shown
+    assert f"Expected in the room (1): delegate ({HOME})" in shown
+    assert "Expected online (1): Ridge Relief" in shown
 
 
 def test_before_the_session_it_registers_and_asks_who_votes(

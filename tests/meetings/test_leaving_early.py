@@ -168,7 +168,7 @@ def test_an_organisation_leaves_with_its_last_person(hall: HeldMeeting) -> None:
     assert count_here(hall.office) == 2
 
     shown = read_view(hall.office.chats("clerk", "meeting 1 everything"))
-    assert "Left early: 1: Alba Aid" in shown
+    assert "Left early (2): Alba (Alba Aid), Nora (Alba Aid)" in shown
     assert "2 people are here" in shown
     assert len(hall.office.do(lambda tx: list_present(tx.attendance.of_meeting(1)))) == 3  # for its standing
     hall.passes(days=12)

@@ -303,6 +303,15 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "leave": {g: Row((g,), CONFIRMED) for g in GROUPS},
         "update": {g: Row((g, "Nothing to report"), CONFIRMED) for g in GROUPS},
         "cancel-check-in": {"-": Row((str(world.meeting),), CONFIRMED)},
+        "participants": {"-": Row((str(world.meeting),), SEEING)},
+        **{
+            name: {"-": Row((str(world.meeting), f"#{world.members['lead']}"), frozenset({"secretary"}))}
+            for name in ("enter-sign-up", "enter-apology", "withdraw-apology")
+        },
+        **{
+            name: {"-": Row((str(world.meeting), "Omar Said"), frozenset({"secretary"}))}
+            for name in ("add-guests", "erase-guests")
+        },
         "signoff": {
             "-": Row((str(world.meeting), world.own.name), frozenset({"delegate", "alternate", "secretary"}))
         },

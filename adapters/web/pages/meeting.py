@@ -14,7 +14,7 @@ from starlette.routing import Route
 from adapters.text.times import format_days, format_distance
 from adapters.web.parts.agenda_editor import Unsaved, build_editor
 from adapters.web.parts.chair_desk import build_chair_desk
-from adapters.web.parts.hall import MOST_VOTES, build_hall, describe_gathering, list_decided
+from adapters.web.parts.hall import MOST_VOTES, build_hall, describe_gathering, has_few_members, list_decided
 from adapters.web.parts.preparation import build_preparation
 from adapters.web.parts.vote_panel import build_panel
 from adapters.web.sharing import share
@@ -42,9 +42,10 @@ from bot.facts.to_do import find_open_duties
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
-from bot.meetings.cards.attendance import group_sign_ups, render_attendance, render_registrations
+from bot.meetings.cards.attendance import group_sign_ups, render_attendance
 from bot.meetings.cards.briefing import summarise
 from bot.meetings.cards.briefing_message import describe_tasks
+from bot.meetings.cards.participants import build_list_buttons, count_others, render_list
 from bot.meetings.cards.sign_ups import render_participation, render_registration
 from bot.meetings.cards.whereabouts import name_place
 from bot.minutes.cards import minutes as minutes_cards
@@ -110,9 +111,10 @@ def build_page(
         "editor": editor,
         "online": meeting.link if sees else "",
         "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
-        "there": render_part(lambda: render_attendance(tx, meeting, l10n, names=sees), []),
+        "participants": render_part(lambda: _render_participants(tx, meeting, visit), []),
+        "has_few": has_few_members(tx),
+        "list_buttons": build_list_buttons(meeting, l10n) if visit.runs else (),
         "signed_up": _count_signed_up(tx, meeting, visit),
-        "registered": render_part(lambda: render_registrations(tx, meeting, l10n, names=sees), []),
         "phases": (cards.render_deadlines(tx, meeting, l10n),),
     }
 
@@ -225,6 +227,13 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
         "buttons": buttons.buttons if isinstance(buttons, Actions) else (),
         "calendar": f"/calendar/meetings/{meeting.id}.ics",
     }
+
+
+def _render_participants(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Element]:
+    l10n = visit.l10n
+    if visit.sees:
+        return render_list(tx, meeting, l10n)
+    return [*render_attendance(tx, meeting, l10n, by_place=True), *count_others(tx, meeting, l10n)]
 
 
 def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:

@@ -24,6 +24,7 @@ from bot.facts.proceedings import read_progress
 from bot.facts.quorum import count_present
 from bot.meetings.cards import sessions
 from bot.meetings.cards.briefing import Topic, build_report
+from bot.meetings.cards.participants import FEW
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -33,8 +34,6 @@ from bot.votes.cards.results import name_badge
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
-FEW = 12
-"""The page shows the names of so many organisations at once. A longer list is folded."""
 MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
 FRESH = timedelta(minutes=5)
@@ -110,7 +109,6 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
         "has_more": len(others) >= MOST_VOTES,
         "item": progress.now,
         "counted": counted,
-        "is_small": gathering.here <= FEW,
         "has_quorum_rule": bool(gathering.needed),
     }
 
@@ -163,6 +161,11 @@ def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
     if report and report.is_report:
         return build_report(tx, report, meeting, visit.l10n, HERE)
     return Topic("", "", background=read_background(tx, item))
+
+
+def has_few_members(tx: Transaction) -> bool:
+    """Whether the list of participants is short enough to be unfolded, and to follow each check-in."""
+    return len(tx.organisations.all()) <= FEW
 
 
 def describe_gathering(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:

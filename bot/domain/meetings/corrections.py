@@ -17,6 +17,10 @@ class FactKind(StrEnum):
     PLACE = "place"
     ATTENDANCE = "attendance"
     """`detail` is the number of marks, because a correction only adds marks"""
+    APOLOGY = "apology"
+    """one that was entered after the meeting, by its id. `detail` is the id of its organisation"""
+    GUEST = "guest"
+    """one who came, by their id. `detail` is their presence"""
 
 
 PLAIN = "plain"

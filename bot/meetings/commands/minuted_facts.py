@@ -8,6 +8,7 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
+from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.corrections import PLAIN, Change, FactKind, MinutedFact
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.policy import Action
@@ -99,6 +100,17 @@ def _restore(ctx: Context, meeting_id: int, difference: Difference) -> None:
             ctx.tx.meetings.set_place(meeting_id, expect(sent).text or "")
         case FactKind.ATTENDANCE:
             ctx.tx.attendance.keep_first(meeting_id, int(expect(sent).detail))
+        case FactKind.APOLOGY:
+            _restore_apology(ctx, meeting_id, difference)
+        case FactKind.GUEST:
+            ctx.tx.guests.mark(int(key), Presence(sent.detail) if sent else Presence.ABSENT)
+
+
+def _restore_apology(ctx: Context, meeting_id: int, difference: Difference) -> None:
+    if difference.after:
+        ctx.tx.sign_ups.drop_late_apology(int(difference.after.key))
+    if sent := difference.before:
+        ctx.tx.sign_ups.add_late_apology(meeting_id, int(sent.detail), expect(sent.member_id))
 
 
 def _restore_entry(ctx: Context, entry_id: int, sent: MinutedFact | None) -> None:

@@ -17,6 +17,7 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
+from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.facts.meetings import (
@@ -151,7 +152,7 @@ def attend(ctx: Context) -> Reply:
     current = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
     if current and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
-    _store_answer(ctx, meeting, organisation, how)
+    store_answer(ctx, meeting, ctx.member, how)
     _propose_answer(ctx, meeting, how)
     own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
     signing_off = _offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else []
@@ -186,23 +187,33 @@ def _name_given_delegate(ctx: Context) -> Text | None:
     return ctx.muted("Who votes for you: {names}.", names=ctx.person().name)
 
 
-def _store_answer(ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance) -> None:
-    """Stores the reader's own answer, and what follows from it for their organisation."""
+def store_answer(
+    ctx: Context, meeting: Meeting, person: Member, how: Attendance, *, is_entered: bool = False
+) -> None:
+    """Stores a person's answer, and what follows from it for their organisation.
+
+    An apology that a secretary has entered never declines for the organisation.
+    """
+    organisation = ctx.tx.organisations.get(expect(person.organisation_id))
     store = ctx.tx.sign_ups
     registration = store.registration(meeting.id, organisation.id)
     answers = dict(store.answers(meeting.id, organisation.id))
     if registration and registration.member_id in answers:  # earlier versions stored it nowhere else
         store.answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
-    store.answer(meeting.id, organisation.id, how, ctx.member.id)
-    answers[ctx.member.id] = how
+    store.answer(meeting.id, organisation.id, how, person.id)
+    answers[person.id] = how
     together = min(answers.values(), key=list(Attendance).index)
     if together is not Attendance.NO or organisation.is_person:
         is_changed = registration is None or registration.attendance is not together
     else:
-        is_changed = registration is None and _has_everybody_declined(ctx, organisation, set(answers))
+        is_changed = (
+            registration is None
+            and not is_entered
+            and _has_everybody_declined(ctx, organisation, set(answers))
+        )
     if is_changed:
-        register_organisation(ctx, meeting, organisation, together)
-    follow_answer(ctx.tx, meeting, ctx.member)
+        register_organisation(ctx, meeting, organisation, together, person)
+    follow_answer(ctx.tx, meeting, person)
 
 
 def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: set[int]) -> bool:
@@ -212,9 +223,15 @@ def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: 
 
 
 def register_organisation(
-    ctx: Context, meeting: Meeting, organisation: Organisation, how: Attendance, **facts: str
+    ctx: Context,
+    meeting: Meeting,
+    organisation: Organisation,
+    how: Attendance,
+    person: Member | None = None,
+    **facts: str,
 ) -> None:
-    ctx.tx.sign_ups.register(meeting.id, organisation.id, how, ctx.member.id)
+    """Registers it in the name of `person`; by default in that of the sender."""
+    ctx.tx.sign_ups.register(meeting.id, organisation.id, how, (person or ctx.member).id)
     ctx.log(REGISTERED, Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value, **facts)
 
 
@@ -329,7 +346,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
     comes = how is not Attendance.NO
     is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)
     if is_new or (comes and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)):
-        _store_answer(ctx, meeting, organisation, how)
+        store_answer(ctx, meeting, ctx.member, how)
     ctx.tx.attendance.mark(session.id, organisation.id, presence, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
         "checked-in",

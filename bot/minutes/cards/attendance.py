@@ -9,11 +9,12 @@ from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.facts.hall import find_minuted_presences
+from bot.facts.participants import list_participants
 from bot.facts.places import find_places, read_parties
 from bot.minutes.cards.persons import keep_for_members, list_names
 from bot.phrases import Cell, Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.views import Element, Spans, Strong, Table, Text, join_list, plain
+from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
 
 _PRESENT = (Presence.IN, Presence.ONLINE)
 _LISTS: Mapping[Presence | None, str] = {
@@ -75,22 +76,34 @@ def say_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spa
 
 
 def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """A table with a row for each organisation and each place of its people, for `render_participants`."""
+    """A table with a row for each organisation and each place of its people, for `render_participants`.
+
+    An apology or a guest has a row of its own without an organisation, so the public edition only counts it.
+    """
     presences = _group_by_place(tx, meeting)
-    if not presences:
-        return []
+    participants = list_participants(tx, meeting)
+    excused = [row for row in participants if row.is_excused]
+    excused_ids = {row.member_id for row in excused}
     names = tx.days.list_organisations(meeting.id)
     named = (replace(one, name=names.get(one.id) or one.name) for one in map(tx.organisations.get, presences))
-    organisations = sorted(named, key=lambda one: (one.name.casefold(), one.id))
+    listed = (one for one in named if one.person_id not in excused_ids)
+    organisations = sorted(listed, key=lambda one: (one.name.casefold(), one.id))
     rows: list[tuple[Cell, ...]] = []
     for how in _LISTS:
         label = l10n.words(_LISTS[how]).capitalize()
         for one in (one for one in organisations if how in presences[one.id]):
             ids = [one.person_id] if one.person_id else presences[one.id][how]
             rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
+    rows += [
+        (l10n.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),)) for row in excused
+    ]
+    guests = sorted(row.guest_id for row in participants if row.guest_id and row.has_come)
+    rows += [(l10n.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in guests]
+    if not rows:
+        return []
     header = (l10n.words("Attendance"), l10n.words("Organisation"), l10n.words("Person"))
     table = l10n.table(header, rows)
-    if tx.attendance.of_meeting(meeting.id):
+    if tx.attendance.of_meeting(meeting.id) or not organisations:
         return [table]
     return [l10n.text("Nobody was marked as present. This is how organisations had signed up."), table]
 
@@ -111,5 +124,6 @@ def _say_participant(tx: Transaction, row: Sequence[Spans], which: Edition) -> S
     _, organisation, people = row
     names = list_names(tx, people) if which is Edition.MEMBERS else ()
     if not plain(organisation):
-        return names
+        home = "".join(person.name for person in people if isinstance(person, Person))  # only of an apology
+        return (*names, f" ({home})") if names and home else names
     return (*organisation, " (", *names, ")") if names else organisation

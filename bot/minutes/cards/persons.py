@@ -90,6 +90,9 @@ def list_names(tx: Transaction, people: Spans) -> Spans:
 
 
 def _name_person(tx: Transaction, span: Span) -> Spans:
+    if isinstance(span, Person) and span.guest_id is not None:
+        name = tx.guests.list_names().get(span.guest_id, "")
+        return (Person(name) if name else "—",)
     if not isinstance(span, Person) or span.member_id is None:
         return (span,)
     try:

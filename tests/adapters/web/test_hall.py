@@ -131,7 +131,7 @@ def test_a_page_and_the_screen_count_who_is_here_without_loading(hall: Website, 
         page.goto(hall.url + PAGE)
         screen.goto(f"{hall.url}{PAGE}/screen")
         until(lambda: len(hall.app._hub._pages) == 2)
-        assert page.locator("summary:visible", has_text="By name").count() == 1  # who has signed up
+        assert page.locator("summary:visible", has_text="Participants").count() == 1
         loaded: list[str] = []
         member.on("request", lambda request: loaded.append(request.url))
 

@@ -1,0 +1,236 @@
+"""The list of a meeting's participants, and the sign-ups and apologies that a secretary enters (RULES §3)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.params import offer_names
+from bot.commands.registry import Router
+from bot.commands.values import find_people
+from bot.domain.expecting import expect
+from bot.domain.keys import Key, join_key
+from bot.domain.meetings.meetings import Attendance, Meeting
+from bot.domain.people.people import Member
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import fold_text
+from bot.facts.participants import list_participants
+from bot.meetings.cards.meetings import MOST_NAMED, render_line
+from bot.meetings.cards.participants import build_list_buttons, render_participants
+from bot.meetings.commands.sign_ups import store_answer
+from bot.meetings.meeting_choice import (
+    ANY_MEETING,
+    MEETING,
+    find_coming_meeting,
+    find_held_meeting,
+    find_meeting_or_next,
+)
+from bot.meetings.sign_up_reminders import AnswerEntered
+from bot.minutes.commands.minutes import offer_sending
+from bot.minutes.commands.refusals import refuse_settled
+from bot.minutes.versions import follow_changed_list
+from bot.phrases import gettext_noop
+from bot.requests import Reply
+from bot.views import Button, Element
+
+router = Router()
+
+MOST_BOXES = 100
+"""People in a form. More would not fit into a card of Teams, so a larger community types the names."""
+_WAYS = (Attendance.IN, Attendance.ONLINE)
+
+
+@router.command(
+    "participants",
+    Action.SEE,
+    summary="See who comes to a meeting, or who came",
+    example="participants 1",
+    params=(replace(ANY_MEETING, optional=True),),
+    effect=Effect.READS,
+)
+def show_participants(ctx: Context) -> Reply:
+    meeting = find_meeting_or_next(ctx)
+    return ctx.show(
+        ctx.l10n.words("Participants"),
+        render_line(meeting, ctx.l10n),
+        *render_participants(ctx.tx, meeting, ctx.l10n, names=True),
+        *(build_list_buttons(meeting, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else ()),
+        ctx.button("See the meeting", "meeting", str(meeting.id)),
+    )
+
+
+def _list_people(ctx: Context) -> list[tuple[str, str]]:
+    people = ctx.tx.people.list_all_confirmed()
+    if len(people) > MOST_BOXES:
+        return []
+    organisations = ctx.tx.organisations.by_id()
+    options = []
+    for person in sorted(people, key=lambda one: fold_text(one.name)):
+        home = organisations[expect(person.organisation_id)]
+        options.append((f"#{person.id}", person.name if home.is_person else f"{person.name} ({home.name})"))
+    return options
+
+
+_PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, several=True)
+
+
+@router.command(
+    "enter-sign-up",
+    Action.ADMINISTER,
+    summary="Sign other people up for a meeting",
+    example="enter-sign-up 1 Ana Reyes as online",
+    params=(
+        replace(MEETING, key=True),
+        _PEOPLE,
+        Param(
+            "how",
+            Takes.LINE,
+            "How",
+            optional=True,
+            after="as",
+            hint="If you leave it out, they come in person.",
+            options=offer_names("attendance", _WAYS),
+        ),
+    ),
+    title="Enter a sign-up",
+    submit="Sign them up",
+    requires=find_coming_meeting,
+)
+def enter_sign_up(ctx: Context) -> Reply:
+    meeting = find_coming_meeting(ctx)
+    unknown = gettext_noop("“{word}” is not a way to attend.")
+    how = ctx.choose("attendance", _WAYS, ctx.text("how") or Attendance.IN, unknown)
+    people = _read_people(ctx)
+    _enter_answers(ctx, meeting, people, how)
+    way = ctx.l10n.name("attendance", how.value)
+    title = ctx.l10n.words("Signed up, {how}: {names}", how=way, names=_join_names(ctx, people))
+    return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people))
+
+
+def require_open_list(ctx: Context) -> None:
+    """Refuses if the meeting is cancelled, or if its minutes can no longer change."""
+    if minutes := ctx.tx.minutes.get(find_held_meeting(ctx).id):
+        refuse_settled(ctx, minutes)
+
+
+@router.command(
+    "enter-apology",
+    Action.ADMINISTER,
+    summary="Enter the apologies of people who cannot come",
+    example="enter-apology 1 Ana Reyes",
+    params=(replace(ANY_MEETING, key=True), _PEOPLE),
+    title="Enter an apology",
+    submit="Save the apology",
+    requires=require_open_list,
+)
+def enter_apology(ctx: Context) -> Reply:
+    meeting = find_held_meeting(ctx)
+    people = _read_people(ctx)
+    present = {row.member_id for row in list_participants(ctx.tx, meeting) if row.has_come}
+    if attending := [person for person in people if person.id in present]:
+        raise Refusal(
+            "Marked as present: {names}.",
+            names=_join_names(ctx, attending),
+            remedy="Correct the attendance first. No apology was saved.",
+        )
+    title = ctx.l10n.words("Apologies: {names}", names=_join_names(ctx, people))
+    if meeting.is_ahead(ctx.now):
+        _enter_answers(ctx, meeting, people, Attendance.NO)
+        unchanged = ctx.muted("An apology does not cancel the sign-up of an organisation.")
+        note = None if ctx.tx.community.is_of_people else unchanged
+        return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people), note)
+    added = _enter_late_apologies(ctx, meeting, people)
+    ids = ",".join(f"#{person.id}" for person in added[:MOST_BOXES])
+    undo = ctx.button("Undo", "withdraw-apology", str(meeting.id), ids) if added else None
+    return show_changed_list(ctx, meeting, title, undo)
+
+
+@router.command(
+    "withdraw-apology",
+    Action.ADMINISTER,
+    hidden=True,
+    summary="Withdraw an apology that was entered after the meeting",
+    example="withdraw-apology 1 Ana Reyes",
+    params=(replace(ANY_MEETING, key=True), _PEOPLE),
+    title="Withdraw an apology",
+    requires=require_open_list,
+)
+def withdraw_apology(ctx: Context) -> Reply:
+    meeting = find_held_meeting(ctx)
+    people = _read_people(ctx)
+    late = ctx.tx.sign_ups.list_late_apologies(meeting)
+    for person in people:
+        own = [number for number, apology in late.items() if apology.member_id == person.id]
+        if not own:
+            raise Refusal("No apology was entered for {person} after the meeting.", person=person.name)
+        for number in own:
+            ctx.tx.sign_ups.drop_late_apology(number)
+        ctx.log("apology-withdrawn", Key.MEETING.of(meeting.id), member=person.id)
+    title = ctx.l10n.words("Apology withdrawn: {names}", names=_join_names(ctx, people))
+    return show_changed_list(ctx, meeting, title)
+
+
+def _read_people(ctx: Context) -> list[Member]:
+    people = find_people(ctx, _PEOPLE)
+    for person in people:
+        if person.organisation_id is None:
+            raise Refusal("{person} is not a confirmed member, so nothing was saved.", person=person.name)
+    return people
+
+
+def _enter_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], how: Attendance) -> None:
+    before = {
+        (one.member_id, one.organisation_id): one.attendance
+        for one in ctx.tx.sign_ups.list_stated(meeting.id)
+    }
+    changed = [one for one in people if before.get((one.id, expect(one.organisation_id))) is not how]
+    for person in changed:
+        store_answer(ctx, meeting, person, how, is_entered=True)
+    _announce_answers(ctx, meeting, changed, how)
+
+
+def _enter_late_apologies(ctx: Context, meeting: Meeting, people: Sequence[Member]) -> list[Member]:
+    """Changes no registration, because the meeting's votes and minutes have counted those."""
+    homes = {member_id: home for member_id, home, _ in ctx.tx.days.list_people(meeting.id)}
+    excused = {row.member_id for row in list_participants(ctx.tx, meeting) if row.is_excused}
+    added = [person for person in people if person.id not in excused]
+    for person in added:
+        home = homes.get(person.id)
+        if home is None:
+            raise Refusal("{person} was not a member on that day.", person=person.name)
+        ctx.tx.sign_ups.add_late_apology(meeting.id, home, person.id)
+    _announce_answers(ctx, meeting, added, Attendance.NO)
+    return added
+
+
+def _announce_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], how: Attendance) -> None:
+    for person in people:
+        ctx.log("answer-entered", Key.MEETING.of(meeting.id), member=person.id, how=how.value)
+    readers = {person.id for person in people} - {ctx.member.id}
+    key = join_key(AnswerEntered.name, ctx.request_key)
+    AnswerEntered(meeting.id, how.value).send(ctx.tx, readers, key=key)
+
+
+def _join_names(ctx: Context, people: Sequence[Member]) -> str:
+    return ctx.l10n.join_some([person.name for person in people[:MOST_NAMED]], len(people))
+
+
+def _say_who_is_told(ctx: Context, people: Sequence[Member]) -> Element | None:
+    if [person.id for person in people] == [ctx.member.id]:
+        return None
+    return ctx.muted("People who use Plenary get a message about a new answer, and can change it.")
+
+
+def show_changed_list(ctx: Context, meeting: Meeting, title: str, *body: Element | Button | None) -> Reply:
+    """Brings the change into the minutes, and builds the receipt."""
+    follow_changed_list(ctx.tx, meeting, ctx.localizers, ctx.member.id)
+    return ctx.show(
+        title,
+        render_line(meeting, ctx.l10n),
+        *body,
+        *offer_sending(ctx, meeting.id),
+        ctx.button("Participants", "participants", str(meeting.id)),
+    )

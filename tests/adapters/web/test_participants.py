@@ -1,0 +1,24 @@
+"""The meeting's page has one list of participants, whose names only members see."""
+
+from __future__ import annotations
+
+from tests.adapters.web.rig import NUMBER, PAGE, SECRETARY, Website
+
+
+def test_a_secretary_adds_guests_and_apologies_and_visitors_get_only_their_numbers(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    form = secretary.press(secretary.get(PAGE), "Add guests")
+    secretary.fills(form, "names", names="Jane <b>Doe</b>\nLi Na")
+    secretary.says(f"enter-apology {NUMBER} Ana Reyes")
+
+    member = site.member("Omar Haddad").get(PAGE)
+    visitor = site.visitor().get(PAGE)
+
+    assert "Jane <b>Doe</b>, Li Na" in member.text
+    assert member.text.count("Ana Reyes (") == 1
+    assert "Add guests" not in member.text
+    assert "Erase a guest" in secretary.get(PAGE).text
+    assert "Expected guests 2" in visitor.text
+    assert "Apologies 1" in visitor.text
+    for name in ("Jane", "Li Na", "Ana Reyes"):
+        assert name not in visitor.html
