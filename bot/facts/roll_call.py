@@ -1,0 +1,124 @@
+"""Everybody whom a secretary can mark as present: the participants, and all other members."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from bot.domain.meetings.attendance import PRESENCES, Mark, Presence, find_expected, find_presences
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.places import Party
+from bot.domain.meetings.sessions import Session
+from bot.domain.people.organisations import Organisation
+from bot.facts.hall import find_session_presences, list_early_leavers, list_marks_with_voters
+from bot.facts.participants import list_participants
+from bot.facts.places import read_parties
+from bot.ports import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """An organisation, one of its people, or a person who is a member in their own name."""
+
+    organisation: Organisation
+    person_id: int | None
+    """only for one of an organisation's people"""
+    name: str
+    answer: Presence | None
+    """what they have signed up for; absent after an apology"""
+    presence: Presence | None
+    has_left: bool
+    has_voted: bool
+
+    @property
+    def key(self) -> str:
+        """Its value in forms and buttons."""
+        return f"p{self.person_id}" if self.person_id else f"#{self.organisation.id}"
+
+    @property
+    def has_come(self) -> bool:
+        return self.presence not in (None, Presence.ABSENT)
+
+    @property
+    def is_awaited(self) -> bool:
+        """Whether they have signed up and have no mark yet. A mark or check-in says more than a sign-up."""
+        return self.presence is None and self.answer not in (None, Presence.ABSENT)
+
+    @property
+    def expected_place(self) -> Presence:
+        return Presence.ONLINE if self.answer is Presence.ONLINE else Presence.IN
+
+
+def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> list[Entry]:
+    """The organisations and then their people, at one session or over all of them."""
+    parties = read_parties(tx, meeting)
+    sessions = [session] if session else tx.sessions.of_meeting(meeting.id)
+    session_ids = {one.id for one in sessions}
+    ballots = [one for party in parties.values() for one in party.ballots if one.session_id in session_ids]
+    if session:
+        marked, voters = find_session_presences(tx, meeting, session)
+        presences = {**marked, **voters}
+    else:
+        presences = dict(find_presences(list_marks_with_voters(tx, meeting)))
+    expected = find_expected(tx.sign_ups.registrations(meeting.id))
+    answers = {
+        one.member_id: PRESENCES[one.answer]
+        for one in list_participants(tx, meeting)
+        if one.member_id and one.answer
+    }
+    gone = list_early_leavers(tx, meeting, session)
+    voted = {ballot.organisation_id for ballot in ballots}
+    organisations = {
+        one.id: Entry(
+            one,
+            None,
+            one.name,
+            answers.get(one.person_id) if one.person_id else expected.get(one.id),
+            presences.get(one.id),
+            one.id in gone,
+            one.id in voted,
+        )
+        for one in tx.organisations.all()
+    }
+    attendees = _find_attendees(parties, sessions)
+    return [*organisations.values(), *_list_people(tx, meeting, organisations, answers, attendees, ballots)]
+
+
+def _find_attendees(parties: Mapping[int, Party], sessions: Sequence[Session]) -> dict[int, Mark]:
+    attendees: dict[int, Mark] = {}
+    for session in sessions:
+        for party in parties.values():
+            attendees |= party.find_attendees(session.id)
+    return attendees
+
+
+def _list_people(
+    tx: Transaction,
+    meeting: Meeting,
+    organisations: Mapping[int, Entry],
+    answers: Mapping[int, Presence],
+    attendees: Mapping[int, Mark],
+    ballots: Sequence[Mark],
+) -> Iterator[Entry]:
+    """Each person with the organisation that they had on the meeting's day."""
+    homes = {member_id: home for member_id, home, _ in tx.days.list_people(meeting.id) if home is not None}
+    voters = {ballot.member_id for ballot in ballots}
+    absent = {
+        mark.member_id for mark in tx.attendance.of_meeting(meeting.id) if mark.presence is Presence.ABSENT
+    }
+    for member in tx.people.list_all_confirmed():
+        home = organisations.get(homes.get(member.id, 0))
+        if home is None or home.organisation.is_person:
+            continue
+        mark = attendees.get(member.id)
+        is_absent = member.id in absent or home.presence is Presence.ABSENT
+        unmarked = Presence.ABSENT if is_absent else None
+        yield Entry(
+            home.organisation,
+            member.id,
+            f"{member.name}, {home.name}",
+            answers.get(member.id),
+            mark.presence if mark else unmarked,
+            mark is not None and (mark.has_left or home.has_left),
+            member.id in voters,
+        )
