@@ -66,6 +66,7 @@ def test_the_person_can_change_an_entered_apology(club: Makers) -> None:
         ("enter-sign-up 1 Ana, Zed", "I know nobody called “Zed”"),
         ("enter-sign-up 1 Ana, Stranger", "Stranger is not a confirmed member"),
         ("enter-sign-up 1 Ana as no", "is not a way to attend"),
+        ("enter-sign-up 1 Ana no", "is not a way to attend"),
         ("enter-apology 1 ,", "Enter at least one name"),
         ("enter-apology 9 Ana", "cannot find meeting 9"),
         ("withdraw-apology 1 Ana", "No apology was entered for Ana"),
@@ -83,6 +84,13 @@ def test_the_choice_for_an_unclear_name_keeps_the_other_names(club: Makers) -> N
     question = club.chats("Sam", "enter-apology 1 Ana, Paul, Ben")
 
     assert club.chats("Sam", question.buttons[0]).title == "Apologies: Ana, Paul King, Ben"
+
+
+def test_the_last_word_says_how_people_come_also_after_a_choice(club: Makers) -> None:
+    club.members("Paul King", "Paul Roe")
+    question = club.chats("Sam", "enter-sign-up 1 Ana, Paul online")
+
+    assert club.chats("Sam", question.buttons[0]).title == "Signed up, online: Ana, Paul King"
 
 
 def test_somebody_who_is_present_gets_no_apology(club: Makers) -> None:

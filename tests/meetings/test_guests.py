@@ -67,6 +67,7 @@ def test_guests_do_not_count_and_the_minutes_list_only_those_who_came(tmp_path: 
         club.now = meeting.starts_at
         club.does("Sam", "attendance 1 Sam in")
         club.does("Sam", "add-guests 1 Omar Said, Li Na")
+        club.does("Sam", "add-guests 1 Jane Doe absent")
         club.does("Sam", "note 1 draft")
 
         assert club.do(lambda tx: count_present(tx, meeting)).here == 1

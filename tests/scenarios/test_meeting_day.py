@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.scenarios.people import sure
+from tests.scenarios.people import sure, told
 from tests.scenarios.town import Town
 
 DATABASES = ("sqlite", "postgres")
@@ -89,3 +89,24 @@ def test_a_secretary_ticks_all_who_have_signed_up(town: Town, platform: str) -> 
     assert re.search(rf"in the room ?: [^:]*{near}", marked), marked
     assert re.search(rf"online ?: [^:]*{far}", marked), marked
     assert ill not in marked
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_secretary_enters_an_apology_and_guests_with_buttons(town: Town, platform: str) -> None:
+    clerk = town.member(platform, next(town.organisations))
+    sure(town.secretary, town.secretary.says(f"office {clerk.mail} as secretary"))
+    member = town.member(platform, next(town.organisations))
+
+    assert member.name in sure(clerk, clerk.says(f"enter-apology 1 {member.mail}"))
+    told(member, "has entered your apology")
+    assert "You join online" in member.presses("Online", "has entered your apology")
+
+    clerk.presses("Participants")
+    clerk.presses("Add guests")
+    assert "2 guests" in clerk.fills(names="Jane Doe (City Bank)\nLi Na")
+    clerk.presses("Participants")
+    clerk.presses("Erase a guest")
+    assert "1 name is erased" in sure(clerk, clerk.fills(names="#1"))
+    shown = member.says("meeting 1")
+    assert "Li Na" in shown
+    assert "Jane" not in shown

@@ -20,7 +20,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.minutes import can_be_corrected, plan_indexing
 from bot.meetings.cards.meetings import MOST_NAMED
-from bot.meetings.commands.participants import MOST_BOXES, require_open_list, show_changed_list
+from bot.meetings.commands.participants import MOST_BOXES, require_open_list, show_changed_list, split_off_way
 from bot.meetings.meeting_choice import ANY_MEETING, find_held_meeting, find_meeting
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -66,6 +66,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def add_guests(ctx: Context) -> Reply:
     """A name that is already on the list only gets the new attendance."""
+    ctx = split_off_way(ctx, "names", "presence", Presence)
     meeting = find_held_meeting(ctx)
     names = read_guest_names(ctx.text("names"))
     presence = _read_presence(ctx, meeting)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
@@ -40,6 +40,8 @@ router = Router()
 
 MOST_BOXES = 100
 """People in a form. More would not fit into a card of Teams, so a larger community types the names."""
+LONGEST_WAY = 3
+"""Words for a way to attend, in any language: “in the room”."""
 _WAYS = (Attendance.IN, Attendance.ONLINE)
 
 
@@ -100,6 +102,7 @@ _PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, several=Tr
     requires=find_coming_meeting,
 )
 def enter_sign_up(ctx: Context) -> Reply:
+    ctx = split_off_way(ctx, "people", "attendance", Attendance)
     meeting = find_coming_meeting(ctx)
     unknown = gettext_noop("“{word}” is not a way to attend.")
     how = ctx.choose("attendance", _WAYS, ctx.text("how") or Attendance.IN, unknown)
@@ -108,6 +111,20 @@ def enter_sign_up(ctx: Context) -> Reply:
     way = ctx.l10n.name("attendance", how.value)
     title = ctx.l10n.words("Signed up, {how}: {names}", how=way, names=_join_names(ctx, people))
     return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people))
+
+
+def split_off_way(ctx: Context, name: str, context: str, ways: Iterable[str]) -> Context:
+    """The request with the last words of a list as `how`: “Ana, Ben online”. A name has a capital letter."""
+    text = ctx.text(name).rstrip()
+    if ctx.text("how"):
+        return ctx
+    for length in range(LONGEST_WAY, 0, -1):
+        names, *last = text.rsplit(maxsplit=length) or [""]
+        way = " ".join(last)
+        if way.islower() and ctx.find_spelled(context, ways, way):
+            split = {name: names, "how": way}
+            return replace(ctx.with_values(**split), words={**ctx.words, **split})
+    return ctx
 
 
 def require_open_list(ctx: Context) -> None:
