@@ -48,6 +48,7 @@ profiles:
     roll: everybody
     closes_when_all_voted: yes
     certified: no
+    entered_in_room: yes
   plenary-choice:
     name: {en: Choice of all members, fr: Choix de tous les membres, es: Decisión de todos entre opciones}
     body: plenary
@@ -55,6 +56,7 @@ profiles:
     roll: everybody
     closes_when_all_voted: yes
     certified: no
+    entered_in_room: yes
   plenary-secret-motion:
     name: {en: Secret decision of all members, fr: Décision secrète de tous les membres, es: Decisión secreta de todos los miembros}
     body: plenary
@@ -78,6 +80,7 @@ profiles:
     shortest: 1 min
     closes_when_all_voted: yes
     certified: no
+    entered_in_room: yes
   room-choice:
     name: {en: Choice of the room, fr: Choix de la salle, es: Decisión de la sala entre opciones}
     body: plenary
@@ -87,6 +90,7 @@ profiles:
     shortest: 1 min
     closes_when_all_voted: yes
     certified: no
+    entered_in_room: yes
   room-secret-decision:
     name: {en: Secret decision of the room, fr: Décision secrète de la salle, es: Decisión secreta de la sala}
     body: plenary

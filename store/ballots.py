@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
 
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.votes import Ballot, VoteState
+from bot.domain.votes.votes import NOBODY, Ballot, VoteState
 from bot.ports.votes import Turnout
 from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
 from store.statements.subject import Subject
@@ -38,6 +38,10 @@ class Ballots(Subject):
         """Counts all ballots ever stored, including replaced ones."""
         counts = (select(func.count()).where(table.c.vote_id == vote_id) for table in (ballots, superseded))
         return sum(self._sql.execute(count).scalar_one() for count in counts)
+
+    def count_recorded(self, vote_id: int) -> int:
+        """Counts the current ballots that a secretary has recorded."""
+        return int(self._sql.row(_recorded, vote=vote_id).number)
 
     def units_that_voted(self, vote_id: int) -> frozenset[str]:
         """Units with a ballot of any rank."""
@@ -111,6 +115,11 @@ def _choices() -> Select[*tuple[Any, ...]]:
         .where((ballots.c.rank == Rank.DELEGATE.value) | ~is_outranked)
         .group_by(ballots.c.choice)
     )
+
+
+def _recorded() -> Select[Any]:
+    is_recorded = ballots.c.member_id == NOBODY
+    return select(func.count().label("number")).where(ballots.c.vote_id == bindparam("vote"), is_recorded)
 
 
 def _recused_units() -> Select[Any]:

@@ -206,6 +206,8 @@ class Profile:
     tie_break: bool = False
     early_close: bool = False
     recorded: bool = False
+    entered_in_room: bool = False
+    """whether a club's secretary can enter ballots during a meeting, unless it is secret or `recorded`"""
     endorses: bool = False
     joined_for: timedelta = timedelta(days=14)
     """how long a unit must be represented in the group before it is on the roll"""

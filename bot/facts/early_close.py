@@ -9,6 +9,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import Vote, VoteState, may_close_after
+from bot.facts.entered_ballots import count_entered
 from bot.facts.hall import is_show_of_hands
 from bot.facts.item_votes import find_running_meeting
 from bot.facts.quorum import count_present
@@ -21,7 +22,7 @@ LAST_MINUTE = timedelta(minutes=1)
 
 def is_answered(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote is an open show of hands that waits for nobody."""
-    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote):
+    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote) or count_entered(tx, vote):
         return False
     return tx.ballots.turnout(vote.id).cast > 0 and count_awaited(tx, vote) == 0
 
@@ -49,9 +50,14 @@ def find_earliest_notice(vote: Vote) -> datetime:
     return expect(vote.opened_at) + timedelta(minutes=vote.rule.room_minutes)
 
 
+def closes_when_all_voted(tx: Transaction, vote: Vote) -> bool:
+    """A vote with an entered ballot stays open, so that its member has time to replace that ballot."""
+    return vote.rule.closes_when_all_voted and not count_entered(tx, vote)
+
+
 def is_complete(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote closes by itself now. An alternate's ballot does not cut the delegate's time short."""
-    if vote.state is not VoteState.OPEN or not vote.rule.closes_when_all_voted:
+    if vote.state is not VoteState.OPEN or not closes_when_all_voted(tx, vote):
         return False
     turnout = tx.ballots.turnout(vote.id)
     if not (turnout.cast or turnout.recused) or any(_list_awaited(tx, vote)):

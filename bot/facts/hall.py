@@ -73,7 +73,7 @@ def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
         return frozenset()
     session_id = marked[-1].session_id
     if tx.community.is_of_people:  # yesterday's marks make no quorum today
-        session_id = _find_room_session(tx, meeting, marked)
+        session_id = find_room_session(tx, meeting, marked)
     marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.session_id == session_id]
     return list_present(marks) - list_departed(marks)
 
@@ -111,7 +111,7 @@ def _add_voters(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> li
     return sorted((*marked, *voters), key=lambda mark: mark.at)
 
 
-def _find_room_session(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> int:
+def find_room_session(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> int:
     """The id of the running session. During a break, or if several run, the last mark decides."""
     running = [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)]
     used = [mark.session_id for mark in marked if not running or mark.session_id in running]

@@ -93,6 +93,7 @@ from bot.people.cards.workspaces import (
 from bot.people.new_rules import CommunityRulesChanged, SettingsOverruled
 from bot.prompts.weekly_news import WeeklyGroupNews
 from bot.votes.cards.consensus_notices import ConsensusCallOpened, ObjectionRaised, ObjectionWithdrawn
+from bot.votes.cards.entered_ballots import BallotEntered
 from bot.votes.cards.minutes_news import MinutesCommented
 from bot.votes.cards.notices import (
     AlternateVoted,
@@ -162,6 +163,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     AlternateVoted,
     AnnouncementPosted,
     AnnouncementCorrected,
+    BallotEntered,
     BallotRecorded,
     BriefingCopy,
     CalendarInvitation,

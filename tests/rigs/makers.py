@@ -27,9 +27,9 @@ PEOPLE = ("Sam", "Ana", "Ben", "Cleo", "Dev", "Eli")
 class Makers(Timely, Club):
     """The club that `plenary setup` writes. Sam is its secretary."""
 
-    def __init__(self, folder: Path, text: str = FILE) -> None:
+    def __init__(self, folder: Path, text: str = FILE, url: str = "") -> None:
         (folder / "community.yaml").write_text(text, "utf-8")
-        super(Club, self).__init__(folder, str(folder / "community.yaml"))
+        super(Club, self).__init__(folder, str(folder / "community.yaml"), url)
         self.load(text)  # the rig switches `runs_itself` off
         self.do(lambda tx: plan_calendar(tx, list_occurrences))
         self.member("Sam", "secretary")

@@ -192,3 +192,29 @@ def test_a_club_sets_its_bylaws_in_chat_and_a_restore_keeps_them(club: Club) -> 
     for person in club.people[:2]:
         assert counted(club.presses(person, "Yes", "Fridays"))
     club.town.await_in_channel("Passed")
+
+
+def test_the_secretary_enters_the_hand_of_a_member_without_a_phone(club: Club) -> None:
+    start(club)
+    sol, ana, ben, cleo, dev, _ = club.people
+    club.go_to(EVENING + timedelta(minutes=1))
+    club.town.rests()
+    club.does(sol, f"attendance 1 {', '.join(NAMES[:5])} in")
+    sol.says("agenda")
+    club.presses(sol, "Next item")
+    sol.presses("Ask the room")
+    club.fills(sol, question="Pay a soloist?")
+    club.town.await_in_channel("0 of 5 have voted")
+    assert sol.offered().count("Enter a ballot") == 1
+
+    form = sol.presses("Enter a ballot")
+    assert sol.says("ballot") == form
+    assert "Entered for Dev Rao: Yes" in sol.fills(organisation="Dev Rao", choice="Yes")
+    told(dev, "The secretariat entered your ballot")
+    for person in (sol, ana, ben, cleo):
+        assert counted(person.says("vote 1 yes"))
+    sol.says("agenda")
+    club.presses(sol, "End vote 1 in 1 min")
+    club.town.later(seconds=61)
+
+    club.town.await_in_channel("The secretariat entered 1 ballot.")

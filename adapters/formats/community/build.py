@@ -193,6 +193,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         tie_break=breaks if entry.tie_break is None else entry.tie_break,
         early_close=entry.early_close,
         recorded=entry.recorded,
+        entered_in_room=entry.entered_in_room,
         endorses=entry.endorses,
         joined_for=entry.joined_for if entry.joined_for is not None else _JOINED_FOR[shape.members],
         seats=entry.seats,

@@ -25,6 +25,8 @@ _OFF_IF_OMITTED = frozenset({
 """The kinds that are off if a file's `prompts` omits them. Every other default rule is added."""
 _OFF_IN_CLUBS_IF_OMITTED = frozenset({"eve"})
 """Clubs have written their `prompts` without it, and such a file keeps its meaning without a warning."""
+_NOT_INHERITED = frozenset({"name", "entered_in_room"})
+"""A file's own profile takes entered ballots only if it says so."""
 
 
 def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
@@ -83,7 +85,7 @@ def _complete_profiles(
         usual: dict[str, Any] = next(
             (one for one in defaults.values() if one["body"] == entry.get("body")), {}
         )
-        rules = {key: value for key, value in usual.items() if key != "name"}
+        rules = {key: value for key, value in usual.items() if key not in _NOT_INHERITED}
         yield slug, known.get(slug, rules) | entry
 
 

@@ -95,6 +95,7 @@ class ProfileShape(Entry):
     early_close: bool = False
     closes_when_all_voted: bool = False
     recorded: bool = False
+    entered_in_room: bool = False
     endorses: bool = False
     joined_for: Duration | None = None
     seats: int = Field(default=1, ge=1, le=99)

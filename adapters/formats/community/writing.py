@@ -173,6 +173,7 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
         "early_close": profile.early_close,
         "closes_when_all_voted": profile.closes_when_all_voted,
         "recorded": profile.recorded,
+        "entered_in_room": profile.entered_in_room or None,
         "endorses": profile.endorses,
         "joined_for": profile.joined_for,
         "seats": profile.seats,

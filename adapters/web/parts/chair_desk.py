@@ -32,12 +32,14 @@ from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.course import build_next_buttons, name_arrival
 from bot.meetings.cards.decisions import render_text
-from bot.meetings.cards.room_votes import build_closing_buttons, render_latecomers
+from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
 from bot.minutes.cards.actions import render_action
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
+from bot.votes.cards.closing_buttons import build_closing_buttons
+from bot.votes.cards.entered_ballots import offer_entering
 from bot.votes.cards.questions import say_question
 from bot.votes.cards.results import say_outcome
 from bot.votes.opening import find_opening_obstacle
@@ -166,6 +168,7 @@ def _split_open_votes(
 def _build_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) -> Content:
     present = list_present(tx.attendance.of_meeting(meeting.id)) - list_early_leavers(tx, meeting)
     return build_panel(tx, vote, visit) | {
+        "entering": offer_entering(tx, [vote], visit.find_asker(tx), visit.l10n),
         "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
         "can_close": is_answered(tx, vote),
         "closing": tuple(build_closing_buttons(tx, vote, visit.l10n)),

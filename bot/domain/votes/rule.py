@@ -70,6 +70,8 @@ class Rule:
     closes_when_all_voted: bool = False
     room_minutes: int = 0
     """after how many minutes a club's meeting can end the vote; 0 if it cannot"""
+    entered_in_room: bool = False
+    """whether a secretary can enter the ballots of present members while a club's meeting runs"""
 
     @property
     def last_day(self) -> date | None:
@@ -115,7 +117,7 @@ class Rule:
 
     def for_new_draft(self) -> Rule:
         """The rule for a new draft, without the parts that are added at its opening."""
-        return replace(self, units=(), veils=(), room_minutes=0)
+        return replace(self, units=(), veils=(), room_minutes=0, entered_in_room=False)
 
     @property
     def shows_tally(self) -> bool:
@@ -191,6 +193,12 @@ def follow_profile(rule: Rule, profile: Profile) -> Rule:
         certified=profile.certified,
         challenge=profile.challenge,
     )
+
+
+def takes_entered_ballots(rule: Rule, profile: Profile) -> bool:
+    """`Rule.entered_in_room` for a vote that opens now."""
+    is_club_vote = rule.people and rule.body == Body.PLENARY and rule.kind is not Kind.CONSENSUS
+    return profile.entered_in_room and is_club_vote and rule.secrecy is Secrecy.OPEN and not rule.recorded
 
 
 def _convert_value(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type

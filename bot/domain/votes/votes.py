@@ -127,7 +127,7 @@ class Ballot:
 
     @property
     def is_recorded(self) -> bool:
-        """Whether the secretary recorded it on written instruction. It is then nobody's own vote."""
+        """Whether a secretary recorded it, from a letter or in the room. It is then nobody's own vote."""
         return self.member_id == NOBODY
 
 

@@ -11,11 +11,13 @@ from bot.elections.timing import list_elections_at_items
 from bot.facts.hall import find_hands_profile
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import opens_with_item
-from bot.meetings.cards.room_votes import build_closing_buttons
+from bot.facts.votes import list_open_votes
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Style
+from bot.votes.cards.closing_buttons import build_closing_buttons
+from bot.votes.cards.entered_ballots import offer_entering
 
 LONGEST_NAME = 45
 """Characters of an item's title in a button."""
@@ -60,3 +62,4 @@ def build_question_buttons(tx: Transaction, actor: Actor, item: Item, l10n: Loca
         yield l10n.button("Ask the room", "ask-room", str(item.id), form=True)
         for vote in tx.votes.of_meeting(item.meeting_id):
             yield from build_closing_buttons(tx, vote, l10n)
+    yield from offer_entering(tx, list_open_votes(tx), actor, l10n)

@@ -1,4 +1,4 @@
-"""What the chair sees of an open vote: how to end it, and who has come too late for it."""
+"""Who has come too late for an open vote."""
 
 from __future__ import annotations
 
@@ -7,21 +7,10 @@ from collections.abc import Iterable, Iterator
 from bot.domain.profiles import Body
 from bot.domain.votes.rolls import build_members_roll
 from bot.domain.votes.votes import Vote
-from bot.facts.early_close import can_give_notice, is_answered
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Button, Style, Text
-
-
-def build_closing_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Button]:
-    """The button that ends a vote in the room, for those who may."""
-    if is_answered(tx, vote):
-        label = l10n.words("Close vote {number}", number=vote.id)
-        yield Button(label, "close", (str(vote.id), l10n.words("Everybody has voted.")))
-    elif can_give_notice(tx, vote):
-        label = l10n.words("End vote {number} in 1 min", number=vote.id)
-        yield Button(label, "close", (str(vote.id), l10n.words("The meeting goes on.")))
+from bot.views import Style, Text
 
 
 def render_latecomers(tx: Transaction, vote: Vote, present: Iterable[int], l10n: Localizer) -> Iterator[Text]:

@@ -134,13 +134,14 @@ def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     figures = find_shown_figures(tx, vote)
     if not word or figures is None or isinstance(figures, Contest):
         return results.say_outcome(tx, vote, l10n)
-    return l10n.say(
+    outcome = l10n.say(
         "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
         outcome=Strong(word),
         yes=figures.yes,
         no=figures.no,
         abstain=figures.abstain,
     )
+    return join_sentences(outcome, results.say_entered(tx, vote, l10n))
 
 
 def _name_outcome(vote: Vote, l10n: Localizer) -> str:

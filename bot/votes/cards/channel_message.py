@@ -11,6 +11,7 @@ from bot.domain.votes.history import is_final
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
+from bot.facts.early_close import closes_when_all_voted
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Link, Own, Spans, Style, join_facts, join_sentences, plain
@@ -59,7 +60,7 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
     turnout = votes.say_turnout(tx.ballots.turnout(vote.id), l10n)
     until = (
         l10n.say("until {at}, or until all have", at=vote.closes_at)
-        if vote.rule.closes_when_all_voted
+        if closes_when_all_voted(tx, vote)
         else l10n.say("until {at}", at=vote.closes_at)
     )
     yield l10n.paragraph(*join_facts(who, turnout, until))

@@ -70,6 +70,8 @@ def render_ballot(
     elements: list[Element] = [l10n.paragraph(*say_voting_for(vote.rule, unit, l10n))]
     if own is None:
         elements.append(l10n.text("You have not voted yet."))
+    elif own.is_recorded and vote.rule.entered_in_room:
+        elements.append(l10n.paragraph(*say_entered_choice(vote, own, l10n)))
     elif vote.rule.secrecy is Secrecy.OPEN:
         label = Strong(name_choice(vote.rule, own.choice, l10n))
         elements.append(l10n.text("You voted {choice}, {at}.", choice=label, at=own.cast_at))
@@ -141,6 +143,8 @@ def say_voted(
         if own:
             return l10n.say("Your vote for {organisation} is in.", organisation=who)
         return l10n.say("{organisation} has voted.", organisation=who)
+    if ballot.is_recorded and vote.rule.entered_in_room:
+        return say_entered_choice(vote, ballot, l10n)
     choice = Strong(name_choice(vote.rule, ballot.choice, l10n))
     if vote.rule.personal:
         return l10n.say("You voted {choice}.", choice=choice)
@@ -150,6 +154,11 @@ def say_voted(
     return l10n.say(
         "{person} voted {choice} for {organisation}.", person=person, choice=choice, organisation=who
     )
+
+
+def say_entered_choice(vote: Vote, ballot: Ballot, l10n: Localizer) -> Spans:
+    choice = Strong(name_choice(vote.rule, ballot.choice, l10n))
+    return l10n.say("The secretariat entered your ballot: {choice}.", choice=choice)
 
 
 def render_own_vote(tx: Transaction, vote: Vote, member: Member, l10n: Localizer) -> list[Text]:

@@ -52,12 +52,13 @@ def name_result(vote: Vote, l10n: Localizer) -> str:
 def render_below_title(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """The result of a counted vote, as far as `name_result` has not said it."""
     figures = _find_figures(tx, vote)
+    entered = results.say_entered(tx, vote, l10n)
     if figures is None or isinstance(figures, Contest):
         outcome = results.say_count(tx, vote, l10n)
     elif vote.result in (Result.PASSED, Result.NOT_PASSED):
-        outcome = results.say_two_thirds(tx, vote, l10n)
+        outcome = join_sentences(results.say_two_thirds(tx, vote, l10n), entered)
     else:
-        outcome = results.name_outcome(expect(vote.result), l10n)
+        outcome = join_sentences(results.name_outcome(expect(vote.result), l10n), entered)
     words = join_sentences(outcome, results.say_challenge(tx, vote, l10n))
     return [
         *([l10n.paragraph(*words)] if words else []),

@@ -25,6 +25,7 @@ from bot.facts.early_close import (
     is_answered,
     list_delegated_units,
 )
+from bot.facts.entered_ballots import count_entered
 from bot.facts.hall import is_show_of_hands
 from bot.facts.quorum import count_present
 from bot.facts.routine import find_vote_item
@@ -55,6 +56,8 @@ def _require_closable(ctx: Context) -> None:
         raise Refusal("Vote {number} is not open.", number=vote.id)
     if _can_close_now(ctx.tx, vote) or can_give_notice(ctx.tx, vote):
         return
+    if is_show_of_hands(ctx.tx, vote) and count_entered(ctx.tx, vote):
+        raise _build_no_sooner_refusal(vote)
     if is_show_of_hands(ctx.tx, vote):
         raise Refusal(
             "Vote {number} can close once everybody has voted. Missing: {count}.",
@@ -75,11 +78,15 @@ def _can_close_now(tx: Transaction, vote: Vote) -> bool:
     return may_close_early(vote, delegated, voted, tx.now)
 
 
+def _build_no_sooner_refusal(vote: Vote) -> Refusal:
+    closes = phrase("It closes {at}.", at=vote.closes_at)
+    return Refusal("Vote {number} cannot end any sooner.", number=vote.id, remedy=closes)
+
+
 def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
     earliest = find_earliest_notice(vote)
     if max(tx.now, earliest) + LAST_MINUTE >= vote.closes_at:
-        closes = phrase("It closes {at}.", at=vote.closes_at)
-        return Refusal("Vote {number} cannot end any sooner.", number=vote.id, remedy=closes)
+        return _build_no_sooner_refusal(vote)
     if tx.now < earliest:
         wait = phrase("You can end it from {at}.", at=earliest)
         return Refusal("Vote {number} cannot end yet.", number=vote.id, remedy=wait)

@@ -1,41 +1,96 @@
-"""The command with which the secretariat records a ballot on written instruction."""
+"""The command with which a secretary records a ballot: on written instruction, or in a club's room."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import replace
+
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form
 from bot.commands.params import ORGANISATION, read_letter
 from bot.commands.registry import Router
+from bot.domain.counting.motion import ABSTAIN
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
+from bot.domain.people.people import Member
 from bot.domain.policy import Action
-from bot.domain.profiles import Secrecy
-from bot.domain.refusal import Refusal
+from bot.domain.profiles import BallotForm, Secrecy
+from bot.domain.refusal import Refusal, name_parameter
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.receipts import create_nonce
+from bot.domain.votes.rolls import as_unit
+from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import NOBODY, Ballot, Unit, Vote, VoteState
-from bot.facts.votes import find_voting_unit, lock_vote
-from bot.requests import Reply
-from bot.views import Style, Text
+from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote
+from bot.notifications.audience import Recipient, list_reached
+from bot.notifications.notification import Notification
+from bot.requests import Args, Reply
+from bot.views import Form, Style, Text
 from bot.votes.cards.ballots import name_choice
+from bot.votes.cards.closing_buttons import build_closing_buttons
+from bot.votes.cards.entered_ballots import BallotEntered, offer_entering
 from bot.votes.cards.notices import BallotRecorded
+from bot.votes.cards.questions import quote_question
 from bot.votes.cards.votes import render_participation
 from bot.votes.casting import refuse_not_open, seal_ballot
 from bot.votes.choices import read_choice
 from bot.votes.choosers import choose_vote
+from bot.votes.entering import build_rule_refusal, check_entry, require_entry_limit
 from bot.votes.lookup import find_vote
 from bot.votes.notifying import inform_members
 
 router = Router()
 
+OPEN_VOTE = choose_vote(VoteState.OPEN)
+CHOICE = Param("choice", Takes.TEXT, "Choice")
+LETTER = Param(
+    "letter",
+    Takes.LINE,
+    "Written instruction",
+    optional=True,
+    after="letter",
+    hint="Where the organisation’s written instruction is kept",
+)
+
 
 def _require_recordable(ctx: Context) -> None:
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
     refuse_not_open(vote, ctx.tx.now)
-    if not vote.rule.recorded:
-        raise Refusal("In vote {number}, the secretariat cannot record votes.", number=vote.id)
+    if vote.rule.entered_in_room:
+        require_entry_limit(ctx, vote)
+    elif not vote.rule.recorded:
+        raise build_rule_refusal(vote)
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """In the room it lists who is present. Otherwise it requires the letter."""
+    vote = find_vote(ctx) if "vote" in ctx.values else None
+    if vote is None or not vote.rule.entered_in_room:
+        params = (OPEN_VOTE, ORGANISATION, CHOICE, replace(LETTER, optional=False))
+        return build_form(ctx, replace(ctx.command, params=params), values)
+    ctx.authorise(Action.ADMINISTER)
+    member = replace(ORGANISATION, options=lambda _: _list_members(ctx, vote))
+    choice = replace(CHOICE, options=lambda _: _list_choices(ctx, vote))
+    params = (OPEN_VOTE, member, choice, replace(LETTER, typed_only=True))
+    form = build_form(ctx, replace(ctx.command, params=params), values)
+    return replace(form, title=ctx.l10n.words("Enter a ballot"), submit=ctx.l10n.words("Enter the ballot"))
+
+
+def _list_members(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
+    enterable = require_entry_limit(ctx, vote).list_enterable()
+    names = [one.name for one in ctx.tx.organisations.all() if as_unit(one).id in enterable]
+    return [(name, name) for name in names]
+
+
+def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
+    """Empty if a ballot can name several options, which the secretary then types."""
+    if vote.rule.kind.ballot_form is not BallotForm.ONE:
+        return []
+    keys = dict.fromkeys((*(option.key for option in vote.rule.options), ABSTAIN))
+    return [(key, name_choice(vote.rule, key, ctx.l10n)) for key in keys]
 
 
 @router.command(
@@ -43,48 +98,30 @@ def _require_recordable(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Record the vote of an organisation that cannot get online",
     example="ballot 12 “Blue Ridge Relief” yes letter “mail of 3 May”",
-    params=(
-        choose_vote(VoteState.OPEN),
-        ORGANISATION,
-        Param("choice", Takes.TEXT, "Choice"),
-        Param(
-            "letter",
-            Takes.LINE,
-            "Written instruction",
-            after="letter",
-            hint="Where the organisation’s written instruction is kept",
-        ),
-    ),
+    params=(OPEN_VOTE, ORGANISATION, CHOICE, LETTER),
     title="Record a vote",
     submit="Record the vote",
     never_asks=True,
+    form=_build_form,
     requires=_require_recordable,
 )
 def ballot(ctx: Context) -> Reply:
-    """Records a unit's ballot on written instruction. The delegate's own ballot replaces it."""
+    """Records a unit's ballot. The voter's own ballot replaces it."""
     vote = find_vote(ctx)
+    if not (vote.rule.entered_in_room or ctx.text("letter").strip()):
+        return Reply(open_form(ctx, ctx.words))
     unit = _find_unit(ctx, vote)
-    if any(
-        ballot.unit == unit.id and not ballot.is_recorded
-        for ballot in ctx.tx.ballots.current_ballots(vote.id)
-    ):
+    if any(not ballot.is_recorded for ballot in ctx.tx.ballots.of_unit(vote.id, unit.id)):
         raise Refusal("{organisation} has already voted itself. That vote counts.", organisation=unit.name)
+    if vote.rule.entered_in_room:
+        return _enter_in_room(ctx, vote, unit)
+    return _record_letter(ctx, vote, unit)
+
+
+def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
     reference = read_letter(ctx)
-    choice = read_choice(ctx, vote, ctx.text("choice"))
-    ctx.exact["choice"] = choice
-    recorded = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, ctx.tx.now, nonce=create_nonce())
-    ctx.tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
-    ctx.tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
-    details = {"choice": recorded.choice} if vote.rule.secrecy is Secrecy.OPEN else {}
-    ctx.tx.log.append(
-        "ballot-recorded",
-        Key.VOTE.of(vote.id),
-        {"unit": unit.id, "letter": ctx.quote(reference), **details},
-        ctx.member.id,
-        recorded.nonce,
-    )
-    voters = [ctx.tx.people.member(m) for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
-    inform_members(ctx.tx, BallotRecorded(vote.id), voters, unit.id, len(ctx.tx.vote_history.steps(vote.id)))
+    choice = _read_choice(ctx, vote)
+    _store_ballot(ctx, vote, unit, choice, reference, BallotRecorded(vote.id))
     return ctx.done(
         "Vote recorded",
         ctx.l10n.text(
@@ -97,6 +134,70 @@ def ballot(ctx: Context) -> Reply:
         ctx.l10n.text("Its delegate can still change it until {at}.", Style.MUTED, at=vote.closes_at),
         *render_participation(ctx.tx, vote, ctx.l10n),
     )
+
+
+def _enter_in_room(ctx: Context, vote: Vote, unit: Unit) -> Reply:
+    l10n = ctx.l10n
+    check_entry(ctx, vote, unit)
+    reference = read_letter(ctx)
+    choice = _read_choice(ctx, vote)
+    current = find_counting_ballot(ctx.tx, vote, unit)
+    if current is None or current.choice != choice or reference:
+        _store_ballot(ctx, vote, unit, choice, reference, BallotEntered(vote.id, unit.id))
+    label = name_choice(vote.rule, choice, l10n)
+    return ctx.show(
+        l10n.words("Entered for {person}: {choice}", person=unit.name, choice=label),
+        quote_question(vote, l10n),
+        _render_notice(ctx, vote, unit),
+        l10n.text("The vote stays open until {at}, even if all have voted.", Style.MUTED, at=vote.closes_at),
+        *offer_entering(ctx.tx, [vote], ctx.actor, l10n),
+        *build_closing_buttons(ctx.tx, vote, l10n),
+    )
+
+
+def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
+    """Says whether the member gets the notice."""
+    voters = [Recipient(member) for member in _list_voters(ctx, vote, unit)]
+    if list_reached(ctx.tx, BallotEntered, voters, mails=ctx.mails):
+        return ctx.l10n.text("{person} gets a message, and can replace this ballot.", person=unit.name)
+    return ctx.l10n.text(
+        "I cannot reach {person}. Please say aloud what you have entered.", Style.NOTICE, person=unit.name
+    )
+
+
+@name_parameter("choice")
+def _read_choice(ctx: Context, vote: Vote) -> str:
+    try:
+        choice = read_choice(ctx, vote, ctx.text("choice"))
+    except Refusal as refusal:
+        offers = [(label, args[1]) for label, name, args in refusal.buttons if name == "vote" and args[1:]]
+        refusal.buttons = ()  # they would cast the secretary's own ballot
+        for label, key in offers:
+            values = {**ctx.words, "vote": stamp_number(vote), "choice": key}
+            refusal.offer(label, "ballot", *Args.from_names(values).to_button())
+        raise
+    ctx.exact["choice"] = choice
+    return choice
+
+
+def _store_ballot(
+    ctx: Context, vote: Vote, unit: Unit, choice: str, reference: str, notice: Notification
+) -> None:
+    tx = ctx.tx
+    recorded = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, tx.now, nonce=create_nonce())
+    tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
+    tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
+    details = {"unit": unit.id}
+    if reference:
+        details["letter"] = ctx.quote(reference)
+    if vote.rule.secrecy is Secrecy.OPEN:
+        details["choice"] = choice
+    tx.log.append("ballot-recorded", Key.VOTE.of(vote.id), details, ctx.member.id, recorded.nonce)
+    inform_members(tx, notice, _list_voters(ctx, vote, unit), unit.id, len(tx.vote_history.steps(vote.id)))
+
+
+def _list_voters(ctx: Context, vote: Vote, unit: Unit) -> list[Member]:
+    return [ctx.tx.people.member(member_id) for member_id, _ in ctx.tx.voters.of_unit(vote, unit.id)]
 
 
 def _render_choice(ctx: Context, vote: Vote, choice: str) -> Text | None:

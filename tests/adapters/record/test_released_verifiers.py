@@ -1,4 +1,4 @@
-"""The verifiers that people have downloaded from released versions accept a record with hashes of files."""
+"""The verifiers that people have downloaded from released versions accept the records of newer features."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from playwright.sync_api import Browser
 from adapters.files import write_zip
 from tests.adapters.record.years import export_record
 from tests.released.versions import NEWEST, OLDER
+from tests.rigs.makers import PEOPLE, Makers
 from tests.rigs.server import ROOT
 from tests.rigs.timely import Timely
 from tests.votes.versions import endorse_switched_version
@@ -21,9 +22,8 @@ RELEASES = (*OLDER[1:], NEWEST)
 """The first one had no verifier."""
 
 
-@pytest.fixture(scope="session", autouse=True)
+@pytest.fixture(scope="session")
 def endorsement(tmp_path_factory: pytest.TempPathFactory) -> Exported:
-    """Every test asks for it, so it exists before the browser's event loop runs."""
     with Timely(tmp_path_factory.mktemp("endorsement")) as office:
         assert isinstance(office, Timely)
         endorse_switched_version(office)
@@ -32,6 +32,33 @@ def endorsement(tmp_path_factory: pytest.TempPathFactory) -> Exported:
     for word in (b'"file":', b'"papers":', b"version-kept", b"version-switched", b"vote-closed"):
         assert word in exported["log.jsonl"]
     return exported
+
+
+@pytest.fixture(scope="session")
+def entered_ballots(tmp_path_factory: pytest.TempPathFactory) -> Exported:
+    """A vote in a club's room with two entered ballots, one of which its member has replaced."""
+    with Makers(tmp_path_factory.mktemp("entered")) as club:
+        club.does("Sam", "invite Maud")
+        club.now = club.meeting.starts_at
+        for line in ("item 1 now", f"attendance 1 {', '.join(PEOPLE)}, Maud in", "ask the room “Sell it?”"):
+            club.does("Sam", line)
+        for name in ("Maud", "Eli"):
+            club.does("Sam", f"ballot 1 {name} yes")
+        for name in ("Ana", "Ben", "Eli"):
+            club.does(name, "vote 1 no")
+        club.does("Sam", "close 1 The meeting goes on.")
+        club.later(minutes=1)
+        club.do(lambda tx: tx.log.sequence(1000))
+        exported = export_record(club, "vote", 1)
+    for word in (b"ballot-recorded", b"entered_in_room", b"vote-closed"):
+        assert word in exported["log.jsonl"]
+    return exported
+
+
+@pytest.fixture(scope="session", autouse=True, params=["endorsement", "entered_ballots"])
+def exported(request: pytest.FixtureRequest, endorsement: Exported, entered_ballots: Exported) -> Exported:
+    """Every test asks for it, so the records exist before the browser's event loop runs."""
+    return endorsement if request.param == "endorsement" else entered_ballots
 
 
 def read_released(commit: str, path: str) -> str:
@@ -43,12 +70,12 @@ def read_released(commit: str, path: str) -> str:
     return shown.stdout
 
 
-@pytest.mark.parametrize("commit", RELEASES)
-def test_a_released_program_accepts_it(endorsement: Exported, commit: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("commit", [*RELEASES, "HEAD"])
+def test_a_released_program_accepts_it(exported: Exported, commit: str, tmp_path: Path) -> None:
     program = tmp_path / "verify.py"
     program.write_text(read_released(commit, "manifest/verify.py"), "utf-8")
     record = tmp_path / "vote-1.zip"
-    record.write_bytes(write_zip(endorsement))
+    record.write_bytes(write_zip(exported))
 
     done = subprocess.run(
         [sys.executable, "-I", program, record], capture_output=True, text=True, check=False
@@ -59,7 +86,7 @@ def test_a_released_program_accepts_it(endorsement: Exported, commit: str, tmp_p
 
 @pytest.mark.lab
 @pytest.mark.parametrize("commit", [*RELEASES, "HEAD"])
-def test_a_released_page_accepts_it(endorsement: Exported, commit: str, chromium: Browser) -> None:
+def test_a_released_page_accepts_it(exported: Exported, commit: str, chromium: Browser) -> None:
     with chromium.new_context() as context:
         page = context.new_page()
         page.route(
@@ -68,6 +95,6 @@ def test_a_released_page_accepts_it(endorsement: Exported, commit: str, chromium
         page.goto("http://localhost/")
         page.add_script_tag(content=read_released(commit, "adapters/web/static/check.js"))
 
-        answer = page.evaluate("(files) => check(files)", {k: v.decode() for k, v in endorsement.items()})
+        answer = page.evaluate("(files) => check(files)", {k: v.decode() for k, v in exported.items()})
 
     assert answer["wrong"] == []

@@ -153,6 +153,7 @@ def test_what_a_rule_from_before_does_not_say_means_what_was_usual_then() -> Non
         "seats": 1, "straw": False, "challenge": timedelta(0), "certified": False, "early_close": False,
         "recorded": False, "recusal": True, "subject": "", "withdraws": False, "expires": "", "cap": 0,
         "veils": (), "people": False, "roll": "signed-up", "closes_when_all_voted": False, "room_minutes": 0,
+        "entered_in_room": False,
     }  # fmt: skip
 
 

@@ -1,0 +1,85 @@
+"""Whose ballots a club's secretary can enter during a meeting, and how many (RULES §4)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from bot.domain.expecting import expect
+from bot.domain.meetings.attendance import list_departed, list_present
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.people.delegations import organisation_unit
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.votes import Vote
+from bot.facts.hall import find_room_session, list_in_room
+from bot.ports import Transaction
+
+
+@dataclass(frozen=True, slots=True)
+class EntryLimit:
+    """Keeps a secretary from deciding a vote alone. The sets contain ids of units."""
+
+    present: frozenset[str]
+    """the voters who are present now"""
+    headcount: int
+    """how many of them count for the limit"""
+    voted: frozenset[str]
+    """those who have voted themselves"""
+    entered: frozenset[str]
+    secretaries: frozenset[str]
+    """the secretary and everybody who has entered a ballot. They count even before they have voted"""
+
+    @property
+    def candidates(self) -> frozenset[str]:
+        """The units whose ballots the secretary could enter or correct, if there were no limit."""
+        return self.present - self.voted - self.secretaries
+
+    def allows(self, unit_id: str) -> bool:
+        controlled = self.entered | self.secretaries | {unit_id}
+        return 2 * len(controlled) < self.headcount
+
+    def list_enterable(self) -> frozenset[str]:
+        return frozenset(filter(self.allows, self.candidates))
+
+
+def count_entered(tx: Transaction, vote: Vote) -> int:
+    """How many ballots were entered in the room and not replaced by their members."""
+    return tx.ballots.count_recorded(vote.id) if vote.rule.entered_in_room else 0
+
+
+def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id: int) -> EntryLimit:
+    eligible = frozenset(vote.rule.units) - tx.ballots.recused_units(vote.id)
+    present = _to_units(list_in_room(tx, meeting)) & eligible
+    ballots = tx.ballots.current_ballots(vote.id)
+    voted = frozenset(ballot.unit for ballot in ballots if not ballot.is_recorded)
+    confirmed = voted | _list_confirmed(tx, vote, meeting)
+    return EntryLimit(
+        present=present,
+        headcount=len(present & confirmed),
+        voted=voted,
+        entered=frozenset(ballot.unit for ballot in ballots if ballot.is_recorded),
+        secretaries=_list_secretaries(tx, vote, secretary_id) & eligible,
+    )
+
+
+def _list_confirmed(tx: Transaction, vote: Vote, meeting: Meeting) -> frozenset[str]:
+    """Who was present at the opening or has checked in. Later roll-calls must not raise the limit."""
+    marks = tx.attendance.of_meeting(meeting.id)
+    if not marks:
+        return frozenset()
+    session_id = find_room_session(tx, meeting, marks)
+    opened_at = expect(vote.opened_at)
+    current = (mark for mark in marks if mark.session_id == session_id)
+    trusted = [mark for mark in current if mark.at <= opened_at or mark.member_id == mark.said_by]
+    return _to_units(list_present(trusted) - list_departed(trusted))
+
+
+def _list_secretaries(tx: Transaction, vote: Vote, secretary_id: int) -> frozenset[str]:
+    steps = (step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.RECORDED)
+    member_ids = {secretary_id, *(step.member_id for step in steps if step.member_id)}
+    members = tx.people.list_by_ids(member_ids)
+    return _to_units(member.organisation_id for member in members if member.organisation_id)
+
+
+def _to_units(organisation_ids: Iterable[int]) -> frozenset[str]:
+    return frozenset(map(organisation_unit, organisation_ids))
