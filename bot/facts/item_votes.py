@@ -1,4 +1,4 @@
-"""Which elections and votes on its agenda a club's meeting can end, and after how many minutes."""
+"""Elections and votes on an agenda: whether their item has come, and when a club's meeting can end them."""
 
 from __future__ import annotations
 
@@ -37,6 +37,15 @@ def choose_room_minutes(tx: Transaction, vote: Vote) -> int:
     if election and election.item_id:
         item_id = election.item_id
     return minutes if item_id and find_item_time(tx, meeting, item_id) <= tx.now else 0
+
+
+def is_before_item(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote has an item of its own that its meeting has not reached yet."""
+    meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
+    if meeting is None or not (meeting.is_ahead(tx.now) or is_under_way(meeting, tx.now)):
+        return False
+    item = find_vote_item(list_agenda_items(tx, meeting), vote)
+    return item is not None and tx.now < find_item_time(tx, meeting, item.id)
 
 
 def predict_room_minutes(tx: Transaction, item: Item) -> int:

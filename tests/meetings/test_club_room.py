@@ -262,6 +262,35 @@ def test_a_vote_that_was_open_before_its_item_keeps_its_time(club: Makers) -> No
     assert "can end" not in read_ballot(club)
 
 
+@pytest.mark.parametrize(
+    ("rules", "present", "item", "warning"),
+    [
+        ("show-of-hands", QUORUM, 1, "Members who arrive after it opens cannot vote."),
+        ("own", QUORUM, 1, "Those who sign up for the meeting after it opens cannot vote."),
+        ("show-of-hands", QUORUM, 2, ""),
+        ("show-of-hands", ", ".join(PEOPLE), 1, ""),
+        ("plenary-motion", QUORUM, 1, ""),
+    ],
+)
+def test_opening_a_vote_before_its_item_warns_if_later_arrivals_cannot_vote(
+    club: Makers, rules: str, present: str, item: int, warning: str
+) -> None:
+    by_hand = FILE.replace("runs_itself: yes", "runs_itself: no")
+    club.load(f"{by_hand}more_profiles: {{own: {{name: Own, body: plenary, roll: signed-up}}}}\n")
+    club.does("Ana", "attend 1 in")
+    prepare_vote(club, rules)
+    club.does("Sam", "item 2 accept")
+    begin(club, present)
+    club.does("Sam", f"item {item} now")
+
+    answer = club.asks("Sam", "open", Args.from_button("1"))
+
+    assert warning in read_view(answer.view)
+    assert read(club).state is (VoteState.DRAFT if warning else VoteState.OPEN)
+    club.agrees("Sam", answer)
+    assert read(club).state is VoteState.OPEN
+
+
 def test_an_export_does_not_make_the_usual_shortest_the_files_own() -> None:
     community = read_stored(FILE)
 
