@@ -69,6 +69,7 @@ from bot.meetings.commands import (
     decisions,
     guests,
     item_form,
+    item_proposals,
     meeting_changes,
     meeting_details,
     meetings,
@@ -141,7 +142,8 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
     subjects = (
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
-        channels, meetings, sessions, attendance, agenda_items, decisions, actions, search, calendar_feeds,
+        channels, meetings, sessions, attendance, item_proposals, agenda_items, decisions, actions, search,
+        calendar_feeds,
         minutes, attendance_corrections, minutes_corrections, minutes_texts, minuted_facts,
         motions, quick_polls, poll_answers, poll_additions, poll_changes, poll_closing, message_menu, drafts,
         translations, versions, consensus, poll_list, poll_corrections,

@@ -1,42 +1,37 @@
-"""Proposes, accepts, orders and drops agenda items (RULES §3)."""
+"""Accepts, orders, drops and starts agenda items (RULES §3)."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form
 from bot.commands.meanings import Meaning, OneOf
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
-from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.spelling import read_number
 from bot.elections.stages import hold_at_item
 from bot.facts.agenda import can_edit_agenda, list_agenda_items
 from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import wake_routine
-from bot.files.cards import offer_upload
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.cards.course import build_start_button
 from bot.meetings.commands.agenda import show_agenda, show_item
 from bot.meetings.course import show_progress
 from bot.meetings.item_choice import find_with_meeting
-from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
+from bot.meetings.meeting_choice import MEETING
 from bot.meetings.routine import open_at_item
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import gettext_noop
 from bot.requests import Reply
-from bot.views import Form, Text
 
 router = Router()
 
@@ -66,122 +61,6 @@ router.meanings += (
 )
 
 
-def _takes_items(ctx: Context, meeting: Meeting) -> bool:
-    return ctx.tx.agenda.get_freeze(meeting.id) is None or can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
-
-
-def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """If the next meeting's agenda is closed, the reader must choose another meeting."""
-    meeting = ctx.tx.meetings.next()
-    is_next_closed = meeting is not None and not _takes_items(ctx, meeting)
-    if not (is_next_closed and _has_open_agenda(ctx)):
-        return build_form(ctx, ctx.command, values)
-    params = tuple(MEETING if param.is_subject else param for param in ctx.command.params)
-    return build_form(ctx, replace(ctx.command, params=params), values)
-
-
-def _has_open_agenda(ctx: Context) -> bool:
-    return any(_takes_items(ctx, meeting) for meeting in ctx.tx.meetings.upcoming())
-
-
-def _require_open_agenda(ctx: Context) -> None:
-    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
-    if ctx.text("meeting") or not _has_open_agenda(ctx):
-        _find_meeting(ctx)
-
-
-@router.command(
-    "item",
-    Action.TAKE_PART,
-    Action.ADMINISTER,
-    summary="Propose an item for the next meeting",
-    example="item “Sharing warehouses” of {group} lasts 20 for discussion",
-    params=(
-        Param("title", Takes.LINE, "Title"),
-        Param("group", Takes.GROUP, "Group", optional=True, after="of", is_preposition=True),
-        Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
-        Param(
-            "kind",
-            Takes.WORD,
-            "Purpose",
-            optional=True,
-            after="for",
-            is_preposition=True,
-            options=offer_names("item kind", rules.ItemKind),
-        ),
-        replace(AT, rare=True, is_subject=True),
-    ),
-    form=_build_proposal_form,
-    title="Propose an item",
-    submit="Propose the item",
-    requires=_require_open_agenda,
-)
-def item(ctx: Context) -> Reply:
-    meeting = _find_meeting(ctx)
-    title = rules.check_item_title(ctx.text("title"))
-    if read_number(title) and not ctx.request.args.fields:
-        raise Refusal("A new item needs a title, not a number.").offer("Agenda", "agenda", str(meeting.id))
-    minutes = rules.check_minutes(ctx.text("minutes"))
-    proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
-    ctx.exact["meeting"] = str(meeting.id)
-    ctx.propose(
-        ctx.l10n.words("Propose this for {meeting}?", meeting=meeting),
-        cards.summarise_item(ctx.tx, proposed, ctx.l10n),
-        yes=ctx.l10n.words("Propose the item"),
-    )
-    item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
-    return ctx.done(
-        gettext_noop("On the agenda")
-        if proposed.state is rules.ItemState.ACCEPTED
-        else gettext_noop("Item proposed"),
-        cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
-        *_say_who_accepts(ctx, proposed),
-        ctx.button("Add background", "background", "item", str(proposed.id), form=True),
-        offer_upload(Key.ITEM.of(proposed.id), ctx.l10n) if ctx.stores_files else None,
-        ctx.button("Agenda", "agenda", str(meeting.id)),
-    )
-
-
-def add_item(
-    ctx: Context,
-    meeting: Meeting,
-    title: str,
-    kind: rules.ItemKind,
-    group: Group | None = None,
-    minutes: int | None = None,
-) -> rules.Item:
-    """Proposes an item, or returns the one that the reader has proposed with the same title."""
-    fields = title, ctx.member.id, group.id if group else None
-    for item in list_agenda_items(ctx.tx, meeting):
-        if (item.title, item.member_id, item.group_id) == fields:
-            return item
-    item = ctx.tx.agenda.propose(meeting.id, title, kind, *fields[1:], minutes)
-    if ctx.may_run(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
-        item = ctx.tx.agenda.change(item.id, state=rules.ItemState.ACCEPTED.value)
-    slug = group.slug if group else ""
-    ctx.log("item-proposed", Key.ITEM.of(item.id), meeting=meeting.id, title=ctx.quote(title), group=slug)
-    return item
-
-
-def _say_who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
-    if proposed.state is rules.ItemState.ACCEPTED:
-        return ()
-    if proposed.group_id is None:
-        return (ctx.muted("The secretariat accepts it and sets its place."),)
-    group = ctx.tx.groups.get(proposed.group_id).name_in(ctx.language)
-    return (ctx.muted("The lead of {group} or the secretariat accepts it and sets its place.", group=group),)
-
-
-def _find_meeting(ctx: Context) -> Meeting:
-    """The coming meeting for which an item is proposed. Refuses if its agenda is closed."""
-    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.next())
-    if not meeting.is_ahead(ctx.now):
-        raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
-    if not can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
-        refuse_closed(ctx, meeting)
-    return meeting
-
-
 def refuse_closed(ctx: Context, meeting: Meeting) -> None:
     closed = ctx.tx.agenda.get_freeze(meeting.id)
     if closed is None:
@@ -192,13 +71,6 @@ def refuse_closed(ctx: Context, meeting: Meeting) -> None:
         at=closed.at,
         remedy="Ask the secretariat, or choose a later meeting.",
     ).offer("Meetings", "meetings")
-
-
-def _read_kind(ctx: Context) -> rules.ItemKind:
-    if not ctx.text("kind"):
-        return rules.ItemKind.DISCUSSION
-    unknown = gettext_noop("“{word}” is not a purpose of an item.")
-    return ctx.choose("item kind", rules.ItemKind, ctx.text("kind"), unknown)
 
 
 def _list_items(ctx: Context) -> list[tuple[str, str]]:

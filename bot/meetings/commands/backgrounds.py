@@ -25,7 +25,8 @@ from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.files.attaching import attach_offered_files, list_offered_files
 from bot.files.cards import name_file, offer_upload
-from bot.meetings.commands.agenda_items import add_item, refuse_closed
+from bot.meetings.commands.agenda_items import refuse_closed
+from bot.meetings.commands.item_proposals import add_item
 from bot.meetings.item_choice import find_item
 from bot.meetings.meeting_choice import find_meeting, require_planned
 from bot.minutes.cards.item_names import name_item
