@@ -8,6 +8,7 @@ from datetime import datetime
 
 from bot.domain.backgrounds import About, Background
 from bot.domain.community import GroupKind
+from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import ENDED_STATES, Group, GroupState
 from bot.domain.groups.reports import TROUBLED
@@ -15,6 +16,7 @@ from bot.domain.meetings.agenda import (
     USUAL_MINUTES,
     Item,
     ItemKind,
+    ItemSeries,
     ItemState,
     Source,
     SourceKind,
@@ -29,6 +31,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.profiles import Body
+from bot.domain.spelling import fold_text
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.votes import read_vote
@@ -135,7 +138,7 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
     """Adds an item for each source to the agenda, until the agenda closes. It can run again without harm.
 
     Sources are the opening, open actions of earlier meetings, the groups, motions of the global meeting,
-    and other business.
+    and other business. Items that repeat are added too.
     """
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or tx.agenda.get_freeze(meeting_id) is not None:
@@ -160,7 +163,42 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
         is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
         if not is_draft and not was_discarded_unseen(tx, vote):
             put_on_agenda(tx, vote)
+    if is_coming and meeting.dropped_at is None:
+        _add_repeating_items(tx, meeting_id)
     _keep_usual_order(tx, meeting)
+
+
+def _add_repeating_items(tx: Transaction, meeting_id: int) -> None:
+    """An item that somebody has already typed with the same title joins the series instead."""
+    stored = tx.agenda.of_meeting(meeting_id)
+    known = {item.series_id for item in stored}
+    typed = {
+        fold_text(item.title): item
+        for item in stored
+        if item.source is None and item.state is not ItemState.DROPPED and not find_series(tx, item)
+    }
+    for series in tx.agenda.list_series():
+        if series.id in known:
+            continue
+        if twin := typed.get(fold_text(series.title)):
+            tx.agenda.change(twin.id, series_id=series.id, state=ItemState.ACCEPTED)
+        else:
+            tx.agenda.repeat(meeting_id, series)
+
+
+def find_series(tx: Transaction, item: Item) -> ItemSeries | None:
+    """The series of an item that repeats; None for any other, and once its series has stopped."""
+    if item.series_id is None:
+        return None
+    return next((series for series in tx.agenda.list_series() if series.id == item.series_id), None)
+
+
+def can_repeat(tx: Transaction, item: Item) -> bool:
+    """Whether an item is accepted and typed. An election's item has no source, but is not typed."""
+    if item.source or item.state is not ItemState.ACCEPTED:
+        return False
+    elections = tx.elections.list_in_state(*ElectionState, limit=100)
+    return all(election.item_id != item.id for election in elections)
 
 
 def suggest_to_coming(tx: Transaction) -> None:

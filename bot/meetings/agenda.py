@@ -18,13 +18,13 @@ from bot.ports.timers import TimerKind
 
 def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
     """Starts an agenda and plans when it closes. A deadline that moves to a later time opens it again."""
-    suggest_items(tx, meeting.id)
     due = find_phases(tx, meeting)[Phase.FREEZE]
+    closed = tx.agenda.get_freeze(meeting.id)
+    if due > tx.now and closed is not None and closed.member_id is None:
+        tx.agenda.unfreeze(meeting.id)
+    suggest_items(tx, meeting.id)
     if due <= tx.now:
         return
-    closed = tx.agenda.get_freeze(meeting.id)
-    if closed is not None and closed.member_id is None:
-        tx.agenda.unfreeze(meeting.id)
     # Each time has its own key, because a timer that has fired cannot be set again.
     key = Key.MEETING.of(meeting.id, "freeze", f"{due:%Y-%m-%dT%H:%M:%S}")
     tx.timers.set(key, TimerKind.AGENDA_FREEZE, meeting.id, due)

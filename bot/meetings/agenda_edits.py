@@ -23,7 +23,10 @@ _NEW_TITLE = re.compile(r"t(\d{1,9})-\d{1,3}", re.ASCII)
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """An item as the form has shown it. Its inputs are `t` (title) and `m` (minutes) with its id."""
+    """An item as the form has shown it. Its inputs are `t` (title) and `m` (minutes) with its id.
+
+    The open row also has the box `r` (repeats), and the hidden field `s` with what that box has shown.
+    """
 
     id: int
     session_id: int
@@ -46,6 +49,8 @@ class Edits:
     titles: dict[int, str] = field(default_factory=dict)
     """by the item's id; empty if it is named after its source again"""
     minutes: dict[int, int | None] = field(default_factory=dict)
+    repeats: dict[int, bool] = field(default_factory=dict)
+    """by the item's id, if somebody has ticked or cleared its box"""
     new: list[NewItem] = field(default_factory=list)
     touched: set[str] = field(default_factory=set)
     """the names of the inputs of stored items that were changed"""
@@ -96,6 +101,11 @@ def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str]
             edits.touched.add(name)
             with _note_fault(edits, name):
                 _read_minutes(edits, row, _require_item(item, title), minutes)
+        name = f"r{row.id}"
+        is_ticked = bool(fields.get(name))
+        if is_ticked != bool(fields.get(f"s{row.id}")):
+            with _note_fault(edits, name):
+                edits.repeats[_require_item(item, title).id] = is_ticked
     for session_id, key in list_new_rows(fields):
         length = None
         with _note_fault(edits, f"m{key}"):

@@ -262,6 +262,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
         "show-item": {"-": Row((str(world.items["Fleet"]),), SEEING)},
         "item-step": {"-": Row((str(world.items["Fleet"]), "accept"), leads["training"])},
         "save-agenda": {"-": Row((str(world.meeting),), frozenset({"secretary"}))},
+        "stop-repeating": {"-": Row((str(world.items["Fleet"]),), frozenset({"secretary"}))},
         "time-item": {"-": Row((str(world.items["Fleet"]), "lasts", "20"), leads["training"])},
         "site": {"-": Row((str(world.meeting), "Rome"), frozenset({"secretary"}))},
         "calendar": {"-": Row((), SEEING), "new": Row(("new",), SEEING)},

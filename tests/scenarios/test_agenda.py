@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from tests.rigs.finding import find_in
-from tests.scenarios.people import told
+from tests.scenarios.people import sure, told
 from tests.scenarios.town import PLATFORMS, Town
 
 DATABASES = ("sqlite", "postgres")
@@ -42,6 +42,22 @@ def test_an_item_goes_from_its_proposal_to_the_action_that_comes_of_it(stage: To
     assert "— done" in person.presses(button, "Share the list")
     assert "Nothing new." not in person.says("catch up")
     assert "Nothing new." in person.says("catch up")
+
+
+def test_a_secretary_ticks_and_clears_the_box_that_repeats_an_item(stage: Town, platform: str) -> None:
+    clerk = stage.delegate(platform)
+    sure(stage.secretary, stage.secretary.says(f"office {clerk.mail} as secretary"))
+    later = re.findall(r"(\d+)\. Global Logistics Meeting", clerk.says("meetings"))[1]
+    title = f"Accounts of {clerk.name}"
+
+    clerk.says("item")
+    assert "repeats at every meeting" in clerk.fills(title=title, repeat="--repeat")
+    assert title in clerk.says(f"agenda {later}")
+
+    clerk.says(f"time-item {_number(clerk.says('agenda'), title)}")
+    clerk.fills(repeat="")
+
+    assert title not in clerk.says(f"agenda {later}")
 
 
 def test_groups_report_nothing_or_something_about_an_objective_and_all_read_it(stage: Town) -> None:

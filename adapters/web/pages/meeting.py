@@ -277,6 +277,7 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
             "item": item,
             "title": name_item(tx, item, l10n),
             "version": join_facts(*agenda.describe_version(tx, item, l10n, HERE)),
+            "repetition": agenda.say_repetition(tx, item, l10n),
             "papers": read_background(tx, item).count_papers(),
             "state": states.get(item.id, ""),
             "is_now": item == progress.now,

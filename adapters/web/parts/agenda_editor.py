@@ -17,7 +17,7 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.meetings.sessions import Session
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import UNOPENED_STATES, VoteState
-from bot.facts.agenda import can_describe, find_timetable, read_background
+from bot.facts.agenda import can_describe, can_repeat, find_series, find_timetable, read_background
 from bot.facts.meetings import is_next_meeting
 from bot.facts.routine import will_plenary_take
 from bot.facts.votes import read_vote
@@ -63,11 +63,12 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
     edits = read_edits(tx, items, typed, l10n)
     faults = {name: _explain(refusal, l10n) for name, refusal in edits.faults.items()}
     values = {name: typed[name] for name in edits.touched}
-    moved = next((item.id for item in items if typed.get(f"p{item.id}")), None)
-    focus = f"more-{moved}" if moved else visit.query.get("focus", "")
+    opened = next((item.id for item in items if typed.get(f"p{item.id}") or item.id in edits.repeats), None)
+    focus = f"more-{opened}" if opened else visit.query.get("focus", "")
 
     def build_row(item: Item) -> Content:
         is_open = focus == f"more-{item.id}"
+        repeats = find_series(tx, item) is not None
         return {
             "key": item.id,
             "at": _format_hour(at, visit) if (at := starts[item]) else "",
@@ -78,6 +79,9 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
             "papers": read_background(tx, item).count_papers(),
             "is_open": is_open,
             "place": typed.get(f"p{item.id}", ""),
+            "repeats": repeats,
+            "is_ticked": edits.repeats.get(item.id, repeats),
+            "can_repeat": is_open and can_repeat(tx, item),
             "can_describe": is_open and can_describe(tx, visit.find_asker(tx), item),
         }
 
@@ -144,6 +148,8 @@ def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
     if item.is_waiting:
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
         return State(l10n.words("Proposed"), "soon", proposer)
+    if find_series(tx, item):
+        return State(l10n.words("Repeats"))
     if item.source_kind is SourceKind.GROUP:
         return _describe_report(tx, meeting, expect(item.source).id, visit)
     if item.source_kind is SourceKind.VOTE:

@@ -99,6 +99,8 @@ class Item:
     """when somebody last ordered it by hand"""
     timed_at: datetime | None = None
     """when somebody last changed its length"""
+    series_id: int | None = None
+    """the `ItemSeries` to which it belongs, which may have stopped"""
 
     @property
     def source_kind(self) -> SourceKind | None:
@@ -117,6 +119,16 @@ class Item:
     def length(self) -> timedelta:
         """The time that it takes from its session. A proposal takes none until it is accepted."""
         return timedelta(minutes=0 if self.is_waiting else self.minutes or 0)
+
+
+@dataclass(frozen=True, slots=True)
+class ItemSeries:
+    """An item that repeats. Each meeting gets its own `Item` with these values."""
+
+    id: int
+    title: str
+    kind: ItemKind
+    minutes: int | None
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.commands.context import Context
 from bot.commands.registry import Router
+from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, can_be_edited
 from bot.domain.meetings.meetings import Meeting
@@ -18,6 +19,7 @@ from bot.facts.routine import wake_routine
 from bot.meetings.agenda import keep_in_sessions, place_items
 from bot.meetings.agenda_edits import NewItem, Row, read_edits, read_rows
 from bot.meetings.commands.item_form import rename_item
+from bot.meetings.item_series import start_series, stop_series
 from bot.meetings.meeting_choice import MEETING, find_meeting
 from bot.requests import Reply
 
@@ -49,6 +51,7 @@ def save_agenda(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
     fields = ctx.request.args.fields
     before = list_agenda_items(ctx.tx, meeting)
+    series_before = ctx.tx.agenda.list_series()
     rows = read_rows(fields)
     edits = read_edits(ctx.tx, before, fields, ctx.l10n)
     if edits.faults:
@@ -60,6 +63,9 @@ def save_agenda(ctx: Context) -> Reply:
             rename_item(ctx, item, edits.titles[item.id])
         if item.id in edits.minutes:
             ctx.tx.agenda.set_length(item.id, edits.minutes[item.id])
+    for item_id, repeats in edits.repeats.items():
+        change = start_series if repeats else stop_series
+        change(ctx, expect(ctx.tx.agenda.get(item_id)))
     _add_items(ctx, meeting, _drop_repeated(edits.new, before, rows))
     for row in rows:
         if place := fields.get(f"p{row.id}"):
@@ -68,7 +74,7 @@ def save_agenda(ctx: Context) -> Reply:
     step, _, number = fields.get("do", "").partition("-")
     if step in ("up", "down"):
         _take_step(ctx, meeting, rows, read_number(number), -1 if step == "up" else 1)
-    if list_agenda_items(ctx.tx, meeting) == before:
+    if list_agenda_items(ctx.tx, meeting) == before and ctx.tx.agenda.list_series() == series_before:
         return ctx.done("Nothing changed")
     wake_routine(ctx.tx)
     ctx.log("agenda-saved", Key.MEETING.of(meeting.id))

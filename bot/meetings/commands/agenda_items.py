@@ -17,7 +17,7 @@ from bot.domain.meetings.sessions import EARLY
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, name_parameter
 from bot.elections.stages import hold_at_item
-from bot.facts.agenda import can_edit_agenda, list_agenda_items
+from bot.facts.agenda import can_edit_agenda, find_series, list_agenda_items
 from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import wake_routine
@@ -173,12 +173,16 @@ def take_step(ctx: Context) -> Reply:
             state = rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED
             _set_state(ctx, item, meeting, state)
     if step == "drop":
+        repeats = find_series(ctx.tx, item) is not None
+        can_stop = repeats and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
         return ctx.done(
             "Taken off the agenda",
             ctx.l10n.text(
                 "It is not on the agenda any more: {title}", title=name_item(ctx.tx, item, ctx.l10n)
             ),
+            ctx.muted("It still repeats at the other meetings.") if repeats else None,
             ctx.button("Put it back", "item", str(item.id), "accept"),
+            ctx.button("Stop repeating", "stop-repeating", str(item.id)) if can_stop else None,
             ctx.button("Agenda", "agenda", str(meeting.id)),
         )
     if ctx.request.args.fields:

@@ -1,4 +1,4 @@
-"""Changes the title, length and session of one agenda item (RULES §3)."""
+"""Changes the title, length, session and repetition of one agenda item (RULES §3)."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from bot.domain.meetings.agenda import Item, check_item_title, check_minutes
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import name_parameter
-from bot.facts.agenda import list_agenda_items
+from bot.facts.agenda import can_edit_agenda, can_repeat, choose_editing_right, find_series, list_agenda_items
 from bot.facts.meetings import number_sessions
 from bot.facts.routine import wake_routine
 from bot.meetings.agenda import keep_in_sessions
@@ -22,6 +22,8 @@ from bot.meetings.agenda_edits import write_title
 from bot.meetings.commands.agenda import show_item
 from bot.meetings.commands.agenda_items import AT, ITEM, confirm_change, find_to_handle, propose_change
 from bot.meetings.commands.session_changes import name_with_day
+from bot.meetings.item_choice import find_with_meeting
+from bot.meetings.item_series import REPEAT, start_series, stop_series
 from bot.meetings.meeting_choice import SESSION, choose_session
 from bot.requests import Reply
 from bot.views import Form
@@ -36,7 +38,14 @@ def _read_saved(ctx: Context) -> Saved:
     if len(sessions) > 1:
         listed = (other for other in list_agenda_items(ctx.tx, meeting) if other.id == item.id)
         values["session"] = sessions.get(next(listed, item).session_id or 0, "")
+    if _has_repeat_box(ctx, item):
+        values[REPEAT.name] = REPEAT.after if find_series(ctx.tx, item) else ""
     return Saved(values)
+
+
+def _has_repeat_box(ctx: Context, item: Item) -> bool:
+    is_possible = find_series(ctx.tx, item) is not None or can_repeat(ctx.tx, item)
+    return is_possible and can_edit_agenda(ctx.tx, ctx.actor, item.meeting_id)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -44,9 +53,11 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     item, meeting = find_to_handle(ctx, ctx.text("item"))
     sessions = [(s.uid, name_with_day(ctx, s, number)) for number, s in number_sessions(ctx.tx, meeting)]
-    params = [param for param in ctx.command.params if param.name != SESSION.name]
+    params = [param for param in ctx.command.params if param not in (SESSION, REPEAT)]
     if len(sessions) > 1:
         params.append(replace(SESSION, options=lambda _: sessions))
+    if _has_repeat_box(ctx, item):
+        params.append(REPEAT)
     return build_form(ctx, replace(ctx.command, params=tuple(params)), {**values, "item": str(item.id)})
 
 
@@ -58,6 +69,7 @@ def _require_changeable_item(ctx: Context) -> None:
     "time-item",
     Action.SEE,
     Action.RUN_GROUP,
+    Action.ADMINISTER,
     Action.DECIDE,
     hidden=True,
     summary="Change an item",
@@ -67,6 +79,7 @@ def _require_changeable_item(ctx: Context) -> None:
         Param("name", Takes.LINE, "Title", optional=True, after="titled"),
         Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
         SESSION,
+        REPEAT,
         replace(AT, key=True),
     ),
     submit="Save the item",
@@ -76,7 +89,7 @@ def _require_changeable_item(ctx: Context) -> None:
 )
 def change_item(ctx: Context) -> Reply:
     fields = ctx.request.args.fields
-    if not (fields or any(ctx.text(name) for name in ("name", "minutes", "session"))):
+    if not (fields or any(ctx.text(name) for name in ("name", "minutes", "session", REPEAT.name))):
         return Reply(open_form(ctx, {name: words for name, words in ctx.words.items() if words}))
     item, meeting = find_to_handle(ctx, ctx.text("item"))
     shown_minutes = item.minutes
@@ -89,9 +102,46 @@ def change_item(ctx: Context) -> Reply:
     minutes = check_minutes(ctx.text("minutes"))
     if (minutes or "minutes" in fields) and minutes != shown_minutes:
         item = ctx.tx.agenda.set_length(item.id, minutes)
+    if ctx.text(REPEAT.name):
+        item = start_series(ctx, item)
+    elif REPEAT.name in fields:
+        stop_series(ctx, item)
     wake_routine(ctx.tx)
     propose_change(ctx, [item])
     return confirm_change(ctx, item) if fields else show_item(ctx, item, meeting)
+
+
+def _require_leader(ctx: Context) -> None:
+    _, meeting = find_with_meeting(ctx, ctx.text("item"), None)
+    ctx.authorise(choose_editing_right(meeting, ctx.now))
+
+
+@router.command(
+    "stop-repeating",
+    Action.ADMINISTER,
+    Action.DECIDE,
+    hidden=True,
+    summary="Stop repeating an item",
+    example="stop-repeating 1",
+    params=(ITEM, replace(AT, key=True)),
+    submit="Stop repeating",
+    requires=_require_leader,
+)
+def stop_repeating(ctx: Context) -> Reply:
+    item, meeting = find_with_meeting(ctx, ctx.text("item"), None)
+    stop_series(ctx, item)
+    ctx.exact["item"] = str(item.id)
+    title = write_title(ctx.tx, item, ctx.l10n)
+    ctx.propose(
+        ctx.l10n.words("Stop repeating this item?"),
+        ctx.l10n.paragraph(title),
+        yes=ctx.l10n.words("Stop repeating"),
+    )
+    return ctx.show(
+        ctx.l10n.words("This item does not repeat: {title}", title=title),
+        ctx.muted("A later agenda keeps it only if that agenda is closed or somebody has edited the item."),
+        ctx.button("Agenda", "agenda", str(meeting.id)),
+    )
 
 
 def rename_item(ctx: Context, item: Item, title: str) -> Item:

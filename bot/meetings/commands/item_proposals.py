@@ -21,6 +21,7 @@ from bot.facts.agenda import can_edit_agenda, list_agenda_items
 from bot.files.cards import offer_upload
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda_items import AT, refuse_closed
+from bot.meetings.item_series import REPEAT, start_series
 from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -37,9 +38,10 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """If the next meeting's agenda is closed, the reader must choose another meeting."""
     meeting = ctx.tx.meetings.next()
     is_next_closed = meeting is not None and not _takes_items(ctx, meeting)
-    if not (is_next_closed and _has_open_agenda(ctx)):
-        return build_form(ctx, ctx.command, values)
-    params = tuple(MEETING if param.is_subject else param for param in ctx.command.params)
+    can_edit = meeting is not None and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
+    params = tuple(param for param in ctx.command.params if can_edit or param is not REPEAT)
+    if is_next_closed and _has_open_agenda(ctx):
+        params = tuple(MEETING if param.is_subject else param for param in params)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
@@ -72,6 +74,7 @@ def _require_open_agenda(ctx: Context) -> None:
             is_preposition=True,
             options=offer_names("item kind", rules.ItemKind),
         ),
+        REPEAT,
         replace(AT, rare=True, is_subject=True),
     ),
     form=_build_proposal_form,
@@ -86,6 +89,8 @@ def item(ctx: Context) -> Reply:
         raise Refusal("A new item needs a title, not a number.").offer("Agenda", "agenda", str(meeting.id))
     minutes = rules.check_minutes(ctx.text("minutes"))
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
+    if ctx.text(REPEAT.name):
+        proposed = start_series(ctx, proposed)
     ctx.exact["meeting"] = str(meeting.id)
     ctx.propose(
         ctx.l10n.words("Propose this for {meeting}?", meeting=meeting),

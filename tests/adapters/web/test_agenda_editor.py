@@ -85,6 +85,29 @@ def test_one_press_adds_eight_items_and_changes_titles_and_lengths(editor: Edito
     assert "The items take 1 minute too long." in longer.text
 
 
+def test_the_box_under_more_lets_an_item_repeat_and_stops_it(editor: Editor) -> None:
+    editor.send(editor.open(), editor.new(1, "Accounts"))
+    item_id = editor.item("Accounts").id
+    box = f"r{item_id}"
+    later = f"/meetings/{editor.site.run(lambda tx: tx.meetings.upcoming())[1].id}"
+    opened = editor.send(editor.open(), {"do": f"more-{item_id}"})
+
+    refused = editor.send(opened, {box: "yes", f"m{item_id}": "soon"})
+    assert refused.form("rows").fields[box] == "yes"
+    saved = editor.send(refused, {f"m{item_id}": "10"})
+    assert "Repeats" in saved.text
+    editor.send(saved, {f"m{item_id}": "20"})  # the box is not in this form
+    assert "Accounts" in editor.browser.get(later).form("rows").fields.values()
+
+    form = editor.send(editor.open(), {"do": f"more-{item_id}"}).form("rows")
+    stopped = editor.browser.post(
+        form.action, {name: text for name, text in form.fields.items() if name != box}
+    )
+
+    assert "The agenda is saved" in stopped.text
+    assert "Accounts" not in editor.browser.get(later).form("rows").fields.values()
+
+
 def test_a_form_that_is_sent_again_adds_and_moves_nothing_twice(editor: Editor) -> None:
     page, (first, second, third, *_) = editor.open(), editor.titles(1)
     fields = editor.new(2, "Fuel") | {"do": f"up-{editor.item(third).id}"}

@@ -1,0 +1,83 @@
+"""Starts and stops the repetition of an agenda item (RULES §3)."""
+
+from __future__ import annotations
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.domain.keys import Key
+from bot.domain.meetings.agenda import Item, ItemSeries, ItemState
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.spelling import fold_text
+from bot.facts.agenda import can_edit_agenda, can_repeat, find_series, read_background, suggest_to_coming
+from bot.facts.meetings import read_meeting
+from bot.facts.routine import wake_routine
+from bot.minutes.cards.item_names import name_item
+from bot.ports import Transaction
+
+REPEAT = Param(
+    "repeat",
+    Takes.FLAG,
+    "Repeat at every meeting",
+    optional=True,
+    after="--repeat",
+    hint="Other meetings get this title and duration. Later changes apply to one meeting only.",
+)
+
+
+@name_parameter(REPEAT.name)
+def start_series(ctx: Context, item: Item) -> Item:
+    """Puts an item on every open agenda, and on those of later meetings. Doing it again does no harm."""
+    tx = ctx.tx
+    _lock_series(ctx, item)
+    if find_series(tx, item):
+        return item
+    if not can_repeat(tx, item):
+        raise Refusal(
+            "This item cannot repeat: {title}",
+            title=name_item(tx, item, ctx.l10n),
+            remedy="Only an accepted item that somebody has typed can repeat.",
+        )
+    if any(fold_text(series.title) == fold_text(item.title) for series in tx.agenda.list_series()):
+        raise Refusal("An item with this title already repeats: {title}", title=item.title)
+    # A series that starts again keeps its id, so that it does not return where somebody has removed it.
+    series = ItemSeries(item.series_id or item.id, item.title, item.kind, item.minutes)
+    tx.agenda.add_series(series)
+    item = tx.agenda.change(item.id, series_id=series.id)
+    suggest_to_coming(tx)
+    wake_routine(tx)
+    ctx.log("item-series-started", Key.ITEM.of(item.id), meeting=item.meeting_id)
+    return item
+
+
+def stop_series(ctx: Context, item: Item) -> None:
+    """Stops an item after its meeting. Later agendas keep it if they are closed or somebody has edited it."""
+    tx = ctx.tx
+    _lock_series(ctx, item)
+    series = find_series(tx, item)
+    if series is None:
+        return
+    tx.agenda.delete_series(series.id)
+    since = max(read_meeting(tx, item.meeting_id).starts_at, tx.now)
+    for meeting in tx.meetings.upcoming():
+        if meeting.starts_at <= since or tx.agenda.get_freeze(meeting.id):
+            continue
+        for other in tx.agenda.of_meeting(meeting.id):
+            if _is_untouched_copy(tx, other, series):
+                tx.agenda.change(other.id, state=ItemState.DROPPED, series_id=None)
+    wake_routine(tx)
+    ctx.log("item-series-stopped", Key.ITEM.of(item.id), meeting=item.meeting_id)
+
+
+def _lock_series(ctx: Context, item: Item) -> None:
+    """Checks the right, and puts simultaneous changes of series in order."""
+    if not can_edit_agenda(ctx.tx, ctx.actor, item.meeting_id):
+        ctx.authorise(Action.ADMINISTER)
+    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
+
+
+def _is_untouched_copy(tx: Transaction, item: Item, series: ItemSeries) -> bool:
+    if item.series_id != series.id or item.member_id or item.state is ItemState.DROPPED:
+        return False
+    is_edited = item.title != series.title or item.timed_at is not None
+    return not (is_edited or read_background(tx, item) or tx.decisions.list_notes(item.id))
