@@ -16,8 +16,9 @@ from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.elections.cards import candidates
-from bot.elections.cards.elections import name_election, render_overview, summarise_seats
+from bot.elections.cards.elections import name_election, render_overview
 from bot.elections.cards.notices import ElectionCalled
+from bot.elections.cards.seats import summarise_seats
 from bot.elections.stages import say_in_each
 from bot.elections.timing import plan_close
 from bot.facts.agenda import suggest_items

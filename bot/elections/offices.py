@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from itertools import chain, count
 
 from bot.domain.community import SeatEntry
-from bot.domain.elections.seats import LONGEST_OFFICE, is_elected, is_up_for_election
+from bot.domain.elections.seats import LONGEST_OFFICE, is_elected, is_up_for_election, list_due_seats
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_title
@@ -57,12 +57,20 @@ def _make_slug(tx: Transaction, name: str) -> str:
 
 
 def _choose_seats(tx: Transaction, name: str, entries: Sequence[SeatEntry], people: int) -> list[SeatEntry]:
-    """Vacant seats if there are enough. Otherwise all holders are up for election, not some of them."""
-    filled = {seat.slug for seat in tx.seats.all() if seat.holder_id is not None}
+    """Vacant seats if there are enough, or those with the terms that end now.
+
+    Otherwise all holders are up for election, not some of them.
+    """
+    by_slug = {entry.slug: entry for entry in entries}
+    seats = [seat for seat in tx.seats.all() if seat.slug in by_slug]
+    filled = {seat.slug for seat in seats if seat.holder_id is not None}
     vacant = [entry for entry in entries if entry.slug not in filled]
     held = [entry for entry in entries if entry.slug in filled]
     if people <= len(vacant):
         return vacant[:people]
+    due = list_due_seats(seats, tx.now)
+    if people == len(due):
+        return [by_slug[seat.slug] for seat in due]
     if people < len(held):
         raise Refusal(
             "{number} people hold the office {office}.",

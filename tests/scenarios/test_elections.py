@@ -12,6 +12,7 @@ from tests.rigs.server import ROOT
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, confirm, do, shown, told
 from tests.scenarios.town import CHANNEL, Town
+from tests.scenarios.web_person import WebPerson
 
 pytestmark = pytest.mark.lab
 DATABASES = ("sqlite", "postgres")
@@ -180,3 +181,23 @@ def _replaced(stage: Town, race: Race, ends: str) -> None:
     board = race.benue.says("show board")
     assert re.search(rf"Warden 1 \| {following.name} \(\w+ \w+\) \| until {re.escape(ends)}", board)
     assert "Warden 2 | — | vacant" in board
+
+
+def test_the_ballot_says_how_many_it_elects_in_the_channel_in_private_and_on_the_page(stage: Town) -> None:
+    people = _delegates(stage, "slack", "teams", "web", "web")
+    stage.secretary.says("follow plenary", channel=CHANNEL)
+    election = _called(stage, "crew until “in 2d” as plain")
+    for person in people:
+        assert "You are a candidate" in person.says(f"nominate {election} me")
+    stage.later(days=2, hours=1)
+    vote = _drafted(stage, election)
+
+    do(stage.secretary, f"open {vote}")
+    stage.later(days=1)
+
+    stage.await_in_channel("Elect 3 people.")
+    for person in people:
+        told(person, "Elect 3 people.")
+    browser = people[-1]
+    assert isinstance(browser, WebPerson)
+    assert "Elect 3 people." in browser.opens(f"/votes/{vote}").whole.text

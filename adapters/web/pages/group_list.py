@@ -9,7 +9,7 @@ from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group
 from bot.domain.groups.memberships import find_represented
-from bot.elections.cards.seats import render_seats
+from bot.elections.cards.seats import render_seats, render_vacancies
 from bot.facts.groups import find_lead
 from bot.groups.cards.joining import find_purpose
 from bot.ports import Transaction
@@ -52,4 +52,5 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
         "is_wished": is_wished,
         "can_join": visit.member is not None and not (is_own or is_wished),
         "seats": render_seats(tx, group, l10n, persons=visit.sees),
+        "vacancies": render_vacancies(tx, group, l10n) if visit.runs else (),
     }

@@ -26,6 +26,7 @@ from bot.votes.cards import backgrounds, ballot_forms, consensus
 from bot.votes.cards.ballots import (
     build_ballot_buttons,
     render_options,
+    render_seat_count,
     say_how_to_type,
     write_example_ballot,
 )
@@ -98,6 +99,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "question": say_question(vote.rule, l10n),
         "cautions": render_cautions(tx, vote, l10n),
         "about": (
+            *render_seat_count(tx, vote, l10n),
             *render_subject(tx, vote, l10n, HERE),
             *backgrounds.render_whole(tx, vote, l10n, HERE),
             *render_doubts(tx, vote, l10n),

@@ -26,6 +26,8 @@ MOST_HOLDERS = 20
 
 ENDING = timedelta(days=90)
 """A term counts as ending this long before its end, because meeting dates vary by weeks."""
+TOGETHER = timedelta(days=30)
+"""Terms of equal seats end together if they end within this time after the first of them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +50,25 @@ def is_elected(seat: SeatEntry) -> bool:
 def is_up_for_election(seat: Seat, at: datetime) -> bool:
     """Whether a seat can be filled at this time: it is vacant, or its term is about to end."""
     return seat.holder_id is None or (seat.until is not None and seat.until <= at + ENDING)
+
+
+def group_by_term_end(seats: Iterable[Seat]) -> list[list[Seat]]:
+    """The held seats in groups whose terms end together, the earliest first."""
+    ending = [seat for seat in seats if seat.holder_id is not None and seat.until is not None]
+    groups: list[list[Seat]] = []
+    for seat in sorted(ending, key=lambda seat: (seat.until, seat.id)):
+        if groups and expect(seat.until) <= expect(groups[-1][0].until) + TOGETHER:
+            groups[-1].append(seat)
+        else:
+            groups.append([seat])
+    return groups
+
+
+def list_due_seats(seats: Sequence[Seat], at: datetime) -> list[Seat]:
+    """Those of these equal seats that one election fills. A term waits for the others that end with it."""
+    groups = (group for group in group_by_term_end(seats) if is_up_for_election(group[-1], at))
+    ending = {seat.id for group in groups for seat in group}
+    return [seat for seat in seats if seat.holder_id is None or seat.id in ending]
 
 
 def is_in_constituency(organisation: Organisation, constituency: str) -> bool:

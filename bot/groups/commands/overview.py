@@ -104,11 +104,16 @@ def _offer_way_in(ctx: Context, group: Group) -> Button | None:
     return offer_confirmation(ctx.tx, ctx.member, ctx.l10n)
 
 
+def _render_seats(ctx: Context, group: Group) -> list[Element]:
+    vacancies = seats.render_vacancies(ctx.tx, group, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
+    return [*seats.render_seats(ctx.tx, group, ctx.l10n, persons=True), *vacancies]
+
+
 def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
     return [
         *cards.render_summary(ctx.tx, group, ctx.l10n, names=True),
         *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
-        *seats.render_seats(ctx.tx, group, ctx.l10n, persons=True),
+        *_render_seats(ctx, group),
         *render_links(ctx.tx, group, ctx.l10n),
         *updates.render_latest_line(ctx.tx, group, ctx.l10n),
     ]
@@ -121,7 +126,7 @@ def _describe(ctx: Context, group: Group) -> list[Element]:
     return [
         *cards.render_mandate(ctx.tx, group, ctx.l10n, ctx.url),
         *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
-        *seats.render_seats(ctx.tx, group, ctx.l10n, persons=True),
+        *_render_seats(ctx, group),
         *render_links(ctx.tx, group, ctx.l10n),
         *cards.render_people(ctx.tx, group, ctx.l10n),
         *lifecycle.render_steps(ctx.tx, group, ctx.l10n),

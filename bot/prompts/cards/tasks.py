@@ -14,6 +14,7 @@ from bot.domain.people.people import Member, Unreachable
 from bot.domain.prompts.desk import CLOSING_SOON, LONG, NEAR, Need, rank_need
 from bot.domain.tools.tokens import SHOWN
 from bot.domain.votes.votes import Vote, VoteState
+from bot.elections.cards.tasks import list_seat_tasks
 from bot.facts import votes as facts
 from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.closed_accounts import list_in_question
@@ -64,6 +65,7 @@ def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
         lambda: _list_ownerless_actions(tx, l10n),
         lambda: _list_tool_needs(tx, l10n),
         lambda: _list_missing_leads(tx, l10n),
+        lambda: list_seat_tasks(tx, l10n),
         lambda: _list_outdated_mandates(tx, l10n),
     ]
     parts += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))

@@ -20,7 +20,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.votes.cards import backgrounds, endorsements, remark_forms
-from bot.votes.cards.ballots import name_choice, name_options, name_with_letter
+from bot.votes.cards.ballots import name_choice, name_options, name_with_letter, render_seat_count
 from bot.votes.cards.questions import name_vote, say_numbered_question, say_question
 from bot.votes.cards.remarks import add_label
 from bot.votes.cards.rule_words import say_straw, say_voting_for
@@ -52,6 +52,9 @@ def build_ballot_form(
     inputs: list[views.Input] = []
     for vote, unit, rank in ballots:
         intro += _render_intro(vote, unit, l10n) if alone else ()
+        for count in render_seat_count(tx, vote, l10n):
+            numbered = l10n.text("{vote}. {question}", vote=name_vote(vote, l10n), question=count.spans)
+            intro.append(count if alone else numbered)
         intro += endorsements.render_subject(tx, vote, l10n, url)
         intro += backgrounds.render_excerpt(tx, vote, l10n, url) if alone else ()
         intro += render_withdrawn(tx, vote, l10n)

@@ -14,7 +14,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.elections import list_withdrawn
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.views import Actions, Button, Element, Spans, Style, Text, Typed, join_sentences
+from bot.views import Actions, Button, Element, Spans, Strong, Style, Text, Typed, join_sentences
 from bot.votes.cards.rule_words import say_one_vote
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn, say_withdrawn
 
@@ -46,7 +46,18 @@ def render_options(vote: Vote, l10n: Localizer) -> list[Element]:
 
 def render_ballot_options(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """The options of an open vote with their letters, and who has withdrawn."""
-    return [*render_options(mark_withdrawn(tx, vote, l10n), l10n), *render_withdrawn(tx, vote, l10n)]
+    return [
+        *render_seat_count(tx, vote, l10n),
+        *render_options(mark_withdrawn(tx, vote, l10n), l10n),
+        *render_withdrawn(tx, vote, l10n),
+    ]
+
+
+def render_seat_count(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
+    """How many people a vote elects, if it elects several. A run-off has the same question for fewer."""
+    if vote.rule.seats == 1 or tx.elections.of_vote(vote.id) is None:
+        return []
+    return [l10n.paragraph(Strong(l10n.words("Elect {number} people.", number=vote.rule.seats)))]
 
 
 def _has_option_buttons(rule: Rule) -> bool:

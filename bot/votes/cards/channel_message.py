@@ -16,7 +16,12 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Link, Own, Spans, Style, join_facts, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions, result_bars, votes
-from bot.votes.cards.ballots import build_ballot_buttons, build_object_button, render_option_line
+from bot.votes.cards.ballots import (
+    build_ballot_buttons,
+    build_object_button,
+    render_option_line,
+    render_seat_count,
+)
 from bot.votes.cards.poll_results import offer_call_after_vote
 from bot.votes.cards.results import render_outage, say_outcome
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
@@ -55,6 +60,7 @@ def _render_call(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card
 
 def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iterator[Element]:
     yield from questions.render_context(tx, vote, l10n, url)
+    yield from render_seat_count(tx, vote, l10n)
     yield from render_option_line(tx, vote, l10n)
     who = questions.say_how_decided(tx, vote, l10n)
     turnout = votes.say_turnout(tx.ballots.turnout(vote.id), l10n)

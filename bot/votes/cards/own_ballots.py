@@ -11,7 +11,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text, join_sentences
 from bot.votes.cards import receipts
-from bot.votes.cards.ballots import build_ballot_buttons, name_choice, render_option_line
+from bot.votes.cards.ballots import build_ballot_buttons, name_choice, render_option_line, render_seat_count
 from bot.votes.cards.questions import (
     build_details_button,
     name_question,
@@ -117,6 +117,7 @@ def render_request(tx: Transaction, vote: Vote, words: Spans, l10n: Localizer, u
     return l10n.card(
         name_question(vote.rule, l10n),
         *render_context(tx, vote, l10n, url),
+        *render_seat_count(tx, vote, l10n),
         *render_option_line(tx, vote, l10n),
         l10n.paragraph(*join_sentences(say_voters(tx, vote, l10n), words)),
         *build_ballot_buttons(tx, vote, l10n).buttons,

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.meetings.decisions import EntryKind
-from tests.adapters.web.rig import Website, website
+from tests.adapters.web.rig import Browser, Website, website
 from tests.adapters.web.story import CAST, ORGANISATIONS
 
 
@@ -71,6 +71,14 @@ def test_seats_are_for_everybody_to_see_and_who_sits_on_them_only_for_members(si
     assert "Reyes" not in public
     members = " ".join(site.member("Ana Reyes").get("/groups").text.split())
     assert "NGO seat 1 Ana Reyes (Cordillera Relief) held" in members
+
+
+def test_only_the_secretariat_gets_buttons_for_vacant_seats(site: Website, secretary: Browser) -> None:
+    page = secretary.get("/groups")
+
+    assert "Fill the seat" in page.text
+    assert "3 × NGO seat" in secretary.press(page, "Call an election").text
+    assert "Fill the seat" not in site.member("Ana Reyes").get("/groups").text
 
 
 @pytest.mark.parametrize("board", ["off", "members"])
