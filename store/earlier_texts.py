@@ -19,10 +19,10 @@ class EarlierTexts(Subject):
         self._table = of.table
         self._of = of
 
-    def keep(self, of: int, version: int, text: str, member_id: int) -> None:
-        """Stores the text that a member replaces."""
+    def keep(self, of: int, version: int, text: str, member_id: int, **more: str | None) -> None:
+        """Stores the text that a member replaces. `more` are the values of further columns."""
         earlier = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}
-        self._sql.insert(self._table, **{self._of.name: of}, **earlier)
+        self._sql.insert(self._table, **{self._of.name: of}, **earlier, **more)
 
     def list_earlier(self, of: int) -> Sequence[Wording]:
         """The earlier texts, oldest first."""

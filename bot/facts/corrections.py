@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import Mark, group_by_session
 from bot.domain.meetings.corrections import PLAIN, FactKind, MinutedFact
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.minutes import Minutes
 from bot.facts.meetings import read_meeting
 from bot.ports import Transaction
@@ -37,13 +38,18 @@ def list_present_facts(tx: Transaction, meeting_id: int) -> Iterator[MinutedFact
             yield MinutedFact(FactKind.GUEST, str(guest.id), detail=expect(guest.presence).value)
     for entry in tx.decisions.of_meeting(meeting_id):
         if entry.text:
-            detail = "" if entry.is_markdown(entry.version) else PLAIN
-            yield MinutedFact(FactKind.ENTRY, str(entry.id), entry.text, detail)
+            yield MinutedFact(FactKind.ENTRY, str(entry.id), entry.text, _write_detail(entry))
     for text in tx.minute_texts.of_meeting(meeting_id):
         yield MinutedFact(FactKind.TEXT, f"{text.key} {text.language}", text.text, text.source)
     for action in tx.days.list_actions(meeting_id):
         owner_id = action.member_id or None
         yield MinutedFact(FactKind.ACTION, str(action.id), action.text, "", owner_id, action.due_at)
+
+
+def _write_detail(entry: Entry) -> str:
+    if entry.count:
+        return entry.count.to_json()
+    return "" if entry.is_markdown(entry.version) else PLAIN
 
 
 def keep_present_facts(tx: Transaction, meeting_id: int) -> None:

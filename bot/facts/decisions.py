@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.elections.candidates import Candidate
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import OVERRUN, Item, SourceKind
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.profiles import Body
+from bot.domain.profiles import Body, Kind
 from bot.domain.votes.history import find_chair_deadline
-from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, UNOPENED_STATES, Vote, VoteState
 from bot.facts.minutes import find_minutes_of, list_minuted_elections
 from bot.ports import Transaction
 
@@ -23,6 +23,22 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
         if vote.rule.body == Body.PLENARY
         and vote.state not in (VoteState.DRAFT, VoteState.VOID)
         and find_minutes_of(tx, vote) is None
+    ]
+
+
+def list_unused_motions(tx: Transaction, item: Item) -> list[Vote]:
+    """An item's votes on yes or no in which nobody has voted. Hands replace no endorsement or election."""
+    own = tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
+    asked = (vote for vote in tx.votes.of_meeting(item.meeting_id) if vote.item_id == item.id)
+    votes = {vote.id: vote for vote in (own, *asked) if vote}
+    return [
+        vote
+        for vote in votes.values()
+        if vote.state in (*UNOPENED_STATES, *LIVE_STATES)
+        and vote.rule.kind is Kind.MOTION
+        and not vote.rule.endorses
+        and tx.elections.of_vote(vote.id) is None
+        and not tx.ballots.turnout(vote.id).cast
     ]
 
 

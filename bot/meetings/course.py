@@ -8,18 +8,21 @@ from dataclasses import replace
 from bot.commands.context import Context
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.facts.agenda import list_agenda_items
-from bot.facts.decisions import list_unopposed
+from bot.facts.decisions import list_unopposed, list_unused_motions
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import find_current_item, read_progress
 from bot.meetings.cards.agenda import render_progress
 from bot.meetings.cards.course import build_next_buttons, build_question_buttons
 from bot.minutes.cards.item_names import name_item
 from bot.requests import Reply
-from bot.views import Actions, Card, Strong, Text
+from bot.views import Actions, Button, Card, Strong, Text
+from bot.votes.cards.questions import say_question
 from bot.votes.cards.winners import say_seat
+from bot.votes.lookup import may_open, may_see
 
 
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
@@ -49,6 +52,20 @@ def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Te
     for winner in list_unopposed(ctx.tx, meeting):
         if expect(ctx.tx.elections.get(winner.election_id)).item_id == item.id:
             yield ctx.l10n.paragraph(*say_seat(ctx.tx, winner, ctx.l10n))
+
+
+def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
+    """Offers to cancel the item's motion, because the room has dealt with it in another way."""
+    item = ctx.tx.agenda.get(decision.item_id) if decision.item_id else None
+    for vote in list_unused_motions(ctx.tx, item) if item else ():
+        if may_see(ctx.tx, ctx.actor, vote) and may_open(ctx.actor, vote):
+            reason = ctx.l10n.words("Replaced by decision {number}.", number=decision.reference)
+            yield ctx.l10n.text(
+                "Nobody has voted in vote {number}: {question}",
+                number=vote.id,
+                question=say_question(vote.rule, ctx.l10n),
+            )
+            yield ctx.button("Cancel vote {number}", "void", str(vote.id), reason, number=vote.id)
 
 
 def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply:

@@ -71,3 +71,17 @@ def test_the_minutes_show_that_a_change_of_the_rules_was_valid(town: NewTown) ->
     assert re.search(r"Start: 18:01\. End: 18:0\d \(Dublin time\)\. Chair: Ruth Okafor\.", minutes)
     assert "Quorum: 3 of 5 members. It was met, with 4 present." in minutes
     assert "Required majority: at least 2/3 of the votes for and against." in minutes
+
+
+def test_counted_hands_reject_a_change_that_needs_two_thirds(town: NewTown) -> None:
+    ruth, *_ = start(town)
+    open_meeting(town, ruth, NAMES)
+    assert "5 members are present. The quorum is 3." in ruth.presses("Record a decision")
+    refused = ruth.fills(text="Change rule 4", hands_for="3", hands_against="2", two_thirds="yes")
+    assert "all three numbers" in refused
+
+    sure(ruth, ruth.fills(abstentions="0"))
+
+    town.await_in_channel("It needed two thirds.")
+    ruth.presses("Correct")
+    assert re.search(r"Passed\W+Change rule 4", sure(ruth, ruth.fills(two_thirds="")))

@@ -18,6 +18,7 @@ from bot.domain.groups.outputs import Output, OutputVersion
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.hands import HandCount, Headcount
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.tools.tokens import TokenScope
@@ -248,6 +249,8 @@ def describe_vote(reader: Reader, vote: Vote) -> schemas.Decision | None:
         worth=worth,
         notice=reader.notice(worth),
         outcome=vote.result.value if vote.result else None,
+        hands=None,
+        headcount=None,
         group=reader.tx.groups.get(vote.group_id).slug,
         meeting=vote.meeting_id,
         result_url=f"{reader.url}/api/v1/results/{vote.id}",
@@ -265,11 +268,30 @@ def describe_decision(reader: Reader, entry: Entry) -> schemas.Decision | None:
         text=dict.fromkeys(reader.tx.community.languages, entry.text),
         worth=schemas.Worth.SHARED,
         notice=reader.notice(schemas.Worth.SHARED),
-        outcome=None,
+        outcome=entry.count.result.value if entry.count else None,
+        hands=_describe_hands(entry.count) if entry.count else None,
+        headcount=_describe_headcount(entry.headcount) if entry.headcount else None,
         group=None,
         meeting=entry.meeting_id,
         result_url=None,
         url=f"{reader.url}/decisions/{entry.id}",
+    )
+
+
+def _describe_hands(count: HandCount) -> schemas.Hands:
+    hands = count.hands
+    return schemas.Hands(
+        yes=hands.yes,
+        no=hands.no,
+        abstained=hands.abstain,
+        needs_two_thirds=hands.needs_two_thirds,
+        quorum=count.needed,
+    )
+
+
+def _describe_headcount(headcount: Headcount) -> schemas.Headcount:
+    return schemas.Headcount(
+        present=headcount.present, quorum=headcount.quorum, recorded_later=headcount.is_late
     )
 
 

@@ -156,13 +156,33 @@ class Output(Shape):
     url: str
 
 
+class Hands(Shape):
+    """The hands that were counted in the room. A coalition counts organisations."""
+
+    yes: int
+    no: int
+    abstained: int
+    needs_two_thirds: bool
+    quorum: int = Field(description="How many had to take part; 0 if there was no such rule.")
+
+
+class Headcount(Shape):
+    """How many voters were present when a decision of the room was recorded."""
+
+    present: int
+    quorum: int = Field(description="How many had to be present; 0 in a coalition.")
+    recorded_later: bool = Field(description="If true, `present` counts all who attended the meeting.")
+
+
 class Decision(Weighed):
     """A decision, by a vote that has ended or in the room of a meeting."""
 
     id: str = Field(description="`vote-12`, or `room-34`.")
     decided_at: Instant
     text: Texts
-    outcome: str | None = Field(description="The outcome of a vote; see `Result`.")
+    outcome: str | None = Field(description="The outcome of a vote or of counted hands; see `Result`.")
+    hands: Hands | None = Field(description="Null unless hands were counted in the room.")
+    headcount: Headcount | None = Field(description="Null for a vote, and without attendance.")
     group: str | None = Field(description="The `id` of a group.")
     meeting: int | None = Field(description="The `id` of a meeting.")
     result_url: str | None = Field(description="Where to read the figures of the vote.")

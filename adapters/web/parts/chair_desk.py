@@ -31,10 +31,10 @@ from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.course import build_next_buttons, name_arrival
-from bot.meetings.cards.decisions import render_text
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
 from bot.minutes.cards.actions import render_action
+from bot.minutes.cards.decisions import name_badge, say_with_hands
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
@@ -135,7 +135,11 @@ def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[
         return l10n.button("Change", command, reference)
 
     rows: list[Row] = [
-        (l10n.words("Decided"), "good", render_text(decision, l10n), change("decide", decision.reference))
+        (
+            *name_badge(decision, l10n),
+            l10n.paragraph(*say_with_hands(decision, l10n)),
+            change("decide", decision.reference),
+        )
         for decision in proceedings.decisions
     ]
     for action in proceedings.actions:

@@ -11,6 +11,7 @@ from adapters.web.sharing import share
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, is_under_way
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.time_spent import measure_time_spent
 from bot.domain.votes.quorum import Gathering
@@ -25,6 +26,7 @@ from bot.facts.quorum import count_present
 from bot.meetings.cards import sessions
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.meetings.cards.participants import FEW
+from bot.minutes.cards.decisions import say_result
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -46,11 +48,16 @@ Decided = tuple[Spans, Spans, int]
 
 def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decided]:
     """The decisions of a meeting so far: first by vote, then in the room."""
-    in_the_room = visit.l10n.say("Decided in the room, without a vote")
     return [
         *(_describe_result(tx, vote, visit) for vote in _list_counted(tx, meeting)),
-        *((in_the_room, (entry.text,), 0) for entry in list_decisions(tx, meeting)),
+        *(_describe_decision(entry, visit) for entry in list_decisions(tx, meeting)),
     ]
+
+
+def _describe_decision(decision: Entry, visit: Visit) -> Decided:
+    if decision.count or decision.lacks_quorum:
+        return say_result(decision, visit.l10n), (decision.text,), 0
+    return visit.l10n.say("Decided in the room, without a vote"), (decision.text,), 0
 
 
 def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:

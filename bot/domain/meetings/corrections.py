@@ -9,7 +9,7 @@ from enum import StrEnum
 
 class FactKind(StrEnum):
     ENTRY = "entry"
-    """a decision or a note, by its id. `detail` is `PLAIN` if it is not Markdown"""
+    """a decision or a note, by its id. `detail` is its `HandCount`, or else `PLAIN` if it is not Markdown"""
     TEXT = "text"
     """a `MinuteText`, by its key and language with a space between them. `detail` is its source"""
     ACTION = "action"

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from bot.domain.meetings.hands import HandCount, Headcount
 from bot.domain.prose import quote_plain
 
 
@@ -33,6 +34,10 @@ class Entry:
     """its first version that is Markdown. Decisions are plain text, and so are notes from earlier releases"""
     saved_at: datetime | None = None
     """when notes were last saved; None for a decision"""
+    count: HandCount | None = None
+    """None if nobody counted hands"""
+    headcount: Headcount | None = None
+    """None if attendance was not taken, and for decisions of releases up to 0.3.0"""
 
     def is_markdown(self, version: int) -> bool:
         return self.markdown_from is not None and version >= self.markdown_from
@@ -49,6 +54,10 @@ class Entry:
     @property
     def is_withdrawn(self) -> bool:
         return self.is_decision and not self.text
+
+    @property
+    def lacks_quorum(self) -> bool:
+        return self.headcount is not None and self.headcount.lacks_quorum
 
     @property
     def reference(self) -> str:

@@ -31,6 +31,7 @@ from bot.facts.endorsements import find_endorsement, is_endorsing, keep_endorsed
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
+from bot.minutes.cards.decisions import label_with_outcome, say_hands
 from bot.minutes.cards.minutes import name_minutes, write_number
 from bot.minutes.search import EDITIONS, write_edition
 from bot.phrases import Localizer, Localizers
@@ -160,9 +161,10 @@ def _describe_decision(
 ) -> Hit:
     meeting = read_meeting(tx, entry.meeting_id)
     name = l10n.words("Decision {number}", number=entry.reference)
-    worth = decisions.render_worth(l10n)
-    excerpt = _mark_matches(entry.text, terms, EXCERPT)
-    return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth.spans)
+    hands = say_hands(entry.count, l10n) if entry.count else ()
+    worth = join_sentences(hands, decisions.render_worth([entry], l10n).spans)
+    excerpt = label_with_outcome(entry, _mark_matches(entry.text, terms, EXCERPT), l10n)
+    return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth)
 
 
 def _describe_output(

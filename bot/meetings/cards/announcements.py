@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import date, datetime
 
 from bot.domain.instants import to_local
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session, Site, is_named_in
 from bot.domain.people.people import Member
@@ -19,6 +20,7 @@ from bot.meetings.cards.briefing_message import build_briefing_button, describe_
 from bot.meetings.cards.fates import say_session_fate
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.whereabouts import name_place
+from bot.minutes.cards.decisions import label_with_outcome, name_outcome
 from bot.minutes.cards.item_names import name_item
 from bot.notifications.overtaken import mark_overtaken
 from bot.phrases import Localizer, gettext_noop
@@ -159,11 +161,10 @@ def _find_number(tx: Transaction, session: Session) -> int:
 def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card | None:
     """The results and decisions of a meeting with the reader's actions. None if there are none."""
     counted = [vote for vote in facts.list_motions(tx, meeting) if vote.state in COUNTED_STATES]
-    agreed = Strong(l10n.words("Agreed:"))
     lines = [
         *(_describe_result(tx, vote, l10n) for vote in counted),
         *(l10n.paragraph(*say_seat(tx, winner, l10n)) for winner in facts.list_unopposed(tx, meeting)),
-        *(l10n.paragraph(agreed, " ", entry.text) for entry in facts.list_decisions(tx, meeting)),
+        *(_describe_decision(entry, l10n) for entry in facts.list_decisions(tx, meeting)),
     ]
     if not lines:
         return None
@@ -181,6 +182,12 @@ def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
     result = join_sentences(say_outcome(tx, vote, l10n), pending)
     question = questions.name_question(vote.rule, l10n)
     return l10n.paragraph(*(endorsements.say_endorsed(tx, vote, l10n) or (question, " ", *result)))
+
+
+def _describe_decision(decision: Entry, l10n: Localizer) -> Text:
+    if name_outcome(decision, l10n):
+        return l10n.paragraph(*label_with_outcome(decision, (decision.text,), l10n))
+    return l10n.paragraph(Strong(l10n.words("Agreed:")), " ", decision.text)
 
 
 def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Iterator[Text]:

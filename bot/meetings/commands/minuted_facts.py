@@ -10,6 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.corrections import PLAIN, Change, FactKind, MinutedFact
+from bot.domain.meetings.hands import HandCount
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.policy import Action
 from bot.domain.prose import quote_plain
@@ -118,7 +119,8 @@ def _restore_entry(ctx: Context, entry_id: int, sent: MinutedFact | None) -> Non
     text = (sent.text or "") if sent else ""
     if sent and sent.detail == PLAIN and not entry.is_decision:  # corrected notes are always Markdown
         text = quote_plain(text)
-    correct_entry(ctx.tx, entry, text, ctx.member.id)
+    count = HandCount.from_json(sent.detail) if sent and sent.detail not in ("", PLAIN) else None
+    correct_entry(ctx.tx, entry, text, count, ctx.member.id)
 
 
 def _restore_text(ctx: Context, meeting_id: int, name: str, sent: MinutedFact | None) -> None:

@@ -31,6 +31,8 @@ from bot.facts.proceedings import list_times_of_work
 from bot.meetings.cards.rescheduling import render_open_votes
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
+from bot.meetings.course import offer_cancelling
+from bot.meetings.hands import HANDS, describe_room, fit_form
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, require_planned
 from bot.meetings.rescheduling import announce_changes, follow_sessions
 from bot.meetings.room_questions import RoomQuestion, preview_question
@@ -105,21 +107,31 @@ def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) ->
     write_notes(ctx.tx, item, text, ctx.member.id, is_correction=is_over and has_paused)
 
 
+def _build_decision_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    form = _build_item_form(ctx, values)
+    if not ctx.text("item"):
+        return form
+    return fit_form(ctx, form, describe_room(ctx, read_meeting(ctx.tx, _find_item(ctx).meeting_id)))
+
+
 @router.command(
     "item-decision",
     Action.DECIDE,
     hidden=True,
     summary="Record a decision",
     example="item-decision 1 The next meeting is in Nairobi.",
-    params=(ITEM, decisions.TEXT),
+    params=(ITEM, decisions.PROPOSAL, *HANDS),
     submit="Record the decision",
-    form=_build_item_form,
+    form=_build_decision_form,
     requires=_find_item,
 )
 def record_item_decision(ctx: Context) -> Reply:
     item = _find_item(ctx)
-    shown = decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
-    return shown if ctx.in_chat else ctx.done("The decision is recorded")  # the desk shows its text
+    decision = decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
+    if ctx.in_chat:
+        return decisions.show_entry(ctx, decision)
+    # The page shows its text and its outcome.
+    return ctx.done("The decision is recorded", *offer_cancelling(ctx, decision))
 
 
 @router.command(

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from bot.domain.meetings.minutes import Part
 from bot.domain.meetings.notes import LONGEST_NOTES
 from bot.domain.text_limits import LIMIT
+from bot.minutes.cards.decisions import name_badge, say_with_hands
 from bot.minutes.cards.parts import TITLES
 from bot.minutes.cards.votes import say_result
 from bot.minutes.content import Content
@@ -100,7 +101,10 @@ def list_outcome_rows(tx: Transaction, passage: Passage, l10n: Localizer) -> Ite
         if outcome.kind is Kind.DECISION:
             change = l10n.button("Change", "correct-decision", subject)
             withdraw = l10n.button("Withdraw", "withdraw-decision", subject)
-            yield Row(l10n.words("Decided"), "good", (outcome.text,), (change, withdraw))
+            meeting_id, number = map(int, subject.split("."))
+            entries = tx.decisions.of_meeting(meeting_id)
+            decision = next(one for one in entries if one.is_decision and one.number == number)
+            yield Row(*name_badge(decision, l10n), say_with_hands(decision, l10n), (change, withdraw))
         else:
             change = l10n.button("Change", "change-action", subject)
             withdraw = l10n.button("Withdraw", "withdraw-action", subject)

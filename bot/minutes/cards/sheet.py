@@ -220,8 +220,10 @@ class Sheet:
         added = Outcome(NO_ITEM, self.l10n.say("Agreed in the room"))
         for reference, text in read_decisions(self.parts[Part.DECISIONS]):
             outcome = self.summary.decisions.get(reference, added)
-            line = self.l10n.paragraph(*self._say_labelled(Strong(self.l10n.words("Decision")), (text,)))
-            yield _Matter(outcome.item, (line,), (text,), outcome.result)
+            label = Strong(outcome.label or self.l10n.words("Decision"))
+            lines = filter(None, (self._say_labelled(label, (text,)), outcome.numbers))
+            body = [self.l10n.paragraph(*line) for line in lines]
+            yield _Matter(outcome.item, body, (text,), outcome.result)
 
     def _list_actions(self) -> Iterator[_Matter]:
         label = Strong(self.l10n.words("Action"))

@@ -11,12 +11,14 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from bot.domain.elections.elections import Election
+from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards.elections import name_election
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections
+from bot.minutes.cards import decisions as decision_words
 from bot.minutes.cards.attendance import say_participation
 from bot.minutes.cards.course import Course, Day, read_course
 from bot.minutes.cards.elections import list_election_votes, say_elected
@@ -39,6 +41,10 @@ class Outcome:
     """leads to the arithmetic"""
     statement: Spans = ()
     """replaces the question in the list of decisions"""
+    label: str = ""
+    """of a decision of the room, such as “Rejected”. It replaces the word “Decision” under the item"""
+    numbers: Spans = ()
+    """of a decision of the room: its hands, those present and the quorum"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,9 +76,8 @@ def render_outcomes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
         )
         for election in list_minuted_elections(tx, meeting)
     }
-    agreed = l10n.say("Agreed in the room")
     decisions = {
-        entry.reference: Outcome(numbers.get(entry.item_id, NO_ITEM), agreed)
+        entry.reference: _sum_up_decision(tx, entry, numbers.get(entry.item_id, NO_ITEM), l10n)
         for entry in list_decisions(tx, meeting)
     }
     participation = join_sentences(
@@ -113,6 +118,9 @@ def _write_pairs(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spans]]
         yield "result", outcome.result
         yield "link", outcome.link
         yield "statement", outcome.statement
+        if outcome.numbers:  # other outcomes keep the stored form of earlier releases
+            yield "label", (outcome.label,)
+            yield "numbers", outcome.numbers
 
 
 def read_summary(card: Card | None) -> Summary | None:
@@ -132,9 +140,22 @@ def _read_pairs(fields: Fields) -> dict[str, Outcome]:
             entries.append({})
         entries[-1][key] = value
     return {
-        plain(e["name"]): Outcome(plain(e["item"]), e["result"], e["link"], e.get("statement", ()))
+        plain(e["name"]): Outcome(
+            plain(e["item"]),
+            e["result"],
+            e["link"],
+            e.get("statement", ()),
+            plain(e.get("label", ())),
+            e.get("numbers", ()),
+        )
         for e in entries
     }
+
+
+def _sum_up_decision(tx: Transaction, decision: Entry, item: str, l10n: Localizer) -> Outcome:
+    result = decision_words.say_result(decision, l10n)
+    label = decision_words.name_outcome(decision, l10n)
+    return Outcome(item, result, label=label, numbers=decision_words.say_numbers(tx, decision, l10n))
 
 
 def _sum_up_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> Outcome:

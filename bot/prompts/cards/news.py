@@ -19,6 +19,7 @@ from bot.facts.votes import GROUP_NOTICE
 from bot.groups.cards.update_lists import render_news_of
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.minutes.cards.actions import name_action
+from bot.minutes.cards.decisions import label_with_outcome
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Style, plain
@@ -144,7 +145,8 @@ def _name_vote(vote: Vote, l10n: Localizer) -> Spans:
 
 def _describe_decision(_: Transaction, decision: Entry, l10n: Localizer) -> Spans:
     markdown = decision.text if decision.is_markdown(decision.version) else quote_plain(decision.text)
-    return (f"{decision.reference} ", l10n.prose(markdown).excerpt(LONGEST))
+    excerpt = l10n.prose(markdown).excerpt(LONGEST)
+    return (f"{decision.reference} ", *label_with_outcome(decision, (excerpt,), l10n))
 
 
 def _describe_action(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:

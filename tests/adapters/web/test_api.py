@@ -13,7 +13,10 @@ import pytest
 from adapters.web.api import routes
 from bot.domain.files import FileProblem
 from bot.domain.meetings.decisions import EntryKind
+from bot.domain.meetings.hands import HandCount, Headcount, RaisedHands
 from bot.domain.tools.tokens import TokenScope
+from bot.domain.votes.votes import Result
+from bot.meetings.decisions import add_decision
 from bot.ports import Transaction
 from bot.sending.buckets import Rate
 from tests.adapters.web.api_client import read_api_example
@@ -368,3 +371,21 @@ def test_a_call_for_all_members_has_its_place(site: Website) -> None:
     call = next(one for one in every(site, "calls") if one["topic"] == "Rehearsal")
 
     assert (call["place"], call["online_url"]) == ("The Old Mill", None)
+
+
+def test_a_decision_of_the_room_has_its_hands_and_its_outcome(site: Website) -> None:
+    site.run(prepare_site)
+    headcount = Headcount(15, 13)
+    count = HandCount(RaisedHands(4, 9, 2), Result.NOT_PASSED, 8, headcount)
+
+    def record(tx: Transaction) -> int:
+        (clerk,) = tx.people.find_by_name(SECRETARY)
+        return add_decision(
+            tx, tx.meetings.all()[0].id, "We go on tour.", clerk.id, None, count, headcount
+        ).id
+
+    decision = json.loads(get(site, f"decisions/room-{site.run(record)}").body)
+
+    assert (decision["outcome"], decision["worth"]) == ("not-passed", "shared-not-endorsed")
+    assert decision["hands"] == {"yes": 4, "no": 9, "abstained": 2, "needs_two_thirds": False, "quorum": 8}
+    assert decision["headcount"] == {"present": 15, "quorum": 13, "recorded_later": False}

@@ -325,3 +325,20 @@ def test_the_meeting_ends_after_its_last_item(hall: Website, chair: Browser) -> 
     assert "The meeting has ended" in chair.get(f"{PAGE}/screen").text
     assert list_notes(hall) == ["Thanks to the host."]
     assert expect(hall.run(lambda tx: tx.meetings.get(int(NUMBER)))).ends_at <= hall.clock.now()
+
+
+def test_the_pages_show_that_counted_hands_have_rejected_a_proposal(hall: Website, chair: Browser) -> None:
+    form = chair.press(chair.get(PAGE), "Record a decision")
+    refused = chair.fills(form, "text", text="We buy a crane.", hands_for="1")
+    assert "all three numbers" in refused.error_at("hands_against")
+
+    desk = chair.fills(refused, "text", hands_against="4", abstentions="0")
+
+    assert "Rejected We buy a crane. · Vote by counted hands: 1 for, 4 against, 0 abstained." in desk.text
+    member = hall.member("Omar Haddad")
+    assert (
+        "Rejected by counted hands: 1 for, 4 against, 0 abstained. We buy a crane." in member.get(PAGE).text
+    )
+    for path in ("/decisions", "/decisions?q=crane"):
+        assert "Rejected: We buy a crane" in member.get(path).text.replace(" :", ":")
+    assert "Rejected We buy a crane." in hall.member(SECRETARY).get(f"/notes/{NUMBER}").text
