@@ -16,7 +16,7 @@ from bot.domain.votes.drafts import is_secret
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
-from bot.facts.early_close import LAST_MINUTE
+from bot.facts.early_close import LAST_MINUTE, closes_when_all_voted
 from bot.facts.page_parts import render_part
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -92,6 +92,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     group = tx.groups.get(vote.group_id)
     turnout = tx.ballots.turnout(vote.id)
     counts = describe_turnout(tx, vote, l10n)
+    time_left = visit.describe_time_left(ends, tx.now)
     return {
         "number": vote.id,
         "name": name_vote(vote, l10n),
@@ -113,7 +114,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "said": counts["said"],
         "tally": render_running_tally(tx, vote, l10n),
         "missing": counts["missing"],
-        "until": say_end(vote, l10n, visit.describe_time_left(ends, tx.now)),
+        "until": say_end(vote, l10n, time_left) if closes_when_all_voted(tx, vote) else time_left,
         "is_ending": ends - tx.now <= LAST_MINUTE,
         "soon": ends - tx.now < SOON,
         "secrecy": say_secrecy(vote.rule, l10n),
