@@ -111,7 +111,7 @@ def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Action
     """The buttons to vote. They contain the option's number, never the choice in words."""
     rule, number = vote.rule, stamp_number(vote)
     if rule.kind.ballot_form is BallotForm.NOTHING:
-        return Actions((build_object_button(vote, l10n),))
+        return Actions((*offer_suggestion(tx, vote, l10n), build_object_button(vote, l10n)))
     if _has_option_buttons(rule):
         buttons = tuple(
             Button(choose_name(option.names, l10n.language), "vote", (number, str(at)))
@@ -122,6 +122,13 @@ def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Action
         )
     fill = Button(_name_fill_button(rule, l10n), "fill", (number,), Style.PRIMARY, form=True)
     return Actions((fill, _build_abstain_button(number, l10n)))
+
+
+def offer_suggestion(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
+    """The button that comes before *Object* in a call about minutes. A typo needs only a comment."""
+    if tx.minutes.find_by_call(vote.id) is None:
+        return ()
+    return (l10n.button("Suggest a correction", "comment", stamp_number(vote), form=True),)
 
 
 def build_object_button(vote: Vote, l10n: Localizer) -> Button:

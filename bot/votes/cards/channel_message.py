@@ -16,12 +16,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Link, Own, Spans, Style, join_facts, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions, result_bars, votes
-from bot.votes.cards.ballots import (
-    build_ballot_buttons,
-    build_object_button,
-    render_option_line,
-    render_seat_count,
-)
+from bot.votes.cards.ballots import build_ballot_buttons, render_option_line, render_seat_count
 from bot.votes.cards.poll_results import offer_call_after_vote
 from bot.votes.cards.results import render_outage, say_outcome
 from bot.votes.cards.rule_words import say_one_vote, say_short_secrecy
@@ -53,7 +48,7 @@ def _render_call(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card
         consensus.render_clock(facts.find_call(tx, vote), l10n),
         *render_outage(tx, vote, l10n),
         *consensus.render_objections(tx, vote, l10n),
-        build_object_button(vote, l10n),
+        *build_ballot_buttons(tx, vote, l10n).buttons,
         questions.build_details_button(vote, l10n),
     )
 

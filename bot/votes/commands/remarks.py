@@ -16,7 +16,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind, is_discussed
 from bot.domain.votes.votes import LIVE_STATES, Ballot, Vote, VoteState
-from bot.facts.votes import find_own_ballot, read_vote
+from bot.facts.votes import find_own_ballot, is_open, read_vote
 from bot.requests import Reply
 from bot.views import Form, Style
 from bot.votes import remarks as remark_steps
@@ -44,7 +44,15 @@ def _build_remark_form(kind: RemarkKind, ctx: Context, values: Mapping[str, str]
 
 
 def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
-    return Reply(replace(open_form(ctx, ctx.words), intro=(questions.quote_question(vote, ctx.l10n),)))
+    intro = [questions.quote_question(vote, ctx.l10n)]
+    if ctx.command.name == "comment" and is_open(ctx.tx, vote) and ctx.tx.minutes.find_by_call(vote.id):
+        intro.append(
+            ctx.l10n.text(
+                "Say what should be corrected. The secretariat gets a message. "
+                "Unlike an objection, a comment does not hold up the minutes."
+            )
+        )
+    return Reply(replace(open_form(ctx, ctx.words), intro=tuple(intro)))
 
 
 def _require_open_discussion(ctx: Context) -> None:
@@ -69,6 +77,7 @@ def _require_open_discussion(ctx: Context) -> None:
     form=partial(_build_remark_form, RemarkKind.COMMENT),
     never_asks=True,
     requires=_require_open_discussion,
+    labels=("Suggest a correction",),
 )
 def comment(ctx: Context) -> Reply:
     return _add_remark(ctx, RemarkKind.COMMENT)
