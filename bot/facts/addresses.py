@@ -63,6 +63,11 @@ def _address_new_chat(tx: Transaction, identity: Identity, member: Member) -> Ad
     return Address(key, identity.contact, member.zone, identity.key, near=near)
 
 
+def is_notifying(connection: Connection) -> bool:
+    """Whether people learn of a message without opening Plenary's pages."""
+    return connection == BY_MAIL or connection[0] is not Platform.WEB
+
+
 def is_reachable(tx: Transaction, member: Member) -> bool:
     cut = tx.senders.list_broken()
     way = find_private_address(tx, member, mails=BY_MAIL in cut)

@@ -235,6 +235,12 @@ def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Targe
     )
 
 
+def list_objectors(tx: Transaction, vote: Vote, objection: Step) -> set[int]:
+    """The ids of the people who may withdraw an objection."""
+    who = find_who_may_withdraw(tx, vote, objection)
+    return {member_id for member_id in (who.member_id, *who.voters) if member_id is not None}
+
+
 def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
     """The opener of a consensus call and the group's leads."""
     leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import datetime
 
@@ -15,6 +15,7 @@ from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
 from bot.domain.votes.consensus import LEFT
+from bot.domain.votes.history import Step
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.channels import show_to_community
@@ -43,6 +44,7 @@ from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
+from bot.votes.objections import ask_objectors
 from bot.votes.officers import list_certifiers
 
 
@@ -57,8 +59,13 @@ def draft_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by:
     return _store_version(tx, meeting, content, by)
 
 
-def send_corrections(tx: Transaction, before: Minutes, localizers: Localizers, by: int) -> Minutes:
-    """Stores the corrected version, and tells the voters of an open call. Agreed minutes become a draft."""
+def send_corrections(
+    tx: Transaction, before: Minutes, localizers: Localizers, by: int, answered: Collection[Step] = ()
+) -> Minutes:
+    """Stores the corrected version, and tells the voters of an open call. Agreed minutes become a draft.
+
+    The authors of the `answered` objections are asked whether it settles them.
+    """
     meeting = read_meeting(tx, before.meeting_id)
     content = correct_content(tx, meeting, before, [localizers(code) for code in tx.community.languages])
     _keep_earlier_texts(tx, before, localizers, by)
@@ -67,7 +74,7 @@ def send_corrections(tx: Transaction, before: Minutes, localizers: Localizers, b
     minutes = _store_version(tx, meeting, note_typed_names(tx, meeting.id, content), by)
     vote = list_minutes_calls(tx, minutes)[-1]
     if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
-        _circulate_again(tx, minutes, vote, by)
+        _circulate_again(tx, minutes, vote, by, answered)
     follow_changed_entry(tx, meeting.id)
     return minutes
 
@@ -93,14 +100,17 @@ def _store_version(tx: Transaction, meeting: Meeting, content: Content, by: int 
     return minutes
 
 
-def _circulate_again(tx: Transaction, minutes: Minutes, vote: Vote, by: int | None) -> None:
+def _circulate_again(
+    tx: Transaction, minutes: Minutes, vote: Vote, by: int, answered: Collection[Step]
+) -> None:
     """Gives everybody at least 48 hours to object to a correction, as after an objection."""
     call = vote_facts.find_call(tx, vote)
     if not call.objections and call.closes_at < tx.now + LEFT:
         tx.votes.extend(vote.id, tx.now + LEFT)
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
-    readers = vote_facts.list_asked(tx, vote) - {by}
+    objectors = ask_objectors(tx, vote, answered, minutes.latest.number, by)
+    readers = vote_facts.list_asked(tx, vote) - objectors - {by}
     MinutesCorrected(minutes.meeting_id, minutes.latest.number).send(tx, readers, key=key)
 
 

@@ -166,6 +166,9 @@ class Notification:
         """The members who get it at any hour right now, such as those in a running meeting."""
         return ()
 
+    def note_delivery(self, tx: Transaction) -> None:
+        """Runs when a chat or the mail server has accepted the message, but not if only a page shows it."""
+
     # How it is stored.
 
     def send(self, tx: Transaction, to: Iterable[int], *, key: str, deadline: datetime | None = None) -> None:

@@ -42,6 +42,7 @@ class TimerKind(StrEnum):
     VOTE_CERTIFY = "vote-certify"
     VOTE_CLOSE = "vote-close"
     VOTE_LOT = "vote-lot"
+    VOTE_OBJECTIONS = "vote-objections"
     VOTE_OPEN = "vote-open"
     VOTE_REQUESTS = "vote-requests"
     VOTE_TIE = "vote-tie"

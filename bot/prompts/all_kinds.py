@@ -106,6 +106,7 @@ from bot.votes.cards.notices import (
     VoteRemarkHidden,
     VoteResumed,
 )
+from bot.votes.cards.objection_notices import ObjectionStands, ObjectorAsked, ObjectorReminded
 from bot.votes.cards.officers import (
     QuorumReminder,
     ResultChallenged,
@@ -219,7 +220,10 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     NewsRequested,
     NomineeAnswered,
     ObjectionRaised,
+    ObjectionStands,
     ObjectionWithdrawn,
+    ObjectorAsked,
+    ObjectorReminded,
     OfficeChanged,
     OrganisationHandover,
     OrganisationUnrepresented,

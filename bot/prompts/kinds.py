@@ -55,6 +55,7 @@ CHANGE_NOTICES = _list_names_with(Timing.AFTER_CORRECTIONS)
 WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
 ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.to_do is ToDo.ON_DESK)
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question())
+NOTING_DELIVERY = frozenset(kind.name for kind in KINDS.values() if kind.overrides("note_delivery"))
 _ASKING_SOME = frozenset(kind.name for kind in KINDS.values() if kind.overrides("asks_reader"))
 _FOR_NEWS = frozenset({NewsRequested.name, ScheduledNewsRequest.name, UpdateUnposted.name})
 

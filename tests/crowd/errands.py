@@ -56,12 +56,18 @@ def _find_election_vote(tx: Transaction, things: Mapping[str, str]) -> int | Non
     return next((one.id for one in list_current_votes(tx, tx.elections.get(int(things["election"])))), None)
 
 
+def _find_minutes_call(tx: Transaction, things: Mapping[str, str]) -> int | None:
+    minutes = tx.minutes.get(int(things["meeting"]))
+    return minutes.calls[-1] if minutes and minutes.calls else None
+
+
 _LOOKUPS: Mapping[str, Callable[..., object]] = {
     "next meeting": lambda tx, things: next((one.id for one in tx.meetings.upcoming()), None),
     "body": lambda tx, things: next((one.body for one in tx.community.seats), None),
     "chair's seat": lambda tx, things: next((one.slug for one in tx.community.seats if one.chair), None),
     "elected seat": _find_elected_seat,
     "election's vote": _find_election_vote,
+    "call about the minutes": _find_minutes_call,
 }
 """Slots for what people look up. Afterwards the last word alone names the same thing."""
 

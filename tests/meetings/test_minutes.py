@@ -24,6 +24,7 @@ from bot.requests import Args
 from bot.views import Button, Form, Paragraph
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, objected_and_moved, open_motion, read
+from tests.meetings.objecting import send_without_ticks
 from tests.rigs.office import WORDS, as_form
 from tests.rigs.server import ROOT
 
@@ -278,7 +279,7 @@ def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objec
     assert state(held) is MinutesState.CIRCULATED
 
     held.says("clerk", "correct 1 attendance en Dede Aid was online on the second day.")
-    held.office.does("clerk", "note 1 draft")
+    send_without_ticks(held.office, "clerk")
     assert held.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
     held.says("Dede", f"retract {call}")
     held.passes(days=1)

@@ -8,6 +8,7 @@ from bot.domain.expecting import expect
 from bot.facts.agenda import list_agenda_items
 from bot.ports import Transaction
 from tests.meetings.noting import HeldMeeting, read
+from tests.meetings.objecting import send_without_ticks
 from tests.rigs.office import list_commands
 
 pytestmark = pytest.mark.slow
@@ -37,11 +38,11 @@ def test_only_a_voter_is_offered_to_object_and_only_an_objector_to_withdraw(held
 
     held.says("Dede", f"object {call} We were online.")
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
-    held.office.does("clerk", "note 1 draft")
+    send_without_ticks(held.office, "clerk")
 
     messages = held.messages("note-corrected")
     assert [button.label for button in messages["Dede"].buttons][1:] == ["Withdraw objection"]
-    assert [button.label for button in messages["Alba"].buttons][1:] == ["Object"]
+    assert [button.label for button in messages["Alba"].buttons][1:] == ["Suggest a correction", "Object"]
 
 
 def test_the_voters_of_the_call_can_outvote_an_objection(held: HeldMeeting) -> None:

@@ -223,5 +223,6 @@ def test_voters_are_asked_to_read_the_minutes_and_may_object(held: HeldMeeting) 
     assert "They stand unless somebody objects by" in read(card)
     assert [(button.label, button.style) for button in card.buttons] == [
         ("Read the minutes", Style.PRIMARY),
+        ("Suggest a correction", Style.NORMAL),
         ("Object", Style.NORMAL),
     ]

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from tests.meetings.objecting import send_without_ticks
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming
 from tests.rigs.recorder import Sent
 
@@ -109,7 +110,7 @@ def test_the_notice_of_corrected_minutes_does_not_keep_a_withdrawn_objection(com
     coming.confirms("clerk", "note 1 circulate")
     coming.does("ana", "object 1 We were online.")
     coming.does("clerk", "correct 1 agenda en Fuel was discussed.")
-    coming.does("clerk", "note 1 draft")
+    send_without_ticks(coming, "clerk")
     coming.later(days=1)
     notice = find_message(coming, "ana", "have 1 correction")
     assert "Withdraw objection" in [button.label for button in notice.buttons]

@@ -378,6 +378,7 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
             "reply": Row((str(world.reply), "A private matter."), leads["training"]),
         },
         "retract": {"call": Row((str(world.calls["objected"]),), frozenset({"person", "delegate"}))},
+        "keep-objection": {"call": Row((str(world.calls["objected"]),), frozenset({"person", "delegate"}))},
         "move": {"call": Row((str(world.calls["objected"]),), leads["training"])},
         "poll": {
             "of this chat": Row((), EVERYONE, {"question": "Tea?", "options": "Green\nBlack"}),

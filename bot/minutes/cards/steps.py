@@ -89,8 +89,14 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
     call = find_call(tx, vote)
     if not call.objections:
         return NextStep(title, l10n.say("They stand unless somebody objects by {at}.", at=call.ends_at))
-    texts = (*consensus.render_objections(tx, vote, l10n), consensus.render_stopped_clock(call, l10n))
+    texts = (
+        *consensus.render_objections(tx, vote, l10n),
+        *consensus.render_unasked(tx, vote, call, l10n),
+        consensus.render_stopped_clock(call, l10n),
+    )
     about = join_sentences(*(text.spans for text in texts))
+    if not call.blocking:
+        return NextStep(l10n.words("The corrections are sent"), about)
     return NextStep(l10n.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
 
 

@@ -30,10 +30,11 @@ from bot.facts.minutes import (
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.votes import is_open, read_vote
+from bot.facts.votes import find_call, is_open, read_vote
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
 from bot.minutes.cards.steps import build_sending_button, build_step_buttons, find_next_step, render_unsent
+from bot.minutes.commands import objections
 from bot.minutes.commands.refusals import (
     build_unsent_refusal,
     build_waiting_refusal,
@@ -249,7 +250,10 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
         return _show_minutes(ctx, before, unchanged)
     refuse_ended_call(ctx, before)
     refuse_awaited_votes(ctx, before)
-    minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id)
+    call = objections.lock_open_call(ctx, before)
+    unanswered = find_call(ctx.tx, call).unanswered if call else ()
+    answered = objections.list_ticked(ctx, unanswered)
+    minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id, answered)
     question = ctx.l10n.words("Send the corrections?")
     names = ctx.l10n.paragraph(*say_corrections(minutes.latest.changes, ctx.l10n))
     warnings = render_replaced(read_content(minutes.latest.content), ctx.l10n)
@@ -259,6 +263,12 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
         again = ctx.l10n.text("The minutes were agreed, so this starts a new round.")
         reach = _find_call_reach(ctx, minutes)
         ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes, reach=reach)
+    elif call and unanswered:
+        choice = objections.describe_choice(ctx, call, unanswered)
+        boxes = objections.build_boxes(ctx, call, unanswered)
+        ctx.confirm(question, names, *warnings, *choice, yes=yes, inputs=(boxes,))
+        if answered:
+            return objections.show_asked(ctx, call, answered, names)
     else:
         ctx.propose(question, names, *warnings, yes=yes)
     return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections are sent."), names)

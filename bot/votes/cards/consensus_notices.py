@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.domain.instants import to_local
-from bot.domain.votes.consensus import list_objections
+from bot.domain.votes.consensus import is_lapse, list_objections
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as facts
 from bot.facts.meetings import read_meeting
@@ -93,10 +93,12 @@ class ObjectionRaised(ObjectionNotice):
             return None
         state = facts.find_call(tx, vote)
         until_then = tx.vote_history.steps(vote.id)[: self.step_number]
-        standing = [one for one in list_objections(until_then)[-1:] if one in state.objections]
+        raised = list_objections(until_then)[-1:]
+        standing = [one for one in raised if one in state.objections]
         buttons = [l10n.button("Details", "vote", str(vote.id))]
         if not standing:
-            return questions.render_news(vote, l10n.words("An objection was withdrawn."), l10n, *buttons)
+            news = _name_end(l10n, has_lapsed=any(one in state.lapsed for one in raised))
+            return questions.render_news(vote, news, l10n, *buttons)
         if may_withdraw(tx, vote, state, ctx.reader):
             buttons.insert(0, build_retract_button(vote, l10n))
         if ctx.reader.id in facts.list_possible_movers(tx, vote):
@@ -110,7 +112,7 @@ class ObjectionRaised(ObjectionNotice):
 
 
 class ObjectionWithdrawn(ObjectionNotice):
-    """Tells the people in a consensus call that an objection was withdrawn."""
+    """Tells the people in a consensus call that an objection was withdrawn, or has lapsed."""
 
     name = "retracted"
     redraw = Redraw.BUTTONS_ONLY
@@ -120,14 +122,21 @@ class ObjectionWithdrawn(ObjectionNotice):
         vote = facts.find_open_vote(ctx.tx, self.vote_id)
         if vote is None:
             return None
+        until_then = ctx.tx.vote_history.steps(vote.id)[: self.step_number]
         return questions.render_news(
             vote,
-            l10n.words("An objection was withdrawn."),
+            _name_end(l10n, has_lapsed=is_lapse(until_then[-1])),
             l10n,
             render_resumed_clock(ctx.tx, vote, l10n),
             *build_own_buttons(ctx.tx, vote, ctx.reader, l10n),
             l10n.button("Details", "vote", str(vote.id)),
         )
+
+
+def _name_end(l10n: Localizer, *, has_lapsed: bool) -> str:
+    if has_lapsed:
+        return l10n.words("An objection counts as settled, because there was no answer to the corrections.")
+    return l10n.words("An objection was withdrawn.")
 
 
 def _render_message(tx: Transaction, vote: Vote, l10n: Localizer, url: str, *body: Element | Button) -> Card:

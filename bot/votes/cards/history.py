@@ -10,7 +10,7 @@ from bot.domain.counting.lots import hash_commitment
 from bot.domain.counting.motion import NO
 from bot.domain.expecting import expect
 from bot.domain.votes import history
-from bot.domain.votes.consensus import follows_outage
+from bot.domain.votes.consensus import follows_outage, is_lapse
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
 from bot.phrases import Localizer, gettext_noop
@@ -27,6 +27,9 @@ _STEPS = {
     history.StepKind.VETOED: gettext_noop("{unit} vetoed"),
     history.StepKind.OBJECTED: gettext_noop("{unit} objected"),
     history.StepKind.WITHDREW: gettext_noop("{unit} took its objection back"),
+    history.StepKind.ANSWERED: gettext_noop("corrections sent for this objection: {unit}"),
+    history.StepKind.ASKED: gettext_noop("question about the corrections delivered: {unit}"),
+    history.StepKind.KEPT: gettext_noop("{unit} still objects"),
     history.StepKind.MOVED: gettext_noop("put to a vote"),
     history.StepKind.SUSPENDED: gettext_noop("paused: restored from a backup"),
     history.StepKind.RESUMED: gettext_noop("goes on"),
@@ -146,6 +149,8 @@ def _render_step(
     what = l10n.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
     if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
         what = l10n.words("counted, after an outage")
+    if is_lapse(step):
+        what = l10n.words("no answer, so the objection counts as settled: {unit}", unit=names[step.unit])
     why = (step.reason,) if step.reason else ()
     if follows_outage(step):
         why = (l10n.words("after an outage"),)

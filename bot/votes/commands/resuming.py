@@ -11,13 +11,13 @@ from bot.domain.votes.history import StepKind
 from bot.domain.votes.rights import MAY_OPEN, OPENING
 from bot.domain.votes.votes import Vote, VoteState, can_be_resumed
 from bot.facts.votes import read_vote
-from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards.notices import VoteResumed
 from bot.votes.cards.votes import render_vote
 from bot.votes.choosers import choose_vote
 from bot.votes.lookup import find_vote, lock_as_opener
 from bot.votes.notifying import inform_members
+from bot.votes.objections import plan_call
 
 router = Router()
 
@@ -53,7 +53,7 @@ def resume(ctx: Context) -> Reply:
     _require_key(ctx, vote)
     tx = ctx.tx
     tx.votes.set_state(vote.id, VoteState.OPEN)
-    tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, vote.closes_at)
+    plan_call(tx, vote)
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
     voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}

@@ -10,7 +10,9 @@ import pytest
 from playwright.sync_api import Browser
 
 from adapters.files import write_zip
+from bot.domain.votes.votes import Result
 from tests.adapters.record.years import export_record
+from tests.meetings.objecting import ReviewingClub
 from tests.released.versions import NEWEST, OLDER
 from tests.rigs.makers import PEOPLE, Makers
 from tests.rigs.server import ROOT
@@ -55,10 +57,32 @@ def entered_ballots(tmp_path_factory: pytest.TempPathFactory) -> Exported:
     return exported
 
 
-@pytest.fixture(scope="session", autouse=True, params=["endorsement", "entered_ballots"])
-def exported(request: pytest.FixtureRequest, endorsement: Exported, entered_ballots: Exported) -> Exported:
+@pytest.fixture(scope="session")
+def lapse(tmp_path_factory: pytest.TempPathFactory) -> Exported:
+    """Minutes that were agreed after their first deadline, because an objection has lapsed."""
+    with ReviewingClub(tmp_path_factory.mktemp("lapse")) as club:
+        assert isinstance(club, ReviewingClub)
+        first_deadline = club.call.ends_at
+        club.wait(days=9)
+        club.does("Lee", "object 1 I was there too")
+        club.wait(days=6)
+        club.answer_objections("Lee")
+        club.wait(days=8)
+        assert club.result is Result.AGREED
+        assert club.call.ends_at > first_deadline
+        club.do(lambda tx: tx.log.sequence(1000))
+        exported = export_record(club, "vote", 1)
+    (withdrawal,) = (line for line in exported["log.jsonl"].splitlines() if b"objection-withdrawn" in line)
+    assert b'"actor"' not in withdrawal
+    return exported
+
+
+@pytest.fixture(scope="session", autouse=True, params=["endorsement", "entered_ballots", "lapse"])
+def exported(
+    request: pytest.FixtureRequest, endorsement: Exported, entered_ballots: Exported, lapse: Exported
+) -> Exported:
     """Every test asks for it, so the records exist before the browser's event loop runs."""
-    return endorsement if request.param == "endorsement" else entered_ballots
+    return {"endorsement": endorsement, "entered_ballots": entered_ballots, "lapse": lapse}[request.param]
 
 
 def read_released(commit: str, path: str) -> str:

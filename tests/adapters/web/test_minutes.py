@@ -13,6 +13,7 @@ import docx
 import pytest
 
 from adapters.web.downloads import attach_file, name_file
+from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
@@ -358,3 +359,31 @@ def test_an_item_has_one_editor_with_its_decisions_and_its_languages(site: Websi
     ingrid.post(form.action, form.fields | {"field-text-agenda": "Le gazole est cher."})
     assert "Le gazole est cher." in ingrid.get(f"{address(site)}/members.fr.md").html
     assert "gazole" not in ingrid.get(f"{address(site)}/members.es.md").html
+
+
+def list_buttons(page: Page) -> list[str]:
+    return [label.strip() for form in page.elements.forms for label, _ in form.buttons]
+
+
+def test_the_page_offers_a_suggestion_first_and_lets_an_objector_answer_corrections(site: Website) -> None:
+    noted(site)
+    send_round(site)
+    meeting = address(site).rpartition("/")[2]
+    ingrid = site.member(SECRETARY)
+    call = site.run(lambda tx: expect(tx.minutes.get(int(meeting))).calls[-1])
+    ana = site.member(AUTHOR)
+    buttons = list_buttons(ana.get(address(site)))
+    assert buttons[buttons.index("Object") - 1] == "Suggest a correction"
+    assert "I still object" not in buttons
+
+    ana.says(f"object {call} “The list is due in May.”")
+    ingrid.press(ingrid.says(f"correct {meeting} agenda en The list is due in May."), "Save the correction")
+    question = ingrid.press(ingrid.get(address(site)), "Send the corrections")
+    assert "Cordillera Relief objects: “The list is due in May.”" in question.text
+    form = next(form for form in question.elements.forms if form.fields.get("form") == "note")
+    (box,) = (one for one in question.elements.of("input") if one.get("type") == "checkbox")
+    assert "checked" in box
+    sent = ingrid.post(form.action, form.fields | {box["name"]: box["value"]})
+    assert "I will ask Cordillera Relief whether this settles" in sent.text
+
+    assert "You still object" in ana.press(ana.get(address(site)), "I still object").text

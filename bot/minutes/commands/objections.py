@@ -1,0 +1,72 @@
+"""Asks the secretary which objections her corrections answer."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.commands.context import Context
+from bot.domain.meetings.minutes import Minutes
+from bot.domain.profiles import Kind
+from bot.domain.votes.history import Step
+from bot.domain.votes.votes import Vote
+from bot.facts import votes as facts
+from bot.facts.minutes import list_minutes_calls
+from bot.requests import Reply
+from bot.views import Several, Text, plain
+from bot.votes.cards.consensus import quote_objection
+
+ANSWERED = "answered"
+"""The input with the objections that the secretary has ticked."""
+
+
+def lock_open_call(ctx: Context, minutes: Minutes) -> Vote | None:
+    """The consensus call about the minutes, if it is open."""
+    vote = facts.lock_vote(ctx.tx, list_minutes_calls(ctx.tx, minutes)[-1].id)
+    return vote if vote.rule.kind is Kind.CONSENSUS and facts.is_open(ctx.tx, vote) else None
+
+
+def _identify(objection: Step) -> str:
+    """It includes the time, so that an old form cannot tick a later objection of the same voter."""
+    return f"{objection.unit}-{objection.at:%Y%m%d%H%M%S}"
+
+
+def list_ticked(ctx: Context, objections: Sequence[Step]) -> list[Step]:
+    """The objections that the secretary has ticked. Until she has answered, those that her form ticks."""
+    if not ctx.is_sure:
+        return [*objections] if len(objections) == 1 else []  # among several, corrections seldom answer all
+    ticked = ctx.request.args.by_name.get(ANSWERED, "").split(",")
+    return [objection for objection in objections if _identify(objection) in ticked]
+
+
+def describe_choice(ctx: Context, vote: Vote, objections: Sequence[Step]) -> list[Text]:
+    """The objections in full, because a chat shortens the label of a box, and what a tick does."""
+    return [
+        *(quote_objection(ctx.tx, vote, objection, ctx.l10n) for objection in objections),
+        ctx.l10n.text(
+            "If you tick an objection, its author is asked whether it is settled. "
+            "Without an answer in five days, it counts as settled."
+        ),
+    ]
+
+
+def build_boxes(ctx: Context, vote: Vote, objections: Sequence[Step]) -> Several:
+    options = tuple((_identify(objection), _name_objector(ctx, vote, objection)) for objection in objections)
+    ticked = tuple(map(_identify, list_ticked(ctx, objections)))
+    label = ctx.l10n.words("Which objections do the corrections answer?")
+    return Several(ANSWERED, label, options, ticked, optional=True)
+
+
+def show_asked(ctx: Context, vote: Vote, objections: Sequence[Step], corrections: Text) -> Reply:
+    """The receipt. The summary of the minutes would warn that the questions are not delivered yet."""
+    names = ", ".join(_name_objector(ctx, vote, objection) for objection in objections)
+    return ctx.show(
+        ctx.l10n.words("The corrections are sent"),
+        corrections,
+        ctx.l10n.text("I will ask {names} whether this settles their objection.", names=names),
+        ctx.l10n.text("They have five days from the time my message reaches them."),
+        ctx.button("Details", "vote", str(vote.id)),
+    )
+
+
+def _name_objector(ctx: Context, vote: Vote, objection: Step) -> str:
+    return plain((facts.name_unit(ctx.tx, vote, objection.unit),))

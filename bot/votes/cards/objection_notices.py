@@ -1,0 +1,164 @@
+"""The private messages about an objection to minutes that corrections should settle."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.domain.expecting import expect
+from bot.domain.keys import Key
+from bot.domain.policy import Action
+from bot.domain.votes.consensus import ANSWERING, AnsweredObjection, Reaction
+from bot.domain.votes.history import StepKind
+from bot.domain.votes.votes import Vote, VoteState
+from bot.facts import votes as facts
+from bot.facts.addresses import find_private_address, is_notifying
+from bot.facts.meetings import read_meeting
+from bot.notifications.notification import RenderContext
+from bot.notifications.options import Audience, IfAway, Timing, ToDo
+from bot.phrases import gettext_noop
+from bot.ports import Transaction
+from bot.ports.timers import TimerKind
+from bot.views import Card, Spans, Style, join_sentences
+from bot.votes.cards import consensus, questions
+from bot.votes.cards.minutes_news import say_corrections
+from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_vote_state
+
+
+def wake_call(tx: Transaction, vote_id: int, at: datetime) -> None:
+    """Makes `follow_objections` run at this time, or earlier."""
+    tx.timers.hasten(Key.VOTE.of(vote_id, "objections"), TimerKind.VOTE_OBJECTIONS, vote_id, at)
+
+
+class ObjectorQuestion(ExpiringVoteNotice):
+    """Asks those who may withdraw an objection whether the corrections settle it."""
+
+    timing = Timing.ALONE_IN_WORKING_HOURS
+    reason = gettext_noop("You get this because you can withdraw an objection to the minutes.")
+
+    step_number: int
+    """the place of the secretary's step in the history of the vote, from 1"""
+
+    def find_answer(self, tx: Transaction, vote: Vote) -> AnsweredObjection | None:
+        answers = facts.find_call(tx, vote).answers
+        return next((answer for answer in answers if answer.step_number == self.step_number), None)
+
+    def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+        person = ctx.tx.people.member(expect(answer.step.member_id)).name
+        return ctx.l10n.say("{person} has corrected the minutes.", person=person)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        l10n = ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        answer = self.find_answer(tx, vote) if vote else None
+        if vote is None or answer is None or answer.reaction is not None:
+            return None
+        if ctx.reader.id not in facts.list_objectors(tx, vote, answer.objection):
+            return None
+        meeting = read_meeting(tx, expect(tx.minutes.find_by_call(vote.id)).meeting_id)
+        is_own = answer.objection.member_id == ctx.reader.id
+        return l10n.card(
+            l10n.words("Does this settle your objection?"),
+            l10n.text("“{reason}”", reason=answer.objection.reason)
+            if is_own
+            else consensus.quote_objection(tx, vote, answer.objection, l10n),
+            l10n.paragraph(*join_sentences(self.say_news(ctx, answer), _say_deadline(ctx, answer))),
+            l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
+            l10n.button("Read the minutes", "web", f"notes/{meeting.id}", style=Style.PRIMARY),
+            *consensus.build_reaction_buttons(vote, l10n),
+        )
+
+    def render_expired(self, ctx: RenderContext) -> Card | None:
+        l10n = ctx.l10n
+        vote = facts.read_vote(ctx.tx, self.vote_id)
+        answer = self.find_answer(ctx.tx, vote)
+        if answer is None or answer.reaction is None or not facts.is_open(ctx.tx, vote):
+            return render_vote_state(ctx, self.vote_id)
+        return questions.render_news(
+            vote,
+            l10n.words(_REACTIONS[answer.reaction]),
+            l10n,
+            *consensus.build_own_buttons(ctx.tx, vote, ctx.reader, l10n),
+            questions.build_details_button(vote, l10n),
+        )
+
+
+_REACTIONS = {
+    Reaction.KEPT: gettext_noop("The corrections have not settled the objection."),
+    Reaction.WITHDRAWN: gettext_noop("The objection is settled."),
+    Reaction.LAPSED: gettext_noop("There was no answer, so the objection counts as settled."),
+}
+
+
+def _say_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+    """There is no deadline for somebody who can only find the question on a page."""
+    address = find_private_address(ctx.tx, ctx.reader, mails=ctx.has_mail_server)
+    if answer.lapses_at is None and not (address and is_notifying(address.connection)):
+        return ()
+    deadline = answer.lapses_at or ctx.sent_at + ANSWERING
+    return ctx.l10n.say("If you do not answer by {at}, your objection counts as settled.", at=deadline)
+
+
+class ObjectorAsked(ObjectorQuestion):
+    """The first question. The time for an answer begins when it is delivered."""
+
+    name = "objection-answered"
+    audience = Audience(if_away=IfAway.HOLD)
+    to_do = ToDo.LISTED
+
+    version: int
+    """of the corrected minutes"""
+
+    def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+        versions = expect(ctx.tx.minutes.find_by_call(self.vote_id)).versions
+        changes = next((one.changes for one in versions if one.number == self.version), [])
+        return join_sentences(super().say_news(ctx, answer), say_corrections(changes, ctx.l10n))
+
+    def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
+        answer = self.find_answer(tx, facts.read_vote(tx, self.vote_id))
+        return answer.lapses_at if answer and answer.lapses_at else deadline
+
+    def note_delivery(self, tx: Transaction) -> None:
+        vote = facts.lock_vote(tx, self.vote_id)
+        answer = self.find_answer(tx, vote)
+        if vote.state is VoteState.OPEN and answer and answer.reaction is None and not answer.delivered_at:
+            tx.vote_history.add_step(vote.id, StepKind.ASKED, unit=answer.objection.unit)
+            wake_call(tx, vote.id, tx.now)
+
+
+class ObjectorReminded(ObjectorQuestion):
+    """The one reminder, a day before the objection lapses."""
+
+    name = "objection-lapsing"
+
+    def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+        return join_sentences(ctx.l10n.say("This is the only reminder."), super().say_news(ctx, answer))
+
+
+class ObjectionStands(ExpiringVoteNotice):
+    """Tells the secretariat that an objector keeps an objection, or that the minutes fail in a day."""
+
+    name = "objection-stands"
+    timing = Timing.IN_WORKING_HOURS
+    audience = Audience(right=Action.DECIDE)
+
+    def render(self, ctx: RenderContext) -> Card | None:
+        tx = ctx.tx
+        l10n = ctx.l10n
+        vote = facts.find_open_vote(tx, self.vote_id)
+        if vote is None:
+            return None
+        call = facts.find_call(tx, vote)
+        if not call.blocking:
+            return None
+        meeting = read_meeting(tx, expect(tx.minutes.find_by_call(vote.id)).meeting_id)
+        return l10n.card(
+            l10n.words("Somebody still objects to the minutes"),
+            *(consensus.quote_objection(tx, vote, objection, l10n) for objection in call.blocking),
+            *consensus.render_unasked(tx, vote, call, l10n),
+            consensus.render_stopped_clock(call, l10n),
+            l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
+            l10n.button("Correct it", "edit-minutes", str(meeting.id)),
+            l10n.button("Put it to a vote", "move", str(vote.id)),
+            questions.build_details_button(vote, l10n),
+        )
