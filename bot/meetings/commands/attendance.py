@@ -17,7 +17,7 @@ from bot.domain.meetings.sessions import Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.meetings import find_session_number
+from bot.facts.meetings import find_current_meeting, find_session_number
 from bot.facts.roll_call import Entry, list_entries
 from bot.meetings.attendance_form import (
     AS_SIGNED_UP,
@@ -55,6 +55,8 @@ _CALLED = Param(CALLED, Takes.TEXT, "Organisations", optional=True)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not values.get("meeting") and (running := find_current_meeting(ctx.tx)):
+        values = {**values, "meeting": str(running.id)}
     if not values.get("meeting"):
         choice = build_form(ctx, replace(ctx.command, params=(ANY_MEETING,)), values)
         return replace(choice, submit=ctx.l10n.words("Go on"))
