@@ -8,10 +8,11 @@ from dataclasses import dataclass
 from bot.domain.meetings.agenda import OVERRUN
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import organisation_unit
 from bot.domain.votes.quorum import MeetingQuorum, count_needed
 from bot.facts.closed_accounts import list_locked_out_units
-from bot.facts.hall import list_marks_with_voters
+from bot.facts.hall import list_early_leavers, list_marks_with_voters
 from bot.ports import Transaction
 
 
@@ -57,20 +58,24 @@ def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     roll = {*tx.days.list_organisations(meeting.id), *list_present(marks)} - rule.non_voters
     marks = [mark for mark in marks if mark.organisation_id in roll]
     sessions = [
-        _count_session([mark for mark in marks if mark.session_id == one.id]) if one.id in called else None
+        _count_session(tx, meeting, one, marks) if one.id in called else None
         for one in tx.sessions.of_meeting(meeting.id)
     ]
     return QuorumCount(count_needed(rule.quorum, len(roll)), len(roll), sessions)
 
 
-def _count_session(marks: Sequence[Mark]) -> SessionCount:
-    present = list_present(marks)
-    in_room: set[int] = set()
+def _count_session(
+    tx: Transaction, meeting: Meeting, session: Session, marks: Sequence[Mark]
+) -> SessionCount:
+    own = [mark for mark in marks if mark.session_id == session.id]
+    present = list_present(own)
+    leavers = list_early_leavers(tx, meeting, session)
+    arrived: set[int] = set()
+    gone: set[int] = set()
     together = 0
-    for mark in (mark for mark in marks if mark.organisation_id in present):
-        if mark.has_left:
-            in_room.discard(mark.organisation_id)
-        else:
-            in_room.add(mark.organisation_id)
-        together = max(together, len(in_room))
-    return SessionCount(len(present), together, len(in_room))
+    for mark in (mark for mark in own if mark.organisation_id in present):
+        arrived.add(mark.organisation_id)
+        if mark.has_left and mark.organisation_id in leavers:
+            gone.add(mark.organisation_id)
+        together = max(together, len(arrived - gone))
+    return SessionCount(len(present), together, len(present - leavers))

@@ -159,6 +159,18 @@ def test_the_minutes_say_if_early_leavers_have_broken_the_quorum(
     assert f"Quorum: 3 of 5 members. {words}" in evening.draft()
 
 
+def test_a_ballot_on_the_way_home_does_not_restore_the_quorum(evening: Evening) -> None:
+    evening.reach(1)
+    evening.mark("Ana", "Ben", "Jo")
+    evening.begin()
+    evening.does("Sam", "ask the room “Raise the dues?”")
+    evening.mark("Ana", has_left=True)
+    evening.reach(2)
+    assert "You voted" in evening.says("Ana", "vote 1 yes")
+
+    assert "After some had left early, only 2 were present." in evening.draft()
+
+
 @pytest.mark.parametrize(
     ("present", "chair"), [(("Sam", "Ana"), "Chair: Ana."), (("Sam",), "Chair: Sam."), ((), "")]
 )
