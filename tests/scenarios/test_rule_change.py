@@ -70,6 +70,7 @@ def test_the_minutes_show_that_a_change_of_the_rules_was_valid(town: NewTown) ->
     assert "Change rule 4?" in minutes
     assert re.search(r"Start: 18:01\. End: 18:0\d \(Dublin time\)\. Chair: Ruth Okafor\.", minutes)
     assert "Quorum: 3 of 5 members. It was met, with 4 present." in minutes
+    assert re.search(r"Apologies\W+Paul King", minutes)
     assert "Required majority: at least 2/3 of the votes for and against." in minutes
 
 

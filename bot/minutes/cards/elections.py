@@ -13,17 +13,12 @@ from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.votes import find_disclosure
 from bot.minutes.cards.persons import keep_person, mark_spans
 from bot.minutes.cards.quorum import say_majority, say_vote_quorum
-from bot.phrases import Cell, Localizer, gettext_noop
+from bot.phrases import Cell, Localizer
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Style, Table, Text, join_list, join_sentences, plain
 from bot.votes.cards import results
 from bot.votes.cards.questions import name_vote
 from bot.votes.cards.winners import say_seat_changes
-
-_OPEN = gettext_noop("Still open")
-_NOT_FINAL = gettext_noop("Not final yet")
-_UNDECIDED = gettext_noop("Not decided")
-_LEADING = gettext_noop("Provisional result")
 
 
 def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -> list[Vote]:
@@ -38,7 +33,7 @@ def render_elections(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list
         body.append(render_seats(tx, election, l10n))
         if winners := _list_provisional_winners(tx, election):
             names = _keep_candidates(tx, election, winners, l10n)
-            body.append(l10n.text("{label}: {text}", label=Strong(l10n.words(_LEADING)), text=names))
+            body.append(l10n.text("{label}: {text}", label=_label_provisional(l10n), text=names))
         labels = list_candidate_labels(tx, election, l10n)
         for vote in list_election_votes(tx, meeting, election):
             said = mark_spans(_say_vote(tx, vote, l10n), labels)
@@ -48,13 +43,17 @@ def render_elections(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list
     return body
 
 
+def _label_provisional(l10n: Localizer) -> Strong:
+    return Strong(l10n.words("Provisional result"))
+
+
 def is_provisional_result(element: Element, l10n: Localizer) -> bool:
-    return isinstance(element, Text) and element.spans[:1] == (Strong(l10n.words(_LEADING)),)
+    return isinstance(element, Text) and element.spans[:1] == (_label_provisional(l10n),)
 
 
 def is_waiting_seat(holder: Spans, l10n: Localizer) -> bool:
     """Whether a stored cell of `render_seats` says that the election is not over."""
-    return plain(holder) in {l10n.words(word) for word in (_OPEN, _NOT_FINAL, _UNDECIDED)}
+    return plain(holder) in (l10n.words("Still open"), l10n.words("Not final yet"), l10n.words("Not decided"))
 
 
 def _say_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
@@ -67,6 +66,7 @@ def _say_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     turnout = tx.ballots.turnout(vote.id)
     return join_sentences(
         *results.say_turnout(turnout, l10n),
+        results.say_entered(tx, vote, l10n),
         say_vote_quorum(vote, turnout.eligible, l10n),
         say_majority(vote.rule, l10n),
         *say_seat_changes(tx, vote, l10n),
@@ -78,7 +78,7 @@ def render_seats(tx: Transaction, election: Election, l10n: Localizer) -> Table:
     holders = {candidate.seat: candidate for candidate in _list_seated(tx, election)}
     is_over = election.state is ElectionState.SETTLED
     nobody = _name_wait(tx, election, l10n) or (
-        l10n.words("not filled") if is_over else l10n.words(_UNDECIDED)
+        l10n.words("not filled") if is_over else l10n.words("Not decided")
     )
     rows: list[tuple[Cell, ...]] = [
         (
@@ -98,7 +98,7 @@ def say_elected(tx: Transaction, election: Election, l10n: Localizer) -> Spans:
     elif election.state is ElectionState.SETTLED:
         outcome = l10n.words("No seat filled")
     else:
-        outcome = l10n.words(_UNDECIDED)
+        outcome = l10n.words("Not decided")
     word = Strong(_name_wait(tx, election, l10n) or outcome)
     people = _keep_candidates(tx, election, [*seated, *_list_provisional_winners(tx, election)], l10n)
     return l10n.say("{label}: {text}", label=word, text=people) if people else (word,)
@@ -108,8 +108,8 @@ def _name_wait(tx: Transaction, election: Election, l10n: Localizer) -> str:
     """Empty once all votes of the election are final."""
     votes = _list_valid_votes(tx, election)
     if any(vote.result is None for vote in votes):
-        return l10n.words(_OPEN)
-    return "" if all(map(is_final, votes)) else l10n.words(_NOT_FINAL)
+        return l10n.words("Still open")
+    return "" if all(map(is_final, votes)) else l10n.words("Not final yet")
 
 
 def _list_valid_votes(tx: Transaction, election: Election) -> list[Vote]:
