@@ -17,6 +17,10 @@ from tests.scenarios.slack_person import SlackPerson
 from tests.scenarios.town import CHANNEL, TEAM
 
 NAMES = ("Ruth Okafor", "Ana Ruiz", "Ben Hall", "Mia Chen", "Paul King")
+MORE_NAMES = (
+    "Dev Rao", "Eva Berg", "Finn Roe", "Gus Marsh", "Hana Sato", "Ivo Petrov", "Jo Quinn", "Kai Lund",
+)  # fmt: skip
+WITHOUT_PHONE = ("Maud Lee", "Noel Daly")
 EVENING = datetime(2027, 3, 11, 18, tzinfo=ZoneInfo("Europe/Dublin"))
 
 
@@ -26,9 +30,9 @@ def town(forker: Forker, tmp_path: Path) -> Iterator[NewTown]:
         yield town
 
 
-def start(town: NewTown) -> list[SlackPerson]:
-    """Five members, of whom the first is the secretary. All but the last are in #general."""
-    newcomers = (town.newcomer("slack", name=name, zone="Europe/Dublin") for name in NAMES)
+def start(town: NewTown, names: tuple[str, ...] = NAMES) -> list[SlackPerson]:
+    """The first member is the secretary. All but the last are in #general."""
+    newcomers = (town.newcomer("slack", name=name, zone="Europe/Dublin") for name in names)
     people = [person for person in newcomers if isinstance(person, SlackPerson)]
     town.slack.add_channel(TEAM, CHANNEL, "general", [person.user for person in people[:-1]])
     ruth = people[0]
@@ -86,3 +90,81 @@ def test_counted_hands_reject_a_change_that_needs_two_thirds(town: NewTown) -> N
     town.await_in_channel("It needed two thirds.")
     ruth.presses("Correct")
     assert re.search(r"Passed\W+Change rule 4", sure(ruth, ruth.fills(two_thirds="")))
+
+
+def collect_sign_ups(town: NewTown, ruth: SlackPerson, coming: list[SlackPerson], paul: SlackPerson) -> None:
+    for name in WITHOUT_PHONE:
+        sure(ruth, ruth.says(f"invite {name}"))
+    town.later(seconds=(EVENING - timedelta(days=5, hours=6) - town.now).total_seconds())
+    for person in coming:
+        told(person, "Are you coming")
+        person.presses("In the room", "Are you coming")
+    sure(ruth, ruth.says(f"enter-sign-up 1 {', '.join(WITHOUT_PHONE)}"))
+    sure(ruth, ruth.says("enter-apology 1 Paul King"))
+    told(paul, "has entered your apology")
+    sure(ruth, ruth.says("add-guests 1 Jane Doe (City Bank)"))
+
+
+def vote_on_rule_change(town: NewTown, ruth: SlackPerson, voters: list[SlackPerson]) -> None:
+    ruth.says("agenda")
+    sure(ruth, ruth.presses("Next item"))
+    ruth.presses("Ask the room")
+    sure(ruth, ruth.fills(question="Change rule 4?", two_thirds="--two-thirds"))
+    town.await_in_channel("0 of 14 have voted")
+    for name in WITHOUT_PHONE:
+        ruth.says("ballot")
+        assert f"Entered for {name}: No" in sure(ruth, ruth.fills(organisation=name, choice="No"))
+    for person in voters:
+        person.presses("Yes", "Change rule 4")
+    ruth.says("agenda")
+    sure(ruth, ruth.presses("End vote 1 in 1 min"))
+    town.later(seconds=61)
+    town.await_in_channel("The secretariat entered 2 ballots.")
+
+
+def correct_balance(ruth: SlackPerson, objector: SlackPerson) -> None:
+    told(objector, "minutes are ready")
+    objector.presses("Object", "minutes are ready")
+    objector.fills(reason="The balance was 1,420.")
+    ruth.says("minutes 1")
+    ruth.presses("Correct it", "Version 1")
+    ruth.fills(passage="1. Opening and adoption of the agenda")
+    ruth.fills(**{"text-agenda": "The balance is 1,420."})
+    sure(ruth, ruth.presses("Send the corrections"))
+    told(objector, "Does this settle your objection?")
+
+
+def test_a_club_of_fifteen_gets_from_the_sign_ups_to_agreed_minutes(town: NewTown) -> None:
+    *coming, paul = start(town, (*NAMES[:-1], *MORE_NAMES, NAMES[-1]))
+    ruth, ana, *_ = coming
+    collect_sign_ups(town, ruth, coming, paul)
+
+    town.later(seconds=(EVENING + timedelta(minutes=1) - town.now).total_seconds())
+    town.rests()
+    assert "Those who have signed up are ticked." in ruth.says("attendance")
+    sure(ruth, ruth.fills())
+    vote_on_rule_change(town, ruth, coming)
+    sure(ruth, ruth.says("attendance 1 Ben Hall absent"))
+    ruth.says("decide")
+    sure(ruth, ruth.fills(text="We go on tour to Bruges", hands_for="4", hands_against="7", abstentions="2"))
+    sure(ruth, ruth.says("discussion: The balance is 1,240."))
+    sure(ruth, ruth.says("meeting close"))
+
+    town.later(hours=16)
+    town.rests()
+    ruth.says("minutes 1")
+    sure(ruth, ruth.presses("Send it round", "Version 1"))
+    correct_balance(ruth, ana)
+    ana.presses("It is settled")
+    town.later(days=12)
+    town.await_in_channel("Agreed: nobody objects.")
+
+    ruth.says("minutes 1")
+    minutes = ruth.presses("Read the minutes")
+    assert "Quorum: 8 of 15 members. It was met, with 14 present." in minutes
+    assert "Passed, with 12 for, 2 against and 0 abstained. The secretariat entered 2 ballots." in minutes
+    assert "Rejected by counted hands: 4 for, 7 against, 2 abstained." in minutes
+    assert "13 members were present. The quorum was 8." in minutes
+    assert "The balance is 1,420." in minutes
+    assert "In the room: Ana Ruiz, Ben Hall" in minutes
+    assert "Apologies: Paul King Guests: Jane Doe (City Bank)" in minutes
