@@ -36,6 +36,10 @@ class Entry:
         return f"p{self.person_id}" if self.person_id else f"#{self.organisation.id}"
 
     @property
+    def full_name(self) -> str:
+        return f"{self.name} ({self.organisation.name})" if self.person_id else self.name
+
+    @property
     def has_come(self) -> bool:
         return self.presence not in (None, Presence.ABSENT)
 
@@ -116,7 +120,7 @@ def _list_people(
         yield Entry(
             home.organisation,
             member.id,
-            f"{member.name}, {home.name}",
+            member.name,
             answers.get(member.id),
             mark.presence if mark else unmarked,
             mark is not None and (mark.has_left or home.has_left),

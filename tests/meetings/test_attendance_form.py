@@ -217,7 +217,7 @@ def test_a_coalition_corrects_people_and_organisations_afterwards(hall: HeldMeet
     hall.passes(days=12)
     hall.says("clerk", "note 1 draft")
     form = open_form(office, "correct-attendance 1", "clerk")
-    assert "Present because they have voted: Beni, Beni Aid." in read_view(form)
+    assert "Present because they have voted: Beni." in read_view(form)
 
     save(office, form, "Nora, Dede Aid", "Dede, Dede Aid", "Zeta Aid", "Alba, Alba Aid", name="clerk")
 

@@ -110,3 +110,22 @@ def test_a_secretary_enters_an_apology_and_guests_with_buttons(town: Town, platf
     shown = member.says("meeting 1")
     assert "Li Na" in shown
     assert "Jane" not in shown
+
+
+@pytest.mark.parametrize("platform", ["slack", "teams"])
+def test_a_secretary_unticks_a_leaver_and_corrects_the_list_afterwards(town: Town, platform: str) -> None:
+    clerk = town.member(platform, next(town.organisations))
+    sure(town.secretary, town.secretary.says(f"office {clerk.mail} as secretary"))
+    town.delegate("web", next(town.organisations)).says("attend 1 in")
+    sure(clerk, clerk.says("meeting 1 date in 20min"))
+    clerk.says("attendance 1 form")
+    assert "Marked as" in clerk.fills()
+
+    clerk.presses("Mark who is there")
+    assert "absent from now on" in clerk.fills(present="")
+    assert "absent from now on" not in clerk.presses("Was never here")
+
+    town.later(days=4)
+    assert "Correct attendance" in clerk.says("correct-attendance 1")
+    assert "Corrected" in clerk.fills(called="#7,#8")
+    assert "In the room (2)" in clerk.says("participants 1")

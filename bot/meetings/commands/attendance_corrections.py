@@ -120,7 +120,7 @@ def _save_ticks(ctx: Context, meeting: Meeting) -> list[Text]:
         if entries:
             follow_marks(ctx, meeting, list(dict.fromkeys(entry.organisation for entry in entries)), place)
             ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=place.value)
-            lines.append(describe_marks(ctx, [entry.name for entry in entries], place))
+            lines.append(describe_marks(ctx, [entry.full_name for entry in entries], place))
     return [*lines, *mark_guests(ctx, meeting, ticks.guests, how or Presence.IN)]
 
 

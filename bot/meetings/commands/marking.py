@@ -51,7 +51,7 @@ def mark_entries(
         )
     follow_changed_entry(ctx.tx, meeting.id)
     organisations = list(dict.fromkeys(entry.organisation for entry in entries))
-    lines = [describe_marks(ctx, [entry.name for entry in entries], how)]
+    lines = [describe_marks(ctx, [entry.full_name for entry in entries], how)]
     changed = follow_marks(ctx, meeting, organisations, how)
     names = _join_names(ctx, [organisation.name for organisation in changed])
     if changed and how is Presence.ABSENT:
@@ -77,7 +77,7 @@ def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequ
             for party in (party for party, people in attendees if entry.person_id in people):
                 mark_person_as_left(ctx.tx, party, session.id, entry.person_id, ctx.member.id)
         ctx.log("checked-out", Key.MEETING.of(meeting.id), organisation=organisation_id, session=session.id)
-    names = _join_names(ctx, [entry.name for entry in leavers])
+    names = _join_names(ctx, [entry.full_name for entry in leavers])
     return ctx.l10n.text("Marked as absent from now on: {names}.", names=names)
 
 

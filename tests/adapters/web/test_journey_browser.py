@@ -141,8 +141,7 @@ def hold_meeting(office: Week, sol: Secretary, people: list[WebPerson]) -> None:
     office.later(DAYS_AHEAD + 5.1 / 24)  # the clock begins at 09:00
     sol.open_tab("Meeting")
     sol.press("Mark who is there")
-    for organisation in ("Blue Ridge Relief", "Harbour Aid", "Otter Logistics"):
-        sol.tick(organisation)
+    sol.tick(", Otter Logistics")
     sol.press("Mark them", "Next item", "Next: Report of Training")
     sol.page.fill("#notes", NOTES)
     sol.press("Record a decision")
