@@ -51,6 +51,7 @@ from adapters.web.pages import (
     screen,
     sign_in,
     slack_install,
+    spreadsheets,
     update,
     vote,
     welcome,
@@ -68,7 +69,7 @@ PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
     poll, profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk,
-    agenda_editor, group_about, group_people, add_file,
+    agenda_editor, group_about, group_people, add_file, spreadsheets,
 )  # fmt: skip
 """The modules with `routes(site)`. The first route that matches a request gets it."""
 FOR_EVER = "public, max-age=31536000, immutable"

@@ -33,6 +33,7 @@ _LINK_NAMES = {
     "files/add/*": gettext_noop("Add a file"),
     "files/*": gettext_noop("Open the file"),
     "*.ics": gettext_noop("Add to calendar"),
+    "*.xlsx": gettext_noop("Download the list"),
     "*": gettext_noop("Open on the web"),
 }
 

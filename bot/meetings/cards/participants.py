@@ -129,4 +129,5 @@ def build_list_buttons(meeting: Meeting, l10n: Localizer) -> list[Button]:
         l10n.button("Enter an apology", "enter-apology", number, form=True),
         l10n.button("Add guests", "add-guests", number, form=True),
         l10n.button("Erase a guest", "erase-guests", number, form=True),
+        l10n.button("Download the list", "web", f"meetings/{number}/participants.xlsx"),
     ]

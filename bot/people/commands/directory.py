@@ -62,6 +62,7 @@ def list_people(ctx: Context) -> Reply:
         ctx.button("Add an organisation", "add organisation", form=True)
         if is_secretary and has_organisations(ctx.tx)
         else None,
+        ctx.button("Download the list", "web", "people.xlsx") if is_secretary and not words else None,
     )
 
 

@@ -97,4 +97,5 @@ def list_members(ctx: Context) -> Reply:
         *render_people(ctx.tx, people, ctx.l10n, with_address=is_secretary),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         offer_adding(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not words else None,
+        ctx.button("Download the list", "web", "people.xlsx") if is_secretary and not words else None,
     )

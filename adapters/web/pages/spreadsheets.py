@@ -1,0 +1,113 @@
+"""The list of members and a meeting's participants, as spreadsheets for the secretariat."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from functools import partial
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from adapters.chat.asgi import Refused
+from adapters.formats.spreadsheets.writer import write_xlsx
+from adapters.uploads.file_types import XLSX
+from adapters.web.downloads import attach_file
+from adapters.web.site import NoSuchPage, Site
+from adapters.web.visits import Visit
+from bot.facts.directory import find_entries
+from bot.facts.participants import Participant, list_participants
+from bot.phrases import Localizer
+from bot.ports import Transaction
+
+MEMBER_COLUMNS = ("name", "organisation", "class", "mail", "group", "role", "language")
+"""The columns that the import reads."""
+CLUB_COLUMNS = ("name", "mail", "group", "language")
+
+
+def routes(site: Site) -> list[Route]:
+    async def members(_request: HttpRequest, visit: Visit) -> Response:
+        _refuse_others(visit)
+        content = await site.store.read(partial(write_members, l10n=visit.l10n))
+        return attach_file(content, XLSX.media_type, "members.xlsx")
+
+    async def participants(request: HttpRequest, visit: Visit) -> Response:
+        _refuse_others(visit)
+        number = request.path_params["number"]
+        content = await site.store.read(partial(_write_participants, number=number, l10n=visit.l10n))
+        if content is None:
+            raise NoSuchPage
+        return attach_file(content, XLSX.media_type, f"participants-{number}.xlsx")
+
+    return [
+        Route("/people.xlsx", site.for_members(members)),
+        Route("/meetings/{number:int}/participants.xlsx", site.for_members(participants)),
+    ]
+
+
+def _refuse_others(visit: Visit) -> None:
+    if not visit.runs:
+        raise Refused(403, "only the secretariat downloads lists")
+
+
+def write_members(tx: Transaction, l10n: Localizer) -> bytes:
+    """One row for each person, and one for each organisation that has no people."""
+    groups = _name_groups(tx, l10n)
+    tx.delegations.read_all()
+    rows: list[dict[str, str]] = []
+    for entry, _ in find_entries(tx, "", by_address=False):
+        organisation = entry.organisation
+        home = (
+            {} if organisation.is_person else {"organisation": organisation.name, "class": organisation.kind}
+        )
+        delegations = [] if organisation.is_person else tx.delegations.of_organisation(organisation.id)
+        if not entry.people:
+            rows.append(home)
+        for person in entry.people:
+            ranks = (
+                one.rank.value for one in delegations if one.member_id == person.id and one.group_id is None
+            )
+            own = {"name": person.name, "mail": person.mail or "", "language": person.language}
+            rows.append({**home, **own, "group": "; ".join(groups[person.id]), "role": "; ".join(ranks)})
+    columns = CLUB_COLUMNS if tx.community.is_of_people else MEMBER_COLUMNS
+    return write_xlsx(columns, [[row.get(column, "") for column in columns] for row in rows])
+
+
+def _name_groups(tx: Transaction, l10n: Localizer) -> defaultdict[int, list[str]]:
+    """The names of each person's groups."""
+    names: defaultdict[int, list[str]] = defaultdict(list)
+    for group in tx.groups.all():
+        for member_id in {membership.member_id for membership in tx.memberships.of_group(group.id)}:
+            names[member_id].append(group.name_in(l10n.language))
+    return names
+
+
+def _write_participants(tx: Transaction, number: int, l10n: Localizer) -> bytes | None:
+    meeting = tx.meetings.get(number)
+    if meeting is None:
+        return None
+    header = {
+        "name": l10n.words("Name"),
+        "organisation": l10n.words("Organisation"),
+        "guest": l10n.words("Guest"),
+        "answer": l10n.words("Signed up"),
+        "presence": l10n.words("Attendance"),
+        "left": l10n.words("left early").capitalize(),
+    }
+    if tx.community.is_of_people:
+        del header["organisation"]
+    rows = (_describe_participant(one, l10n) for one in list_participants(tx, meeting))
+    return write_xlsx(list(header.values()), [[row[column] for column in header] for row in rows])
+
+
+def _describe_participant(participant: Participant, l10n: Localizer) -> dict[str, str]:
+    yes = l10n.name("choice", "yes").capitalize()
+    answer = l10n.name("attendance", participant.answer.value) if participant.answer else ""
+    return {
+        "name": participant.name or (l10n.words("a guest") if participant.is_guest else ""),
+        "organisation": participant.organisation,
+        "guest": yes if participant.is_guest else "",
+        "answer": answer,
+        "presence": l10n.name("presence", participant.presence.value) if participant.presence else "",
+        "left": yes if participant.has_left else "",
+    }
