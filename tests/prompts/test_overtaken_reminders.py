@@ -15,10 +15,11 @@ from bot.ports import Transaction
 from bot.prompts.kinds import REMINDERS, list_duties, render_afterwards, render_prompt
 from bot.views import Actions, Card, Element, Style, Text
 from tests.crowd.screens import read_view
+from tests.prompts.events import HAPPENS, World
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming
-from tests.prompts.test_kinds import HAPPENS, URL, WORDS, World
 from tests.rigs.chat_club import ChatClub
-from tests.rigs.office import Office, find_group
+from tests.rigs.office import WORDS, Office, find_group
+from tests.rigs.page_links import URL
 from tests.rigs.recorder import Sent
 
 pytestmark = pytest.mark.slow
