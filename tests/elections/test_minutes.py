@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.meetings.minutes import Part
-from bot.minutes.cards import parts as minutes_parts
 from bot.minutes.cards import persons as minutes_persons
 from bot.minutes.drafts import draft_content
-from bot.minutes.texts import Texts
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
 from bot.requests import Reply
-from bot.views import Card, Element
+from bot.views import Card
 from tests.elections.electing import Founded, Harbour
+from tests.elections.minuted import named, part
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS
 
@@ -22,26 +20,9 @@ pytestmark = pytest.mark.slow
 NAMES = {"a": "Aline", "b": "Bruno", "c": "Clara", "d": "Dario", "e": "Emil"}
 
 
-def part(harbour: Harbour) -> Card:
-    """The note's section about elections."""
-
-    def drafted(tx):  # type: ignore[no-untyped-def]
-        meeting = next(m for m in tx.meetings.all() if m.title == "soon")
-        return minutes_parts.render_minutes_part(
-            tx, meeting, Part.ELECTIONS, Texts(tx, meeting.id), WORDS("en")
-        )
-
-    return harbour.do(drafted)
-
-
 def draft(tx: Transaction) -> str:
     meeting = next(m for m in tx.meetings.all() if m.title == "soon")
     return draft_content(tx, meeting, None, [WORDS("en")]).to_json()
-
-
-def named(harbour: Harbour, body: tuple[Element, ...]) -> str:
-    shown = harbour.do(lambda tx: minutes_persons.name_persons(tx, body))
-    return read(Card("", shown, "en"))
 
 
 def renamed(harbour: Harbour) -> None:
