@@ -14,6 +14,7 @@ from functools import partial
 from io import BytesIO
 
 from adapters.formats.documents import Document, write_document
+from adapters.formats.spreadsheets.writer import write_xlsx
 from adapters.text.prose import find_addresses, parse_runs
 from adapters.uploads.file_types import PNG
 from adapters.web.pages.screen import draw_qr_code
@@ -88,6 +89,7 @@ LAZY_LIBRARIES = (
     Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_URL}")),
     Library("typst", "PDF files", partial(_write_document, "pdf")),
     Library("python-docx", "Word files", partial(_write_document, "docx")),
+    Library("xlsxwriter", "lists as Excel files", partial(write_xlsx, ("name",), ())),
     Library("icalendar", "calendar files", _write_calendar),
     Library("segno", "the QR code on the room's screen", partial(draw_qr_code, _URL)),
     Library("pillow", "members' pictures", _shrink_picture),

@@ -32,6 +32,7 @@ ENTRY_POINTS = {
     "python-docx": "docx.document.Document.save",
     "segno": "segno.make_qr",
     "typst": "typst.compile",
+    "xlsxwriter": "xlsxwriter.Workbook.close",
 }
 
 

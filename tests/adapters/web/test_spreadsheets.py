@@ -12,8 +12,8 @@ import pytest
 from adapters.formats.spreadsheets import read_spreadsheet
 from adapters.formats.spreadsheets.writer import write_xlsx
 from adapters.web.pages.spreadsheets import write_members
+from tests.adapters.web.desk_uploads import uploads
 from tests.adapters.web.rig import NUMBER, PAGE, Browser, Website, begins
-from tests.adapters.web.test_desk import uploads
 from tests.meetings.planning import HOUR
 from tests.rigs.club import Club
 from tests.rigs.office import WORDS
@@ -26,13 +26,15 @@ def read_rows(content: bytes) -> list[dict[str, str]]:
     return list(csv.DictReader(StringIO(text)))
 
 
-@pytest.mark.parametrize("name", ["=1+1", "+49 30", "-2", "@SUM(A1)", "007", "A & <b>", "_x0041_", "李娜"])
+@pytest.mark.parametrize(
+    "name", ["=1+1", "{=1}", "+49 30", "-2", "@SUM(A1)", "007", "A & <b>", "<r>&</r>", "_x0041_", "李娜"]
+)
 def test_a_name_stays_the_same_text(name: str) -> None:
     content = write_xlsx(("name", "mail"), [(name, "a\0b")])
 
     sheet = ZipFile(BytesIO(content)).read("xl/worksheets/sheet1.xml").decode()
     assert read_rows(content) == [{"name": name, "mail": "ab"}]
-    assert sheet.count("<c ") == sheet.count('t="inlineStr"') == 4
+    assert sheet.count("<c ") == sheet.count('t="s"') == 4
 
 
 def test_the_participants_have_their_answers_and_attendance(site: Website, secretary: Browser) -> None:
