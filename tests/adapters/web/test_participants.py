@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.adapters.web.rig import NUMBER, PAGE, SECRETARY, Website
+from tests.adapters.web.rig import NUMBER, PAGE, SECRETARY, Website, begins
 
 
 def test_a_secretary_adds_guests_and_apologies_and_visitors_get_only_their_numbers(site: Website) -> None:
@@ -22,3 +22,9 @@ def test_a_secretary_adds_guests_and_apologies_and_visitors_get_only_their_numbe
     assert "Apologies 1" in visitor.text
     for name in ("Jane", "Li Na", "Ana Reyes"):
         assert name not in visitor.html
+
+
+def test_a_running_meeting_still_shows_how_many_have_signed_up(site: Website) -> None:
+    begins(site)
+
+    assert "Signed up 6 of 10 organisations" in site.member("Omar Haddad").get(PAGE).text
