@@ -55,7 +55,17 @@ _HOW_SHOWN = frozenset(
 """Fields without content. Leaving them out keeps the hashes of minutes, and older versions can read each
 answer."""
 _IF_SET = frozenset(
-    {"file_ids", "folded", "guest_id", "is_heading", "is_question", "is_row", "others", "picture"}
+    {
+        "file_ids",
+        "folded",
+        "guest_id",
+        "is_heading",
+        "is_question",
+        "is_row",
+        "others",
+        "picture",
+        "stays_open",
+    }
 )
 """Fields that are only written if they are set, for the same reasons."""
 _PLAIN = frozenset({str, int, bool, NoneType})

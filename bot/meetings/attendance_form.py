@@ -181,7 +181,7 @@ class AttendanceForm:
     ) -> Several:
         options = tuple((entry.key, label_entry(entry, self.ctx.l10n)) for entry in entries)
         values = tuple(entry.key for entry in entries if entry in ticked)
-        return Several(name, label, options, values, hint, optional=True)
+        return Several(name, label, options, values, hint, optional=True, stays_open=True)
 
     def _build_guests(self, guests: Sequence[Guest], *, ticks_awaited: bool) -> Iterator[Input]:
         l10n = self.ctx.l10n

@@ -28,3 +28,15 @@ def test_a_running_meeting_still_shows_how_many_have_signed_up(site: Website) ->
     begins(site)
 
     assert "Signed up 6 of 10 organisations" in site.member("Omar Haddad").get(PAGE).text
+
+
+def test_the_form_for_attendance_folds_no_ticked_name(site: Website) -> None:
+    secretary = site.member(SECRETARY)
+    names = site.run(lambda tx: [person.name for person in tx.people.list_all_confirmed()])
+    secretary.press(secretary.says(f"enter-sign-up {NUMBER} {', '.join(names)}"), "Sign them up")
+    begins(site)
+
+    form = secretary.press(secretary.get(PAGE), "Mark who is there")
+
+    assert form.html.count(" checked>") > 8
+    assert "Look through all" not in form.html
