@@ -86,6 +86,13 @@ def test_the_choice_for_an_unclear_name_keeps_the_other_names(club: Makers) -> N
     assert club.chats("Sam", question.buttons[0]).title == "Apologies: Ana, Paul King, Ben"
 
 
+def test_names_can_be_joined_by_and(club: Makers) -> None:
+    club.members("Paul King", "Paul Roe", "Salt and Pepper")
+    question = club.chats("Sam", "enter-apology 1 Salt and Pepper, Paul and Ben & Ana")
+
+    assert club.chats("Sam", question.buttons[0]).title == "Apologies: Salt and Pepper, Paul King, Ben, Ana"
+
+
 def test_the_last_word_says_how_people_come_also_after_a_choice(club: Makers) -> None:
     club.members("Paul King", "Paul Roe")
     question = club.chats("Sam", "enter-sign-up 1 Ana, Paul online")
