@@ -9,7 +9,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import find_latest_decent
 from bot.domain.prompts.prompts import LAST_DAY
-from bot.domain.votes.consensus import SETTLING, ConsensusCall
+from bot.domain.votes.consensus import ConsensusCall
 from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
@@ -51,19 +51,23 @@ def plan_call(tx: Transaction, vote: Vote) -> ConsensusCall:
 def ask_objectors(
     tx: Transaction, vote: Vote, objections: Collection[Step], version: int, by: int
 ) -> set[int]:
-    """Asks whether this version of the minutes settles these objections, and returns who is asked."""
-    if not objections:
-        return set()
-    first_number = len(tx.vote_history.steps(vote.id)) + 1
-    asked: set[int] = set()
-    for number, objection in enumerate(objections, first_number):
+    """Asks whether this version of the minutes settles these objections, and returns who is asked.
+
+    It also repeats each earlier question that was never delivered.
+    """
+    for objection in objections:
         tx.vote_history.add_step(vote.id, StepKind.ANSWERED, by, objection.unit)
         tx.log.append("objection-answered", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
-        readers = facts.list_objectors(tx, vote, objection)
-        key = join_key(ObjectorAsked.name, vote.id, number)
-        ObjectorAsked(vote.id, number, version).send(tx, readers, key=key, deadline=tx.now + SETTLING)
+    undelivered = [answer for answer in facts.find_call(tx, vote).awaited if answer.delivered_at is None]
+    asked: set[int] = set()
+    for answer in undelivered:
+        readers = facts.list_objectors(tx, vote, answer.objection)
+        key = join_key(ObjectorAsked.name, vote.id, answer.step_number, version)
+        question = ObjectorAsked(vote.id, answer.step_number, version)
+        question.send(tx, readers, key=key, deadline=answer.holds_until)
         asked |= readers
-    plan_call(tx, vote)
+    if objections:
+        plan_call(tx, vote)
     return asked
 
 

@@ -292,6 +292,20 @@ def test_an_email_counts_as_a_delivery(club: ReviewingClub) -> None:
     assert [one.reason for one in club.call.lapsed] == ["I was late"]
 
 
+def test_later_corrections_repeat_a_question_that_was_never_delivered(club: ReviewingClub) -> None:
+    club.does("Jo", "object 1 I was late")
+    club.answer_objections("Jo")
+    club.wait(days=1)
+    club.connect_mail()
+    club.do(lambda tx: tx.mailboxes.confirm(tx.people.find_by_name("Jo")[0].id, "jo@example.org"))
+
+    club.does("Sam", "change-meeting 1 chair Kim")
+    club.does("Sam", "note 1 draft")
+    club.wait(days=6)
+
+    assert "I was late" in [one.reason for one in club.call.lapsed]
+
+
 def test_after_an_outage_the_objector_has_time_to_object_again(club: ReviewingClub) -> None:
     club.answer_objections("Lee")
 
