@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import datetime
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.attendance import list_departed, list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import organisation_unit
+from bot.domain.meetings.sessions import Session
+from bot.domain.people.delegations import organisation_unit, read_unit_id
 from bot.domain.votes.history import StepKind
-from bot.domain.votes.votes import Vote
+from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.hall import find_room_session, list_in_room
+from bot.facts.meetings import list_votes_held
 from bot.ports import Transaction
 
 
@@ -45,6 +48,25 @@ class EntryLimit:
 def count_entered(tx: Transaction, vote: Vote) -> int:
     """How many ballots were entered in the room and not replaced by their members."""
     return tx.ballots.count_recorded(vote.id) if vote.rule.entered_in_room else 0
+
+
+def find_entered_votes(tx: Transaction, meeting: Meeting, session: Session | None = None) -> dict[int, int]:
+    """The vote in which a ballot was entered for each organisation, during a session or the whole meeting."""
+    held = (vote for vote in list_votes_held(tx, meeting) if vote.state is not VoteState.VOID)
+    return {
+        read_unit_id(ballot.unit): vote.id
+        for vote in held
+        if vote.rule.entered_in_room
+        for ballot in tx.ballots.current_ballots(vote.id)
+        if ballot.is_recorded
+        and (session is None or session == _find_session_at(tx, meeting, ballot.cast_at))
+    }
+
+
+def _find_session_at(tx: Transaction, meeting: Meeting, at: datetime) -> Session | None:
+    """The last session that had begun, because a meeting may run over."""
+    begun = [session for session in tx.sessions.of_meeting(meeting.id) if session.has_begun(at)]
+    return begun[-1] if begun else None
 
 
 def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id: int) -> EntryLimit:

@@ -387,3 +387,22 @@ def test_the_manuals_steps_for_an_election_on_paper(club: Makers, has_opened: bo
     assert "Ana" in club.holders().values()
     assert club.do(list_open_votes) == []
     assert "by secret ballot on paper" in read_minutes(club)
+
+
+def test_a_member_whose_entered_ballot_counts_cannot_be_called_absent(club: Makers) -> None:
+    ask_room(club, FIVE)
+    club.does("Sam", "ballot 1 Maud yes")
+
+    assert "Was never here" not in club.does("Sam", "attendance 1 Maud absent")
+    club.does("Sam", "meeting close")
+    for line in ("attendance 1 Maud absent", "correct-attendance 1 Maud absent"):
+        club.later(hours=2)
+        assert "A ballot was entered for Maud in vote 1" in refuse(club, line)
+
+
+def test_a_mistaken_mark_can_go_once_the_vote_is_cancelled(club: Makers) -> None:
+    ask_room(club, FIVE)
+    club.does("Sam", "ballot 1 Maud yes")
+    club.does("Sam", "void 1 Maud was not here")
+
+    assert "Was never here" in club.does("Sam", "attendance 1 Maud absent")

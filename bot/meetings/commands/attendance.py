@@ -17,6 +17,7 @@ from bot.domain.meetings.sessions import Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
+from bot.facts.entered_ballots import find_entered_votes
 from bot.facts.meetings import find_current_meeting, find_session_number
 from bot.facts.roll_call import Entry, list_entries
 from bot.meetings.attendance_form import (
@@ -137,7 +138,8 @@ def _explain_leaving(
 ) -> Iterator[Text | Button]:
     """Offers to remove the leavers altogether, except those whose vote shows that they were there."""
     yield ctx.l10n.text("Those who have left do not count for the quorum. The minutes list them as present.")
-    mistaken = [entry for entry in leavers if not entry.has_voted]
+    entered = find_entered_votes(ctx.tx, meeting, session)
+    mistaken = [entry for entry in leavers if not (entry.has_voted or entry.organisation.id in entered)]
     if 0 < len(mistaken) <= MOST_IN_FORM:
         label = ctx.l10n.words("Were never here") if mistaken[1:] else ctx.l10n.words("Was never here")
         values = {**write_ticks(mistaken), HOW: Presence.ABSENT.value, _NEVER: "yes"}

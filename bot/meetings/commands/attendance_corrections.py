@@ -30,7 +30,7 @@ from bot.meetings.attendance_form import (
     read_ticks,
 )
 from bot.meetings.commands.attendance import list_begun_sessions
-from bot.meetings.commands.marking import describe_marks, follow_marks, mark_guests
+from bot.meetings.commands.marking import describe_marks, follow_marks, mark_guests, refuse_entered
 from bot.minutes.commands.minutes import MEETING, find_minuted_meeting
 from bot.minutes.commands.saving import open_editing, require_editable
 from bot.phrases import gettext_noop
@@ -129,6 +129,7 @@ class _Correction:
 
     def __init__(self, ctx: Context, meeting: Meeting) -> None:
         self._ctx = ctx
+        self._meeting = meeting
         self._parties = read_parties(ctx.tx, meeting)
         self._places = find_places(self._parties)
         self._homes = {member_id: home for member_id, home, _ in ctx.tx.days.list_people(meeting.id)}
@@ -155,6 +156,8 @@ class _Correction:
             if home is None:
                 raise Refusal("{person} was not a member on that day.", person=name)
             listed_for.append(home)
+        if place is Presence.ABSENT:
+            refuse_entered(self._ctx, self._meeting, listed_for)
         for organisation_id in listed_for:
             self._move_within(organisation_id, person_id, place)
             self._places[organisation_id][person_id] = place

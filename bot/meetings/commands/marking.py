@@ -12,6 +12,8 @@ from bot.domain.meetings.guests import Guest
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import EARLY, Session
 from bot.domain.people.organisations import Organisation
+from bot.domain.refusal import Refusal
+from bot.facts.entered_ballots import find_entered_votes
 from bot.facts.hall import list_marks_with_voters
 from bot.facts.meetings import list_attendees
 from bot.facts.minutes import is_being_written
@@ -33,10 +35,12 @@ def mark_entries(
     ctx: Context, meeting: Meeting, session: Session, entries: Sequence[Entry], how: Presence
 ) -> list[Text]:
     """Marks organisations and people, and returns what has happened."""
-    parties = read_parties(ctx.tx, meeting) if how is Presence.ABSENT else {}
-    for entry in sorted(
-        entries, key=lambda one: one.person_id is not None
-    ):  # a roll-call replaces the others
+    parties = {}
+    if how is Presence.ABSENT:
+        refuse_entered(ctx, meeting, [entry.organisation.id for entry in entries], session)
+        parties = read_parties(ctx.tx, meeting)
+    # Organisations come first, because a roll-call replaces the marks of people.
+    for entry in sorted(entries, key=lambda one: one.person_id is not None):
         organisation_id = entry.organisation.id
         party = parties.get(organisation_id)
         is_alone = party is not None and party.only_person == entry.person_id
@@ -62,6 +66,21 @@ def mark_entries(
     for vote in list_open_votes(ctx.tx):
         lines += render_latecomers(ctx.tx, vote, present, ctx.l10n)
     return lines
+
+
+def refuse_entered(
+    ctx: Context, meeting: Meeting, absent_ids: Sequence[int], session: Session | None = None
+) -> None:
+    """Refuses to call a member absent whose entered ballot counts."""
+    votes = find_entered_votes(ctx.tx, meeting, session)
+    for organisation_id in absent_ids:
+        if organisation_id in votes:
+            raise Refusal(
+                "A ballot was entered for {person} in vote {number}, so they count as present.",
+                person=ctx.tx.organisations.get(organisation_id).name,
+                number=votes[organisation_id],
+                remedy="If that was a mistake, cancel the vote first.",
+            )
 
 
 def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequence[Entry]) -> Text:
