@@ -80,6 +80,7 @@ def test_hands_are_counted_like_a_vote_of_the_room(club: Makers, hands: str, box
 
     assert f"{outcome}: {TOUR}" in answer
     assert ("It needed two thirds." in answer) is bool(box)
+    assert read_minutes(club).count("It needed two thirds.") == (2 if box else 0)
     assert "without a vote" not in answer
 
 
@@ -174,7 +175,7 @@ def test_without_rules_for_the_room_the_usual_motion_or_a_simple_majority_applie
 def test_too_few_hands_of_those_present_decide_nothing(club: Makers) -> None:
     mark(club)
     question = record(club, "Sam", "2/0/0")
-    assert "The quorum was 3 hands." in read_reply(question)
+    assert "At least 3 hands were needed in all." in read_reply(question)
     assert list_recorded(club) == []
 
     assert f"Not decided: {TOUR}" in read_reply(club.agrees("Sam", question))

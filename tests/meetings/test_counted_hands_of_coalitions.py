@@ -25,7 +25,7 @@ def test_a_coalition_counts_organisations_against_those_that_signed_up(office: O
     answer = read_reply(record(office, "chair", "2/1/0"))
 
     assert f"Passed: {TOUR}" in answer
-    assert "3 organisations were present. The quorum was 3 hands." in answer
+    assert "3 organisations were present. At least 3 hands were needed in all." in answer
     assert "Not endorsed." in answer
 
 

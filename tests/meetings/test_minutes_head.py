@@ -143,6 +143,7 @@ def test_the_quorum_is_that_of_the_day(evening: Evening, names: tuple[str, ...],
     [
         (("Ben", "Jo", "Kim"), (), "It was met, with 4 present. This is a draft."),
         (("Ben", "Jo"), (), "It was met, with 3 present. After some had left early, only 2 were present."),
+        (("Ben", "Jo"), ("Kim",), "It was met, with 3 present at the same time. This is a draft."),
         (("Ben",), ("Jo",), "After some had left early, only 2 were present."),
     ],
 )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.meetings.decisions import Entry
-from bot.domain.meetings.hands import HandCount, Headcount
+from bot.domain.meetings.hands import HandCount, Headcount, RaisedHands
 from bot.domain.votes.votes import Result
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -48,13 +48,14 @@ def say_result(decision: Entry, l10n: Localizer) -> Spans:
     if decision.count is None:
         return (outcome,) if outcome else l10n.say("Agreed in the room")
     hands = decision.count.hands
-    return l10n.say(
+    result = l10n.say(
         "{outcome} by counted hands: {yes} for, {no} against, {abstain} abstained.",
         outcome=Strong(outcome),
         yes=hands.yes,
         no=hands.no,
         abstain=hands.abstain,
     )
+    return join_sentences(result, _say_majority(hands, l10n))
 
 
 def say_numbers(tx: Transaction, decision: Entry, l10n: Localizer) -> Spans:
@@ -78,11 +79,17 @@ def say_hands(count: HandCount, l10n: Localizer) -> Spans:
         no=hands.no,
         abstain=hands.abstain,
     )
-    return join_sentences(numbers, l10n.say("It needed two thirds.") if hands.needs_two_thirds else ())
+    return join_sentences(numbers, _say_majority(hands, l10n))
+
+
+def _say_majority(hands: RaisedHands, l10n: Localizer) -> Spans:
+    return l10n.say("It needed two thirds.") if hands.needs_two_thirds else ()
 
 
 def say_needed(needed: int, l10n: Localizer) -> Spans:
-    return l10n.count("The quorum was {count} hand.", "The quorum was {count} hands.", needed)
+    return l10n.count(
+        "At least {count} hand was needed in all.", "At least {count} hands were needed in all.", needed
+    )
 
 
 def say_headcount(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:

@@ -37,9 +37,7 @@ def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> 
         return l10n.count(
             "It was not met, with {count} present.", "It was not met, with {count} present.", session.present
         )
-    met = l10n.count(
-        "It was met, with {count} present.", "It was met, with {count} present.", session.together
-    )
+    met = _say_met(session, l10n)
     lost = l10n.count(
         "After some had left early, only {count} was present.",
         "After some had left early, only {count} were present.",
@@ -47,6 +45,19 @@ def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> 
     )
     return join_sentences(
         met if session.together >= needed else (), lost if session.remaining < needed else ()
+    )
+
+
+def _say_met(session: SessionCount, l10n: Localizer) -> Spans:
+    """Fewer than all who took part were there together if some left before others came."""
+    if session.together < session.present:
+        return l10n.count(
+            "It was met, with {count} present at the same time.",
+            "It was met, with {count} present at the same time.",
+            session.together,
+        )
+    return l10n.count(
+        "It was met, with {count} present.", "It was met, with {count} present.", session.together
     )
 
 
