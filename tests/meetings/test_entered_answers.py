@@ -10,6 +10,7 @@ import pytest
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.facts.corrections import list_differences
+from bot.views import Several
 from tests.meetings.noting import HeldMeeting, read, read_answer, read_edition
 from tests.rigs.makers import Makers
 from tests.rigs.office import Office, add_delegate, add_person, as_form
@@ -106,6 +107,18 @@ def test_somebody_who_is_present_gets_no_apology(club: Makers) -> None:
 
     assert "Marked as present: Ana" in club.says("Sam", "enter-apology 1 Ben, Ana")
     assert not list_notices(club)
+
+
+def test_the_form_for_an_apology_offers_nobody_who_is_present(club: Makers) -> None:
+    club.now = club.meeting.starts_at
+    club.does("Sam", "attendance 1 Ana in")
+
+    form = as_form(club.presses("Sam", club.chats("Sam", "participants 1"), "Enter an apology"))
+
+    (boxes,) = form.inputs
+    assert isinstance(boxes, Several)
+    assert "Ben" in dict(boxes.options).values()
+    assert "Ana" not in dict(boxes.options).values()
 
 
 def test_an_apology_never_signs_an_organisation_off(office: Office, meeting: Meeting) -> None:

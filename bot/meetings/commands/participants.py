@@ -26,6 +26,7 @@ from bot.meetings.meeting_choice import (
     MEETING,
     find_coming_meeting,
     find_held_meeting,
+    find_meeting,
     find_meeting_or_next,
 )
 from bot.meetings.sign_up_reminders import AnswerEntered
@@ -74,6 +75,20 @@ def _list_people(ctx: Context) -> list[tuple[str, str]]:
         home = organisations[expect(person.organisation_id)]
         options.append((f"#{person.id}", person.name if home.is_person else f"{person.name} ({home.name})"))
     return options
+
+
+def _list_missing_people(ctx: Context) -> list[tuple[str, str]]:
+    """The members of the meeting's day who have not come."""
+    if not (ctx.text("meeting") and ctx.is_allowed(Action.ADMINISTER)):
+        return _list_people(ctx)
+    meeting = find_meeting(ctx)
+    member_ids = {member_id for member_id, home, _ in ctx.tx.days.list_people(meeting.id) if home}
+    missing = {f"#{member_id}" for member_id in member_ids - _list_present_ids(ctx, meeting)}
+    return [(key, name) for key, name in _list_people(ctx) if key in missing]
+
+
+def _list_present_ids(ctx: Context, meeting: Meeting) -> set[int | None]:
+    return {row.member_id for row in list_participants(ctx.tx, meeting) if row.has_come}
 
 
 _PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, several=True)
@@ -138,7 +153,7 @@ def require_open_list(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Enter the apologies of people who cannot come",
     example="enter-apology 1 Ana Reyes",
-    params=(replace(ANY_MEETING, key=True), _PEOPLE),
+    params=(replace(ANY_MEETING, key=True), replace(_PEOPLE, options=_list_missing_people)),
     title="Enter an apology",
     submit="Save the apology",
     requires=require_open_list,
@@ -146,7 +161,7 @@ def require_open_list(ctx: Context) -> None:
 def enter_apology(ctx: Context) -> Reply:
     meeting = find_held_meeting(ctx)
     people = _read_people(ctx)
-    present = {row.member_id for row in list_participants(ctx.tx, meeting) if row.has_come}
+    present = _list_present_ids(ctx, meeting)
     if attending := [person for person in people if person.id in present]:
         raise Refusal(
             "Marked as present: {names}.",
