@@ -342,7 +342,7 @@ def test_an_unknown_meeting_leads_to_the_form_with_the_office(club: Makers) -> N
     assert [field.value for field in form.inputs] == ["Auditor", "1", str(club.meeting.id)]
 
 
-def test_the_minutes_count_the_votes_of_each_candidate_also_after_one_stage(club: Makers) -> None:
+def test_the_minutes_name_the_winner_and_the_turnout_and_the_vote_has_the_count(club: Makers) -> None:
     meeting = club.meeting
     election = club.call("Treasurer", "Ana", "Ben", when=meeting.id)
     club.go_to(meeting.starts_at)
@@ -351,7 +351,11 @@ def test_the_minutes_count_the_votes_of_each_candidate_also_after_one_stage(club
 
     club.go_to(meeting.ends_at + timedelta(days=1))
 
-    assert re.search(r"Ana ?\(4\) · .*Ben ?\(2\)", club.reads("Sam", f"read-minutes {meeting.id}"))
+    minutes = club.reads("Sam", f"read-minutes {meeting.id}")
+    (vote,) = club.votes(election)
+    assert re.search(r"Elected\W+Ana", minutes)
+    assert "6 of 6 voted" in minutes
+    assert re.search(r"Ana\D*4\b.*Ben\D*2\b", club.reads("Sam", f"result {vote.id}"))
 
 
 def test_the_call_for_candidates_does_not_ask_a_candidate_to_stand(club: Makers) -> None:

@@ -50,7 +50,9 @@ def test_outcomes_are_under_their_item_and_at_the_top_with_its_number(fuel: Held
     ):
         assert f"\n{number} | {row}" in top
     assert item.startswith("Vote 1: Buy together?\nPassed, with 2 for, 1 against and 0 abstained.")
-    assert "Decision: We ring Paul on 555 0100.\nAction: Send the list — Beni (Beni Aid), by 1 Dec" in item
+    decision = "Decision: We ring Paul on 555 0100."
+    action = "Action: Send the list — Beni (Beni Aid), by 1 Dec"
+    assert f"{decision}\n3 organisations were present.\n{action}" in item
     assert "Roads" not in minutes.partition("Items that were not reached")[0]
     assert "Other votes" not in minutes
 
