@@ -41,6 +41,8 @@ pytestmark = pytest.mark.slow
 
 READERS = (MEMBER, LEAD, SECRETARY, GUEST)
 DOUBLED = re.compile(rf"({'|'.join(NAMES)}).*\1")
+CHAIR = re.compile(r"(Chair|Presidencia|Présidence)\W+[^.]+\.")
+"""In the head of the minutes. One person may chair a meeting and take its minutes."""
 NO_PAGE = re.compile(
     r"/(static|api|demo|slack|chat/events)\b|\.(pdf|docx|zip|json|ics|py|csv)$|press=|my-data\."
 )
@@ -57,8 +59,12 @@ def club(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[LivelyClub]
 
 
 def list_faults(lines: Mapping[str, str]) -> list[str]:
-    patterns = (OF_ORGANISATIONS, OF_MANDATES, OF_WAITING, DOUBLED)
-    return [f"{line} <- {where}" for line, where in lines.items() if any(p.search(line) for p in patterns)]
+    patterns = (OF_ORGANISATIONS, OF_MANDATES, OF_WAITING)
+    return [
+        f"{line} <- {where}"
+        for line, where in lines.items()
+        if any(pattern.search(line) for pattern in patterns) or DOUBLED.search(CHAIR.sub("", line))
+    ]
 
 
 def try_every_command(club: LivelyClub, language: str, readers: Iterable[str] = READERS) -> None:
@@ -146,7 +152,9 @@ def test_a_new_club_is_quiet_and_reads_of_nothing_that_it_does_not_use(tmp_path:
         if OF_UNUSED.search(line) or (OF_PROCEDURE.search(line) and not FOR_CHECKING.search(where))
     ]
     assert not faults, "\n".join(faults)
-    assert WEEKS < len(to_secretary) <= 1.75 * WEEKS, to_secretary
+    reminder_count = to_secretary.count("The members’ meeting is tomorrow")
+    assert reminder_count == 3
+    assert WEEKS < len(to_secretary) - reminder_count <= 1.75 * WEEKS, to_secretary
     assert not [title for title in to_secretary if title.endswith(("are ready", "are published"))]
     assert len([number for number in published if number]) == 2
 
