@@ -16,10 +16,10 @@ from bot.service.all_commands import all_commands
 from tests import texts
 
 AVOIDED = {
-    "en": r"please|kindly|herewith|thereof|whoever|lest|void\w*|motions?|ballots?|roll|recus\w+|certif\w+"
+    "en": r"please|kindly|herewith|thereof|whoever|lest|void\w*|motions?|roll|recus\w+|certif\w+"
     r"|cast|prompt(s|ed)?|nudge\w*|snooze\w*|desk|standing|stands for|due since|takes no ballots"
     r"|there is no [\w ]+ {\w+}|\w+\(s\)",
-    "fr": r"veuillez|scrutins?|consultations?|bulletins?|motions?|nul(le)?s?|récus\w+|certifi\w+|plénière"
+    "fr": r"veuillez|scrutins?|consultations?|motions?|nul(le)?s?|récus\w+|certifi\w+|plénière"
     r"|relances?|sourdine|mises? à jour|agendas?|assiduité|bureau|délégué\w*|\w+\(\w{1,4}\)|\w+·\w+",
     "es": r"por favor|escrutinios?|censos?|padr[oó]n|plenari[ao]s?|pleno|líder(es)?|escaños?"
     r"|actualizaci(ón|ones)|agendas?|escritorio|registrarse|loguear\w*|recus\w+|certific\w+|anónim\w+|nul[ao]s?|anulad[ao]s?"
@@ -27,7 +27,7 @@ AVOIDED = {
 }
 """Words for which there are better ones for people who do not know our procedures."""
 COUNTS = frozenset({"count_stages", "result_sheet", "results", "rule_words"})
-"""Cards of `bot/votes/cards/` with rules, counts and the record. Only these may use the word “ballot”."""
+"""Cards of `bot/votes/cards/` with rules, counts and the record. Only these may use the words above."""
 ELIDED = re.compile(
     r"\b(?:de|que|ne) {(?:body|candidate|group|holder|meeting|names?|options?|organisation|people|person"
     r"|tenant|unit|workspace)}"

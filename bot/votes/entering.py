@@ -42,7 +42,7 @@ def check_entry(ctx: Context, vote: Vote, unit: Unit) -> None:
     """The caller holds the vote's lock, so that two entries cannot both take the last place."""
     limit = require_entry_limit(ctx, vote)
     if unit.id in limit.secretaries:
-        raise Refusal("A secretary who enters ballots must cast their own.")
+        raise Refusal("A secretary who enters ballots must submit their own.")
     if unit.id not in limit.present:
         raise Refusal(
             "{person} is not marked as present.",

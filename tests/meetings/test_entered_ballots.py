@@ -144,7 +144,7 @@ def test_two_secretaries_share_one_limit(club: Makers) -> None:
     club.does("Sam", "ballot 1 Maud yes")
 
     assert LIMIT in refuse(club, "ballot 1 Noor yes", "Ana")
-    assert "must cast their own" in refuse(club, "ballot 1 Sam yes", "Ana")
+    assert "must submit their own" in refuse(club, "ballot 1 Sam yes", "Ana")
     club.does("Sam", "ballot 1 Noor yes")
 
 
@@ -201,7 +201,7 @@ def test_she_cannot_change_entered_ballots_once_too_many_have_left(club: Makers)
     ("line", "answer"),
     [
         ("ballot 1 Eli yes", "Eli is not marked as present"),
-        ("ballot 1 Sam yes", "must cast their own"),
+        ("ballot 1 Sam yes", "must submit their own"),
         ("ballot 1 Ana no", "Ana has already voted"),
         ("ballot 1 Maud perhaps", "is not one of the options"),
     ],

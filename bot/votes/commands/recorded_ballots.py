@@ -161,7 +161,7 @@ def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
     if list_reached(ctx.tx, BallotEntered, voters, mails=ctx.mails):
         return ctx.l10n.text("{person} gets a message, and can replace this ballot.", person=unit.name)
     return ctx.l10n.text(
-        "I cannot reach {person}. Please say aloud what you have entered.", Style.NOTICE, person=unit.name
+        "I cannot reach {person}. Say aloud what you have entered.", Style.NOTICE, person=unit.name
     )
 
 
