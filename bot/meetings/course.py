@@ -57,7 +57,9 @@ def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Te
 def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
     """Offers to cancel the item's motion, because the room has dealt with it in another way."""
     item = ctx.tx.agenda.get(decision.item_id) if decision.item_id else None
-    for vote in list_unused_motions(ctx.tx, item) if item else ():
+    if item is None:
+        return
+    for vote in list_unused_motions(ctx.tx, item):
         if may_see(ctx.tx, ctx.actor, vote) and may_open(ctx.actor, vote):
             reason = ctx.l10n.words("Replaced by decision {number}.", number=decision.reference)
             yield ctx.l10n.text(
