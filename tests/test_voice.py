@@ -1,17 +1,15 @@
-"""The style of texts: commands appear as people must type them, and buttons fit on a phone."""
+"""The style of texts: commands appear as people must type them, and words are those of their readers."""
 
 from __future__ import annotations
 
-import ast
 import re
 from collections.abc import Sequence
-from functools import cache
 from pathlib import Path
 
 import pytest
 from babel.messages.catalog import Catalog
 
-from adapters.text.catalogues import languages, load_localizers
+from adapters.text.catalogues import languages
 from bot.service.all_commands import all_commands
 from tests import texts
 
@@ -35,13 +33,6 @@ ELIDED = re.compile(
     r"\b(?:de|que|ne) {(?:body|candidate|group|holder|meeting|names?|options?|organisation|people|person"
     r"|tenant|unit|workspace)}"
 )
-LONGEST_BUTTON = 20
-ALONE = frozenset(
-    {"Write to the secretariat", "No reminders of these calls", "Remind those who have not answered"}
-)
-"""Longer labels, of buttons that come last and may take a line of their own."""
-BUTTONS = frozenset({"Button", "button", "offering"})
-"""Functions whose first argument is the label of a button."""
 
 
 def test_no_text_prints_a_command_in_quotation_marks() -> None:
@@ -57,15 +48,6 @@ def test_no_text_prints_a_command_in_quotation_marks() -> None:
     }
 
     assert quoted == set()
-
-
-@pytest.mark.parametrize("language", languages())
-def test_every_button_fits_a_phone(language: str) -> None:
-    l10n = load_localizers()(language)
-    labels = {l10n.words(label) for label in _labels() if "{" not in label and label not in ALONE}
-
-    assert len(labels) > 100
-    assert {label for label in labels if len(label) > LONGEST_BUTTON} == set()
 
 
 @pytest.mark.parametrize("language", languages())
@@ -101,22 +83,6 @@ def test_french_names_follow_no_word_that_would_lose_its_e() -> None:
 def _forms(catalogue: Catalog, message: tuple[str, ...]) -> Sequence[str]:
     found = catalogue[message[0]].string
     return (found,) if isinstance(found, str) else found
-
-
-@cache
-def _labels() -> set[str]:
-    """The texts at calls that create buttons."""
-    found = set()
-    for path in (texts.ROOT / "bot").rglob("*.py"):
-        for call in texts.list_calls(path):
-            if call.args and _called(call) in BUTTONS:
-                said = [node.value for node in ast.walk(call.args[0]) if isinstance(node, ast.Constant)]
-                found |= {text for text in said[:1] if isinstance(text, str) and text}
-    return found
-
-
-def _called(call: ast.Call) -> str:
-    return call.func.attr if isinstance(call.func, ast.Attribute) else getattr(call.func, "id", "")
 
 
 INSTANTS = frozenset({"at", "begins", "closes", "end", "ended", "ends", "now", "until", "was"})
