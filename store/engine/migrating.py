@@ -22,7 +22,7 @@ from store.schema import metadata
 
 BASELINE = "0020"
 """The schema of Plenary 0.1.0; the first migration creates all of it."""
-HEAD = "0089"
+HEAD = "0090"
 """The newest migration; a test compares it with the folder."""
 REVISIONS = Table(
     "alembic_version",
