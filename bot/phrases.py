@@ -49,9 +49,10 @@ class Catalogue(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """The English text of a button, with its command and the values that it always has."""
+    """The text of a button, with its command and the values that it always has."""
 
     text: str
+    """English for today's buttons. The label of a released version is in any language."""
     command: str
     values: Mapping[str, str]
 
@@ -75,6 +76,8 @@ class Localizer:
     place: Callable[[str], str] = name_zone
     """names the place of an IANA zone: “Rome”"""
     list_labels: Callable[[], Sequence[Label]] = tuple
+    list_released_labels: Callable[[], Sequence[Label]] = tuple
+    """the labels of released versions in all languages, which people may still type"""
     for_people: Localizer | None = None
     """the same language for a community of people, in which no sentence speaks of organisations"""
 

@@ -54,7 +54,8 @@ def load_localizers() -> Localizers:
             partial(times.format_near_day, language=language),
             read_markdown,
             partial(times.name_place, language=language),
-            _read_labels,
+            partial(_read_labels, "labels.tsv"),
+            partial(_read_labels, "released_labels.tsv"),
         )
         reworded = Texts(plural_rule, translations + _read_people_wording(language))
         for_people = replace(l10n, catalogue=reworded)
@@ -83,10 +84,9 @@ def _read_vocabulary(language: Language) -> Vocabulary:
 
 
 @cache
-def _read_labels() -> list[Label]:
-    rows = (
-        row.split("\t") for row in (files("bot") / "locales" / "labels.tsv").read_text("utf-8").splitlines()
-    )
+def _read_labels(file_name: str) -> list[Label]:
+    table = (files("bot") / "locales" / file_name).read_text("utf-8")
+    rows = (row.split("\t") for row in table.splitlines())
     return [
         Label(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
         for text, command, *values in rows

@@ -11,7 +11,7 @@ from adapters.text.catalogues import languages
 from bot.domain.groups.groups import Role
 from bot.ports import Transaction
 from bot.views import Card, Form
-from tests.rigs.office import WORDS, Office
+from tests.rigs.office import REGISTRY, WORDS, Office
 from tests.typed.stage import Stage
 
 pytestmark = pytest.mark.slow
@@ -37,6 +37,11 @@ def _make_lead(tx: Transaction) -> None:
         tx.memberships.join(training.id, secretary.id, Office.home(tx).id, role, founder=True)
 
 
+def list_plain_labels() -> set[str]:
+    """Today's English labels without a placeholder."""
+    return {label.text for label in WORDS("en").list_labels() if "{" not in label.text}
+
+
 def list_commands(card: object) -> list[str]:
     assert isinstance(card, Card)
     return [button.command for button in card.buttons]
@@ -45,13 +50,29 @@ def list_commands(card: object) -> list[str]:
 @pytest.mark.parametrize("language", languages())
 def test_every_label_leads_somewhere_and_changes_nothing(stage: Stage, language: str) -> None:
     l10n = WORDS(language)
-    texts = {label.text for label in l10n.list_labels() if "{" not in label.text} - {*COMMANDS}
+    texts = list_plain_labels() - {*COMMANDS}
     assert len(texts) > 400
 
     answers = {line: stage.types("secretary", line) for line in map(l10n.words, sorted(texts))}
 
     assert [line for line, answer in answers.items() if answer.changed] == []
     assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []
+
+
+def test_every_released_label_leads_somewhere_and_changes_nothing(stage: Stage) -> None:
+    """The test above covers the labels that are still in use."""
+    in_use = {l10n.words(text) for l10n in map(WORDS, languages()) for text in list_plain_labels()}
+    released = {label.text for label in WORDS("en").list_released_labels() if "{" not in label.text}
+    assert len(released) > 1500
+
+    answers = {line: stage.types("secretary", line) for line in sorted(released - in_use)}
+
+    assert [line for line, answer in answers.items() if answer.changed] == []
+    assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []
+
+
+def test_every_released_label_has_its_command() -> None:
+    assert {label.command for label in WORDS("en").list_released_labels()} <= REGISTRY.commands.keys()
 
 
 @pytest.mark.parametrize(

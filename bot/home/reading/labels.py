@@ -1,6 +1,7 @@
 """Reads a line that is only the label of a button, in any language. It shows, opens a form or proposes.
 
 `make texts` finds the command behind each label, and writes it to `bot/locales/labels.tsv`.
+A label that has been reworded still works, because `released_labels.tsv` keeps it.
 """
 
 from __future__ import annotations
@@ -86,13 +87,15 @@ def _is_wish(line: Line, labels: Sequence[Label]) -> bool:
 
 @lru_cache(1)
 def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[Label]]:
-    """The labels by their words, in every language and for both kinds of members."""
+    """The labels by their words, in every language and for both kinds of members. Today's come first."""
     index: dict[_Words, list[Label]] = defaultdict(list)
     for l10n in registry.localizers:
         catalogues = (l10n.catalogue, (l10n.for_people or l10n).catalogue)
         for label in l10n.list_labels():
             for text in {catalogue.gettext(label.text) for catalogue in catalogues}:
                 index[_split_label(text)].append(label)
+    for label in registry.localizers[0].list_released_labels():
+        index[_split_label(label.text)].append(label)
     return dict(index)
 
 
@@ -127,9 +130,18 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[Label]]) -> Iterato
 
 def _find_latest(ctx: Context, labels: Sequence[Label]) -> Button | None:
     """The one button of the latest message with this label, unless it says “yes” to a question."""
-    names = {ctx.l10n.catalogue.gettext(label.text) for label in labels}
+    names = {ctx.l10n.catalogue.gettext(text) for label in labels for text in _list_wordings(ctx, label)}
     buttons = {b for b in ctx.question.buttons if b.label in names and {SURE, "yes"}.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None
+
+
+def _list_wordings(ctx: Context, label: Label) -> list[str]:
+    """The label's text. If it is no longer in use, also today's labels that have the same effect."""
+    current = ctx.l10n.list_labels()
+    if label in current:
+        return [label.text]
+    successors = (other for other in current if replace(other, text=label.text) == label)
+    return [label.text, *(other.text for other in successors)]
 
 
 def _choose(line: Line, labels: Sequence[Label]) -> Understood:
