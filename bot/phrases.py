@@ -80,6 +80,12 @@ class Localizer:
     """the labels of released versions in all languages, which people may still type"""
     for_people: Localizer | None = None
     """the same language for a community of people, in which no sentence speaks of organisations"""
+    for_minutes: Localizer | None = None
+
+    @property
+    def minutes(self) -> Localizer:
+        """This language with the texts that are printed in minutes. Their words never change."""
+        return self.for_minutes or self
 
     def fit(self, community: Community) -> Localizer:
         """This language with the sentences for the community's kind of members."""
@@ -99,8 +105,8 @@ class Localizer:
         name, begins = choose_name(meeting.names, self.language), to_local(meeting.starts_at, meeting.zone)
         if is_dated:
             return name
-        message = gettext_noop("{meeting} {month} {year}")
-        title = self.words(message, meeting=name, month=self.month(begins), year=begins.year)
+        message = minutes_noop("{meeting} {month} {year}")
+        title = self.minutes.words(message, meeting=name, month=self.month(begins), year=begins.year)
         return title[:1].upper() + title[1:]
 
     def hour(self, local: datetime | time, zone: str) -> str:
@@ -111,7 +117,7 @@ class Localizer:
         hour, place = f"{local:%H:%M}", self.place(zone)
         if place.startswith("UTC"):
             return f"{hour} {place}"
-        return self.words(gettext_noop("{hour} ({place} time)"), hour=hour, place=place)
+        return self.minutes.words(minutes_noop("{hour} ({place} time)"), hour=hour, place=place)
 
     def day_and_hour(self, at: datetime, zone: str) -> str:
         """The same for an instant, with its day: “Tue, 6 Oct, 14:00 (Rome time)”."""
@@ -302,4 +308,9 @@ def fit_localizers(localizers: Localizers, community: Community) -> Localizers:
 
 def gettext_noop(message: str) -> str:
     """Returns `message` unchanged. It marks a text for translation that is shown elsewhere."""
+    return message
+
+
+def minutes_noop(message: str) -> str:
+    """The same for a text that `Localizer.minutes` shows."""
     return message

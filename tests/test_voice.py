@@ -10,6 +10,7 @@ import pytest
 from babel.messages.catalog import Catalog
 
 from adapters.text.catalogues import languages
+from bot.domain.expecting import expect
 from bot.service.all_commands import all_commands
 from tests import texts
 
@@ -41,7 +42,7 @@ def test_no_text_prints_a_command_in_quotation_marks() -> None:
     examples = {command.example for command in commands.values()}
     quoted = {
         text
-        for message in texts.found().texts
+        for _, message, _ in texts.found().list_entries()
         for text in message
         for words in re.findall(r"“([^”{]*)”", text)
         if text not in examples and words.partition(" ")[0] in commands
@@ -58,9 +59,9 @@ def test_texts_use_the_words_of_their_readers(language: str) -> None:
     catalogue = texts.read(language)
     said = {
         BALLOT.sub("", form) if ENTERED_BALLOT.search(message[0]) else form
-        for message, files in texts.found().texts.items()
+        for context, message, files in texts.found().list_entries()
         if not examples.issuperset(message) and not COUNTS & {Path(file).stem for file in files}
-        for form in (message if language == texts.SOURCE else _forms(catalogue, message))
+        for form in (message if language == texts.SOURCE else _forms(catalogue, context, message))
     }
 
     assert {text for text in said if avoided.search(text)} == set()
@@ -72,16 +73,16 @@ def test_french_names_follow_no_word_that_would_lose_its_e() -> None:
     catalogue = texts.read("fr")
     said = (
         form
-        for message in texts.found().texts
+        for context, message, _ in texts.found().list_entries()
         if not examples.issuperset(message)
-        for form in _forms(catalogue, message)
+        for form in _forms(catalogue, context, message)
     )
 
     assert [text for text in said if ELIDED.search(text)] == []
 
 
-def _forms(catalogue: Catalog, message: tuple[str, ...]) -> Sequence[str]:
-    found = catalogue[message[0]].string
+def _forms(catalogue: Catalog, context: str | None, message: tuple[str, ...]) -> Sequence[str]:
+    found = expect(catalogue.get(message[0], context)).string
     return (found,) if isinstance(found, str) else found
 
 

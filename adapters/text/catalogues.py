@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from gettext import c2py
@@ -20,8 +20,11 @@ from bot.phrases import Label, Localizer, Localizers
 from bot.views import Language
 
 SOURCE = "en"
-"""The language of the messages in the code. Its catalogue only contains names such as commands and choices.
+"""The language of the messages in the code. Its catalogue only contains names such as commands and choices,
+and the minutes' wording of texts that are also shown elsewhere.
 """
+MINUTES = "minutes"
+"""The `msgctxt` of the texts that are printed in minutes."""
 
 
 def languages() -> tuple[Language, ...]:
@@ -57,9 +60,12 @@ def load_localizers() -> Localizers:
             partial(_read_labels, "labels.tsv"),
             partial(_read_labels, "released_labels.tsv"),
         )
-        reworded = Texts(plural_rule, translations + _read_people_wording(language))
-        for_people = replace(l10n, catalogue=reworded)
-        shipped[language] = replace(l10n, for_people=for_people)
+        reworded = translations + _read_people_wording(language)
+        people_minutes = replace(l10n, catalogue=Texts(plural_rule, _select_minutes(reworded)))
+        for_people = replace(l10n, catalogue=Texts(plural_rule, reworded), for_minutes=people_minutes)
+        minutes = Texts(plural_rule, _select_minutes(translations))
+        for_minutes = replace(l10n, catalogue=minutes, for_people=people_minutes)
+        shipped[language] = replace(l10n, for_people=for_people, for_minutes=for_minutes)
 
     def find_l10n(language: Language) -> Localizer:
         if language in shipped:
@@ -99,6 +105,15 @@ def _read_people_wording(language: Language) -> list[Translation]:
     return list(read_translations(file.read_text("utf-8"))) if file.is_file() else []
 
 
+def _select_minutes(translations: Iterable[Translation]) -> Iterator[Translation]:
+    """The names, and the texts of the minutes in place of the usual texts."""
+    for translation in translations:
+        if translation.context == MINUTES:
+            yield translation._replace(context=None)
+        elif translation.context:
+            yield translation
+
+
 class Texts:
     """Implements `bot.phrases.Catalogue`. Messages without a translation stay English.
 
@@ -112,13 +127,13 @@ class Texts:
         self._singulars: dict[str, str] = {}
         self._plurals: dict[str, Sequence[str]] = {}
         for context, message, forms, has_plural in translations:
-            if has_plural:
+            if context is not None:
+                self._in_context[context, message] = forms[0]
+            elif has_plural:
                 self._plurals[message] = forms
                 self._singulars[message] = forms[self._form(1)]
-            elif context is None:
-                self._texts[message] = forms[0]
             else:
-                self._in_context[context, message] = forms[0]
+                self._texts[message] = forms[0]
 
     def gettext(self, message: str) -> str:
         return self._texts.get(message) or self._singulars.get(message, message)

@@ -47,10 +47,13 @@ class _Editor:
     def __init__(self, tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer) -> None:
         self._tx = tx
         self._summary = summary
-        self._l10n = l10n
-        self._caveats = (l10n.words("Not final yet."), l10n.words("The result is challenged."))
+        self._l10n = l10n.minutes
+        self._caveats = (
+            l10n.minutes.words("Not final yet."),
+            l10n.minutes.words("The result is challenged."),
+        )
         self._endorsed = dict(_list_endorsed(tx, meeting, summary))
-        self._elections = _find_elections(tx, meeting, summary, l10n)
+        self._elections = _find_elections(tx, meeting, summary, l10n.minutes)
 
     def edit_text(self, text: str) -> str:
         for caveat in self._caveats:
@@ -81,19 +84,21 @@ class _Editor:
         for span in spans:
             if span in self._caveats and kept[-1:] == [" "]:
                 kept.pop()
-            elif name in self._endorsed and span == Strong(self._l10n.words("Passed")):
-                kept.append(Strong(self._l10n.words("Endorsed")))
+            elif name in self._endorsed and span == Strong(self._l10n.minutes.words("Passed")):
+                kept.append(Strong(self._l10n.minutes.words("Endorsed")))
             else:
                 kept.append(span)
         return tuple(kept)
 
     def _edit_vote(self, name: str, outcome: Outcome) -> Outcome:
         result = self._edit_result(name, outcome.result)
-        lead = self._l10n.words("Endorsement of {subject}", subject="")
+        lead = self._l10n.minutes.words("Endorsement of {subject}", subject="")
         topic = plain(outcome.statement)
         if name not in self._endorsed or not topic.startswith(lead):
             return replace(outcome, result=result)
-        statement = self._l10n.say("The meeting endorsed {subject}.", subject=topic.removeprefix(lead))
+        statement = self._l10n.minutes.say(
+            "The meeting endorsed {subject}.", subject=topic.removeprefix(lead)
+        )
         tally = say_tally(self._tx, self._endorsed[name], self._l10n)
         return replace(outcome, result=tally or result, statement=statement)
 

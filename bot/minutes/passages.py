@@ -59,7 +59,7 @@ def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localiz
             passages.append(Passage(Kind.REPORT.of(report.id), name, [*texts.list_report_texts([report])]))
     for part in Part:
         if original := texts.find_part(part):
-            passages.append(Passage(original.key, l10n.words(TITLES[part]), [original]))
+            passages.append(Passage(original.key, l10n.minutes.words(TITLES[part]), [original]))
     placed = {outcome for passage in passages for outcome in passage.outcomes}
     outcomes = _list_outcomes(list_decisions(tx, meeting), tx.actions.of_meeting(meeting.id), texts)
     others = [outcome for outcome in outcomes if outcome not in placed]
@@ -80,7 +80,7 @@ def _describe_item(tx: Transaction, minuted: MinutedItem, texts: Texts, l10n: Lo
 
 
 def _describe_new_item(items: Sequence[Passage], l10n: Localizer) -> Passage:
-    usual = l10n.words("Any other business")
+    usual = l10n.minutes.words("Any other business")
     title = "" if any(item.own[0].text == usual for item in items) else usual
     own = (Original(Kind.TITLE, 0, title, ""), Original(Kind.DISCUSSION, 0, "", ""))
     return Passage(NEW_ITEM, l10n.words("A new item"), own)

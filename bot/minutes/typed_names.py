@@ -25,7 +25,7 @@ from bot.minutes.name_grammar import (
     insert_label,
     insert_representatives,
 )
-from bot.phrases import Localizer, gettext_noop
+from bot.phrases import Localizer, minutes_noop
 from bot.ports import Transaction
 from bot.views import (
     Actions,
@@ -52,10 +52,10 @@ _SECRETARIAT = "the secretariat"
 _MEMBER = "a member"
 _GUEST = "a guest"
 _PHRASES = {
-    _CHAIR: gettext_noop("The chair"),
-    _SECRETARIAT: gettext_noop("The secretariat"),
-    _MEMBER: gettext_noop("A member"),
-    _GUEST: gettext_noop("A guest"),
+    _CHAIR: minutes_noop("The chair"),
+    _SECRETARIAT: minutes_noop("The secretariat"),
+    _MEMBER: minutes_noop("A member"),
+    _GUEST: minutes_noop("A guest"),
 }
 """The words for the labels that are no organisation. Versions store the keys."""
 _FIRST_MARK = 0x100000
@@ -117,7 +117,7 @@ class _Visitor:
         self._l10n = l10n
 
     def blank_names(self, text: str) -> str:
-        return self._names.replace(self._blank_addresses(text), self._l10n.words("[name]"))
+        return self._names.replace(self._blank_addresses(text), self._l10n.minutes.words("[name]"))
 
     def label_names(self, text: str) -> str:
         """Each label first gets a character as its mark, so that its places differ from typed words."""
@@ -133,8 +133,8 @@ class _Visitor:
 
     def _fit_label(self, text: str, mark: str, label: str) -> str:
         if label not in _PHRASES and self._says_representative:
-            one = self._l10n.words("a representative of {organisation}", organisation=label)
-            several = self._l10n.words("representatives of {organisation}", organisation=label)
+            one = self._l10n.minutes.words("a representative of {organisation}", organisation=label)
+            several = self._l10n.minutes.words("representatives of {organisation}", organisation=label)
             return insert_representatives(text, mark, label, one, several)
         if label not in _PHRASES:
             text = drop_repetitions(drop_organisation(text, mark, label), mark, re.escape(label))
@@ -143,11 +143,11 @@ class _Visitor:
             for name in (name for name in self._others if name.split()[0] in text):
                 text = drop_organisation(text, mark, name)
             text = drop_repetitions(text, mark, CHAIR_WORDS)
-        words = self._l10n.words(_PHRASES[label])
+        words = self._l10n.minutes.words(_PHRASES[label])
         return insert_label(text, mark, words, words.lower())
 
     def _blank_addresses(self, text: str) -> str:
-        blank = self._l10n.words("[mail address]")
+        blank = self._l10n.minutes.words("[mail address]")
         return _MAIL.sub(lambda found: blank + SEAM * found[0].count(SEAM), text)
 
 

@@ -53,7 +53,7 @@ def _drop_report(
     if end is None or not isinstance(heading, Text):
         return section
     group_id = _find_group(tx, meeting, section[:end], reports, l10n)
-    notice = l10n.text("The report was withdrawn.", Style.MUTED)
+    notice = l10n.minutes.text("The report was withdrawn.", Style.MUTED)
     withdrawn = [report for report in reports if report.group_id == group_id and report.withdrawn_at]
     if len(withdrawn) <= section.count(notice):
         return section

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from babel.messages.catalog import Message
 
-from adapters.text.catalogues import SOURCE, languages, load_localizers
+from adapters.text.catalogues import MINUTES, SOURCE, languages, load_localizers
 from bot.domain.expecting import expect
 from bot.phrases import Localizer
 from tests import texts
@@ -19,6 +19,9 @@ from tests.people.foreign_words import OF_ORGANISATIONS
 from tests.rigs.office import REGISTRY
 
 pytestmark = pytest.mark.slow
+
+Entry = tuple[str | None, tuple[str, ...]]
+"""The context and the forms of a text."""
 
 PLACEHOLDER = re.compile(r"\{\w+\}")
 MANDATE = re.compile(r"\bmandat", re.IGNORECASE)
@@ -43,18 +46,19 @@ def speak(language: str) -> Localizer:
     return expect(load_localizers()(language).for_people)
 
 
-def list_shown(message: tuple[str, ...], language: str) -> Iterator[str]:
+def list_shown(entry: Entry, language: str) -> Iterator[str]:
     """The forms of a text as a community of people reads them, without their placeholders."""
-    catalogue = speak(language).catalogue
+    context, message = entry
+    catalogue = (speak(language).minutes if context else speak(language)).catalogue
     for count in (1, 2):
         form = catalogue.ngettext(*message, count) if len(message) == 2 else catalogue.gettext(message[0])
         yield PLACEHOLDER.sub("", form)
 
 
-def list_reached() -> Iterator[tuple[str, ...]]:
-    for message, files in texts.found().texts.items():
+def list_reached() -> Iterator[Entry]:
+    for context, message, files in texts.found().list_entries():
         if not all(map(FILES_OF_ORGANISATIONS.search, files)) and message[0] not in TEXTS_OF_ORGANISATIONS:
-            yield message
+            yield context, message
 
 
 @pytest.mark.parametrize("language", languages())
@@ -78,10 +82,11 @@ def test_a_wording_has_no_placeholder_that_its_original_lacks(language: str) -> 
 
 @pytest.mark.parametrize("language", languages())
 def test_no_text_that_people_can_reach_speaks_of_organisations(language: str) -> None:
-    worded = (texts.list_forms(m.id) for m in read_wording(language).values() if not m.context)
-    names = [speak(language).name(context, key) for context, key in read_wording(language) if context]
+    wording = read_wording(language)
+    worded = ((m.context, texts.list_forms(m.id)) for m in wording.values() if m.context in (None, MINUTES))
+    names = [speak(language).name(context, key) for context, key in wording if context and context != MINUTES]
     messages = {*list_reached(), *worded}
-    wrong = sorted(m[0] for m in messages if any(map(OF_ORGANISATIONS.search, list_shown(m, language))))
+    wrong = sorted(m[1][0] for m in messages if any(map(OF_ORGANISATIONS.search, list_shown(m, language))))
 
     assert not wrong, "Word these in bot/locales/people/, or list them:\n" + "\n".join(wrong)
     assert [name for name in names if OF_ORGANISATIONS.search(name)] == []
@@ -90,13 +95,13 @@ def test_no_text_that_people_can_reach_speaks_of_organisations(language: str) ->
 @pytest.mark.parametrize("language", languages())
 def test_no_text_that_people_can_reach_speaks_of_seats(language: str) -> None:
     """A translation may name the seat where English says “it”. The command keeps its word."""
-    others = {*list_reached()} - {(REGISTRY.commands["seat"].example,)}
+    others = {*list_reached()} - {(None, (REGISTRY.commands["seat"].example,))}
 
     assert [m for m in others if any(map(SEAT.search, list_shown(m, language)))] == []
 
 
 def test_every_listed_text_exists_and_has_no_wording() -> None:
-    said = {message[0] for message in texts.found().texts}
+    said = {message[0] for _, message, _ in texts.found().list_entries()}
 
     assert TEXTS_OF_ORGANISATIONS - said == set()
     assert TEXTS_OF_ORGANISATIONS & {text for _, text in read_wording(SOURCE)} == set()
@@ -106,10 +111,10 @@ def test_every_listed_text_exists_and_has_no_wording() -> None:
 def test_a_translation_speaks_of_a_mandate_only_where_english_does(language: str) -> None:
     """French and Spanish usually have the same word for the term of a seat."""
 
-    def has_mandate(message: tuple[str, ...], code: str) -> bool:
-        return any(map(MANDATE.search, list_shown(message, code)))
+    def has_mandate(entry: Entry, code: str) -> bool:
+        return any(map(MANDATE.search, list_shown(entry, code)))
 
-    others = {*list_reached()} - {(REGISTRY.commands["prolong"].example,)}  # it prolongs mandates
+    others = {*list_reached()} - {(None, (REGISTRY.commands["prolong"].example,))}  # it prolongs mandates
 
     assert [m for m in others if has_mandate(m, language) and not has_mandate(m, SOURCE)] == []
 
@@ -136,6 +141,6 @@ def test_making_the_texts_drops_a_wording_whose_sentence_is_gone(tmp_path: Path)
 
 @pytest.mark.parametrize("language", languages())
 def test_no_text_speaks_of_a_consensus_call(language: str) -> None:
-    shown = (form for message in list_reached() for form in list_shown(message, language))
+    shown = (form for entry in list_reached() for form in list_shown(entry, language))
 
     assert [form for form in shown if re.search("consens[uo]", form, re.IGNORECASE)] == []

@@ -142,7 +142,10 @@ def _choose_language(visit: Audience) -> str:
 
 
 def _split_sections(body: Sequence[Element], l10n: Localizer) -> Iterator[Section]:
-    tones = {name_state(one, l10n): "good" if one is ReportState.ON_TRACK else "soon" for one in ReportState}
+    tones = {
+        name_state(one, l10n.minutes): "good" if one is ReportState.ON_TRACK else "soon"
+        for one in ReportState
+    }
     section = Section()
     for element in body:
         if isinstance(element, Text) and element.style is Style.HEADING:

@@ -12,16 +12,16 @@ from bot.facts.hall import find_minuted_presences
 from bot.facts.participants import list_participants
 from bot.facts.places import find_places, read_parties
 from bot.minutes.cards.persons import keep_for_members, list_names
-from bot.phrases import Cell, Localizer, gettext_noop
+from bot.phrases import Cell, Localizer, minutes_noop
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
 
 _PRESENT = (Presence.IN, Presence.ONLINE)
 _LISTS: Mapping[Presence | None, str] = {
-    Presence.IN: gettext_noop("in the room"),
-    Presence.ONLINE: gettext_noop("online"),
-    Presence.ABSENT: gettext_noop("did not take part"),
-    None: gettext_noop("signed up, but not marked as present"),
+    Presence.IN: minutes_noop("in the room"),
+    Presence.ONLINE: minutes_noop("online"),
+    Presence.ABSENT: minutes_noop("did not take part"),
+    None: minutes_noop("signed up, but not marked as present"),
 }
 
 
@@ -61,13 +61,13 @@ def say_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spa
         return ()
     everybody = {*present, *tx.days.list_organisations(meeting.id)}
     if not tx.attendance.of_meeting(meeting.id):
-        return l10n.count(
+        return l10n.minutes.count(
             "{count} of {all} organisations had signed up.",
             "{count} of {all} organisations had signed up.",
             len(present),
             all=len(everybody),
         )
-    return l10n.count(
+    return l10n.minutes.count(
         "{count} of {all} organisations took part.",
         "{count} of {all} organisations took part.",
         len(present),
@@ -90,22 +90,30 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     organisations = sorted(listed, key=lambda one: (one.name.casefold(), one.id))
     rows: list[tuple[Cell, ...]] = []
     for how in _LISTS:
-        label = l10n.words(_LISTS[how]).capitalize()
+        label = l10n.minutes.words(_LISTS[how]).capitalize()
         for one in (one for one in organisations if how in presences[one.id]):
             ids = [one.person_id] if one.person_id else presences[one.id][how]
             rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
     rows += [
-        (l10n.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),)) for row in excused
+        (l10n.minutes.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),))
+        for row in excused
     ]
     guests = sorted(row.guest_id for row in participants if row.guest_id and row.has_come)
-    rows += [(l10n.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in guests]
+    rows += [(l10n.minutes.words("Guests"), "", (Person("", guest_id=guest_id),)) for guest_id in guests]
     if not rows:
         return []
-    header = (l10n.words("Attendance"), l10n.words("Organisation"), l10n.words("Person"))
+    header = (
+        l10n.minutes.words("Attendance"),
+        l10n.minutes.words("Organisation"),
+        l10n.minutes.words("Person"),
+    )
     table = l10n.table(header, rows)
     if tx.attendance.of_meeting(meeting.id) or not organisations:
         return [table]
-    return [l10n.text("Nobody was marked as present. This is how organisations had signed up."), table]
+    return [
+        l10n.minutes.text("Nobody was marked as present. This is how organisations had signed up."),
+        table,
+    ]
 
 
 def render_participants(tx: Transaction, table: Table, which: Edition, l10n: Localizer) -> Iterator[Text]:
@@ -115,9 +123,9 @@ def render_participants(tx: Transaction, table: Table, which: Edition, l10n: Loc
         entries = [_say_participant(tx, row, which) for row in rows]
         listed = join_list(filter(None, entries))
         if unnamed := entries.count(()):
-            more = l10n.say("{names} and {number} more", names=listed, number=unnamed)
+            more = l10n.minutes.say("{names} and {number} more", names=listed, number=unnamed)
             listed = more if listed else (str(unnamed),)
-        yield l10n.text("{label}: {text}", label=Strong(label), text=listed)
+        yield l10n.minutes.text("{label}: {text}", label=Strong(label), text=listed)
 
 
 def _say_participant(tx: Transaction, row: Sequence[Spans], which: Edition) -> Spans:

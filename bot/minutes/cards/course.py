@@ -47,7 +47,7 @@ def read_course(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Course:
             days[number] = Day(day, _name_day(day, l10n))
         elif number not in unreached and (session := starts.get(minuted.item.session_id)):
             day = to_local(session.starts_at, meeting.zone).date()
-            days[number] = Day(day, l10n.words("On the agenda for {day}", day=l10n.day(day)))
+            days[number] = Day(day, l10n.minutes.words("On the agenda for {day}", day=l10n.day(day)))
     return Course(days, unreached)
 
 

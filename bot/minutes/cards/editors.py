@@ -150,7 +150,7 @@ def render_replaced(content: Content, l10n: Localizer) -> list[Text]:
         l10n.text(
             "“{part}” was replaced as a whole, so later changes of notes and reports are not in it.",
             Style.NOTICE,
-            part=l10n.words(TITLES[part]),
+            part=l10n.minutes.words(TITLES[part]),
         )
         for part in WITH_REPORTS
         if part in replaced

@@ -33,18 +33,18 @@ def render_elections(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list
         body.append(render_seats(tx, election, l10n))
         if winners := _list_provisional_winners(tx, election):
             names = _keep_candidates(tx, election, winners, l10n)
-            body.append(l10n.text("{label}: {text}", label=_label_provisional(l10n), text=names))
+            body.append(l10n.minutes.text("{label}: {text}", label=_label_provisional(l10n), text=names))
         labels = list_candidate_labels(tx, election, l10n)
         for vote in list_election_votes(tx, meeting, election):
             said = mark_spans(_say_vote(tx, vote, l10n), labels)
-            body.append(l10n.text("{label}: {text}", label=name_vote(vote, l10n), text=said))
+            body.append(l10n.minutes.text("{label}: {text}", label=name_vote(vote, l10n), text=said))
         if _list_seated(tx, election) and not _list_valid_votes(tx, election):
-            body.append(l10n.text("Elected unopposed, without a vote."))
+            body.append(l10n.minutes.text("Elected unopposed, without a vote."))
     return body
 
 
 def _label_provisional(l10n: Localizer) -> Strong:
-    return Strong(l10n.words("Provisional result"))
+    return Strong(l10n.minutes.words("Provisional result"))
 
 
 def is_provisional_result(element: Element, l10n: Localizer) -> bool:
@@ -53,14 +53,18 @@ def is_provisional_result(element: Element, l10n: Localizer) -> bool:
 
 def is_waiting_seat(holder: Spans, l10n: Localizer) -> bool:
     """Whether a stored cell of `render_seats` says that the election is not over."""
-    return plain(holder) in (l10n.words("Still open"), l10n.words("Not final yet"), l10n.words("Not decided"))
+    return plain(holder) in (
+        l10n.minutes.words("Still open"),
+        l10n.minutes.words("Not final yet"),
+        l10n.minutes.words("Not decided"),
+    )
 
 
 def _say_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state is VoteState.VOID:
-        return l10n.say("Cancelled.")
+        return l10n.minutes.say("Cancelled.")
     if vote.result is None:
-        return l10n.say("It is open until {at}.", at=vote.closes_at)
+        return l10n.minutes.say("It is open until {at}.", at=vote.closes_at)
     if find_disclosure(tx, vote) is Disclosure.NOTHING:
         return results.say_count(tx, vote, l10n)
     turnout = tx.ballots.turnout(vote.id)
@@ -78,7 +82,7 @@ def render_seats(tx: Transaction, election: Election, l10n: Localizer) -> Table:
     holders = {candidate.seat: candidate for candidate in _list_seated(tx, election)}
     is_over = election.state is ElectionState.SETTLED
     nobody = _name_wait(tx, election, l10n) or (
-        l10n.words("not filled") if is_over else l10n.words("Not decided")
+        l10n.minutes.words("not filled") if is_over else l10n.minutes.words("Not decided")
     )
     rows: list[tuple[Cell, ...]] = [
         (
@@ -87,29 +91,29 @@ def render_seats(tx: Transaction, election: Election, l10n: Localizer) -> Table:
         )
         for slug in election.seats
     ]
-    return l10n.table((l10n.words("Seat"), l10n.words("Elected")), rows)
+    return l10n.table((l10n.minutes.words("Seat"), l10n.minutes.words("Elected")), rows)
 
 
 def say_elected(tx: Transaction, election: Election, l10n: Localizer) -> Spans:
     """The result for the list of decisions, such as “Elected: Ana” or “Not final yet: Ana”."""
     seated = _list_seated(tx, election)
     if seated:
-        outcome = l10n.words("Elected")
+        outcome = l10n.minutes.words("Elected")
     elif election.state is ElectionState.SETTLED:
-        outcome = l10n.words("No seat filled")
+        outcome = l10n.minutes.words("No seat filled")
     else:
-        outcome = l10n.words("Not decided")
+        outcome = l10n.minutes.words("Not decided")
     word = Strong(_name_wait(tx, election, l10n) or outcome)
     people = _keep_candidates(tx, election, [*seated, *_list_provisional_winners(tx, election)], l10n)
-    return l10n.say("{label}: {text}", label=word, text=people) if people else (word,)
+    return l10n.minutes.say("{label}: {text}", label=word, text=people) if people else (word,)
 
 
 def _name_wait(tx: Transaction, election: Election, l10n: Localizer) -> str:
     """Empty once all votes of the election are final."""
     votes = _list_valid_votes(tx, election)
     if any(vote.result is None for vote in votes):
-        return l10n.words("Still open")
-    return "" if all(map(is_final, votes)) else l10n.words("Not final yet")
+        return l10n.minutes.words("Still open")
+    return "" if all(map(is_final, votes)) else l10n.minutes.words("Not final yet")
 
 
 def _list_valid_votes(tx: Transaction, election: Election) -> list[Vote]:

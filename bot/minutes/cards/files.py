@@ -37,8 +37,8 @@ def render_meeting_files(tx: Transaction, meeting: Meeting, l10n: Localizer, url
             lines += (l10n.paragraph(Strong(title)), *files)
     if not lines:
         return []
-    note = l10n.text("These files are not part of the agreed text.", Style.MUTED)
-    return [l10n.text("Files", Style.HEADING), note, *lines]
+    note = l10n.minutes.text("These files are not part of the agreed text.", Style.MUTED)
+    return [l10n.minutes.text("Files", Style.HEADING), note, *lines]
 
 
 def _list_topics(
@@ -51,7 +51,7 @@ def _list_topics(
         voted = read_vote(tx, subject_id).rule.subject if about is About.VOTE else ""
         return [*render_version_file(tx, Subject.parse(voted), l10n, url), *own] if voted else own
 
-    yield l10n.words("From the secretariat"), link_files(About.MEETING, meeting.id)
+    yield l10n.minutes.words("From the secretariat"), link_files(About.MEETING, meeting.id)
     items = list_minuted_items(tx, meeting)
     for minuted in items:
         reported = (line for report in minuted.reports for line in _link_report_files(tx, report, l10n, url))
@@ -61,7 +61,7 @@ def _list_topics(
         if (About.VOTE, vote.id) not in listed:
             yield plain(say_question(vote.rule, l10n)), link_files(About.VOTE, vote.id)
     for report in list_other_reports(tx, meeting):
-        title = l10n.words("Report of {group}", group=tx.groups.get(report.group_id))
+        title = l10n.minutes.words("Report of {group}", group=tx.groups.get(report.group_id))
         yield title, _link_report_files(tx, report, l10n, url)
 
 
@@ -75,5 +75,5 @@ def _link_report_files(tx: Transaction, report: Update, l10n: Localizer, url: st
     attached = render_file_links(files, l10n, url)
     if len(attached) <= MOST_OF_UPDATES:
         return [*own, *attached]
-    more = l10n.paragraph(Link(l10n.words("Older updates"), f"{url}/updates/{report.id}"))
+    more = l10n.paragraph(Link(l10n.minutes.words("Older updates"), f"{url}/updates/{report.id}"))
     return [*own, *attached[:MOST_OF_UPDATES], more]

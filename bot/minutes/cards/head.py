@@ -20,8 +20,8 @@ from bot.views import Element, Person, Spans, plain
 def say_days(meeting: Meeting, l10n: Localizer) -> Spans:
     first, last = (to_local(at, meeting.zone).date() for at in (meeting.starts_at, meeting.ends_at))
     if first < last:
-        return l10n.say("{begins} to {ends}", begins=first, ends=last)
-    return l10n.say("{at}", at=first)
+        return l10n.minutes.say("{begins} to {ends}", begins=first, ends=last)
+    return l10n.minutes.say("{at}", at=first)
 
 
 def _say_days_in_full(meeting: Meeting, l10n: Localizer) -> Spans:
@@ -31,7 +31,7 @@ def _say_days_in_full(meeting: Meeting, l10n: Localizer) -> Spans:
         days = plain(say_days(meeting, l10n))
     else:
         month = f"{l10n.month(first)} {first.year}"
-        days = l10n.words("{first} to {last} {month}", first=first.day, last=last.day, month=month)
+        days = l10n.minutes.words("{first} to {last} {month}", first=first.day, last=last.day, month=month)
     return (days[:1].upper() + days[1:],)
 
 
@@ -41,13 +41,16 @@ def render_meeting(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[E
     is_online = was_anybody_online(tx, meeting)
     place = ", ".join(list_places(meeting, tx.sites.of_meeting(meeting.id)))
     if place and is_online:
-        line = l10n.text("{days}, in {place} and online.", days=days, place=place)
+        line = l10n.minutes.text("{days}, in {place} and online.", days=days, place=place)
     elif place:
-        line = l10n.text("{days}, in {place}.", days=days, place=place)
+        line = l10n.minutes.text("{days}, in {place}.", days=days, place=place)
     else:
         line = l10n.paragraph(*days, ".")
     takers = tuple(keep_for_members(member.id) for member in _list_minute_takers(tx, meeting))
-    offices = ((l10n.words("Chair"), _keep_chair(tx, meeting)), (l10n.words("Minutes"), takers))
+    offices = (
+        (l10n.minutes.words("Chair"), _keep_chair(tx, meeting)),
+        (l10n.minutes.words("Minutes"), takers),
+    )
     pairs = [(office, people) for office, people in offices if people]
     hours = l10n.paragraph(*say_hours(tx, meeting, l10n))
     return [line, hours, l10n.fields(pairs)] if pairs else [line, hours]

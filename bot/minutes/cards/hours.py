@@ -33,13 +33,17 @@ def say_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
     if len(sessions) > 1:  # the timetable has the scheduled hours
         timetable = " · ".join(_write_session(session, l10n) for session in sessions)
         return join_sentences(
-            l10n.say("Timetable: {sessions}.", sessions=timetable),
-            l10n.say("Start: {at}.", at=begins) if began_at else (),
-            l10n.say("End: {at}.", at=ends) if ended_at else (),
+            l10n.minutes.say("Timetable: {sessions}.", sessions=timetable),
+            l10n.minutes.say("Start: {at}.", at=begins) if began_at else (),
+            l10n.minutes.say("End: {at}.", at=ends) if ended_at else (),
         )
     return join_sentences(
-        l10n.say("Start: {at}.", at=begins) if began_at else l10n.say("Scheduled start: {at}.", at=begins),
-        l10n.say("End: {at}.", at=ends) if ended_at else l10n.say("Scheduled end: {at}.", at=ends),
+        l10n.minutes.say("Start: {at}.", at=begins)
+        if began_at
+        else l10n.minutes.say("Scheduled start: {at}.", at=begins),
+        l10n.minutes.say("End: {at}.", at=ends)
+        if ended_at
+        else l10n.minutes.say("Scheduled end: {at}.", at=ends),
     )
 
 

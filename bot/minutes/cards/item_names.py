@@ -16,16 +16,16 @@ def name_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
         return item.title
     match item.source.kind:
         case SourceKind.OPENING:
-            return l10n.words("Opening and adoption of the agenda")
+            return l10n.minutes.words("Opening and adoption of the agenda")
         case SourceKind.OTHER_BUSINESS:
-            return l10n.words("Any other business")
+            return l10n.minutes.words("Any other business")
         case SourceKind.ACTIONS:
-            return l10n.words("Still open from earlier meetings")
+            return l10n.minutes.words("Still open from earlier meetings")
         case SourceKind.VOTE:
             return plain(questions.say_question(read_vote(tx, item.source.id).rule, l10n))
         case SourceKind.GROUP:
             group = tx.groups.get(item.source.id)
             report = tx.updates.find_report(group.id, item.meeting_id)
             if group.kind is GroupKind.ADVISORY or report is None or report.is_report:
-                return l10n.words("Report of {group}", group=group)
-            return l10n.words("Update of {group}", group=group)
+                return l10n.minutes.words("Report of {group}", group=group)
+            return l10n.minutes.words("Update of {group}", group=group)

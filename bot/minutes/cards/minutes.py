@@ -39,7 +39,7 @@ from bot.votes.cards.remarks import render_discussion
 
 def name_minutes(tx: Transaction, l10n: Localizer) -> str:
     names = tx.community.record.names if tx.community.record else ()
-    return choose_name(names, l10n.language) if names else l10n.words("Minutes")
+    return choose_name(names, l10n.language) if names else l10n.minutes.words("Minutes")
 
 
 def write_number(tx: Transaction, minutes: Minutes) -> str:
@@ -51,10 +51,10 @@ def write_number(tx: Transaction, minutes: Minutes) -> str:
 def write_title(tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_number: bool = True) -> str:
     name = name_minutes(tx, l10n)
     if minutes.number and not tx.community.record and minutes.latest.results is None:
-        name = l10n.words("Note for the Record")  # the name under which early minutes were published
+        name = l10n.minutes.words("Note for the Record")  # the name under which early minutes were published
     if has_number:
         name = f"{name} {write_number(tx, minutes)}".strip()
-    return l10n.words("{note}: {meeting}", note=name, meeting=read_meeting(tx, minutes.meeting_id))
+    return l10n.minutes.words("{note}: {meeting}", note=name, meeting=read_meeting(tx, minutes.meeting_id))
 
 
 _STATES = {
@@ -90,11 +90,14 @@ def _list_facts(
 ) -> list[tuple[str, Spans]]:
     """Reference and state; for a stored version also its number and hash."""
     reference, state = write_number(tx, minutes), read_minutes_state(tx, minutes)
-    pairs: list[tuple[str, Spans]] = [(l10n.words("Reference"), (reference,))] if reference else []
-    pairs.append((l10n.words("State"), (l10n.words(_STATES[state]),)))
+    pairs: list[tuple[str, Spans]] = [(l10n.minutes.words("Reference"), (reference,))] if reference else []
+    pairs.append((l10n.minutes.words("State"), (l10n.words(_STATES[state]),)))
     if version:
-        dated = l10n.say("{number}, of {at}", number=version.number, at=version.at)
-        pairs += [(l10n.words("Version"), dated), (l10n.words("Hash (SHA-256)"), (Code(version.hash),))]
+        dated = l10n.minutes.say("{number}, of {at}", number=version.number, at=version.at)
+        pairs += [
+            (l10n.minutes.words("Version"), dated),
+            (l10n.minutes.words("Hash (SHA-256)"), (Code(version.hash),)),
+        ]
     return pairs
 
 
@@ -109,6 +112,7 @@ def render_edition(
     url: str | None = None,
 ) -> Card:
     """The whole minutes, for the page and the files. Without a `url`, they have no links to us."""
+    l10n = l10n.minutes
     content = select_edition(tx, minutes.meeting_id, content, which, l10n)
     body = _render_sheet(tx, minutes, content, version, which, l10n, url=url)
     if which is Edition.PUBLIC:
@@ -145,16 +149,16 @@ def _render_sheet(
 def _say_state(tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer) -> Spans:
     state = read_minutes_state(tx, minutes)
     if state is MinutesState.DRAFT:
-        return l10n.say("This is a draft.")
+        return l10n.minutes.say("This is a draft.")
     if version is None and has_unsent_corrections(tx, minutes):
-        return l10n.say("This draft has corrections that are not sent yet.")
+        return l10n.minutes.say("This draft has corrections that are not sent yet.")
     if version and version != minutes.latest:
-        return l10n.say("A later version replaces this one.")
+        return l10n.minutes.say("A later version replaces this one.")
     if state is MinutesState.CIRCULATED:
-        return l10n.say("Sent round, not agreed yet.")
+        return l10n.minutes.say("Sent round, not agreed yet.")
     zone = read_meeting(tx, minutes.meeting_id).zone
     days = [to_local(call.ended_at, zone).date() for call in list_minutes_calls(tx, minutes)]
-    return l10n.say("Agreed on {day}.", day=days[-1]) if days else ()
+    return l10n.minutes.say("Agreed on {day}.", day=days[-1]) if days else ()
 
 
 def _render_later_news(
@@ -167,19 +171,19 @@ def _render_later_news(
     news: list[Spans] = []
     if votes := list_votes_final_since(tx, read_meeting(tx, minutes.meeting_id), version):
         names = join_list((questions.name_vote(vote, l10n),) for vote in votes)
-        news.append(l10n.say("Final since then: {votes}.", votes=names))
+        news.append(l10n.minutes.say("Final since then: {votes}.", votes=names))
     if has_changed_record(tx, minutes):
-        news.append(l10n.say("A result, a decision or a note has changed since then."))
+        news.append(l10n.minutes.say("A result, a decision or a note has changed since then."))
     if not news:
         return []
-    dated = l10n.say("This text is from {at}.", at=version.at)
+    dated = l10n.minutes.say("This text is from {at}.", at=version.at)
     return [l10n.paragraph(*join_sentences(dated, *news), style=Style.NOTICE)]
 
 
 def _say_worth(tx: Transaction, l10n: Localizer) -> Spans:
     if not uses_mandates(tx):
         return ()
-    return l10n.say(
+    return l10n.minutes.say(
         "The groups’ reports are shared for information. The meeting endorses only what it has voted for."
     )
 
@@ -188,7 +192,7 @@ def _say_fingerprint(minutes: Minutes, version: Version | None, l10n: Localizer,
     if version is None:
         return ()
     if url is None:
-        return l10n.say(
+        return l10n.minutes.say(
             "Version {number}; its fingerprint begins with {hash}. "
             "The secretariat has the whole fingerprint, and the count of each vote.",
             number=version.number,
@@ -196,7 +200,9 @@ def _say_fingerprint(minutes: Minutes, version: Version | None, l10n: Localizer,
         )
     address = f"{url}/notes/{minutes.meeting_id}/{version.number}"
     link = Link(address.partition("://")[2] or address, f"{address}#fingerprint")
-    return l10n.say("Version {number}; its fingerprint is at {link}.", number=version.number, link=link)
+    return l10n.minutes.say(
+        "Version {number}; its fingerprint is at {link}.", number=version.number, link=link
+    )
 
 
 def _render_by_part(
@@ -218,8 +224,8 @@ def _render_by_part(
     for _, card in content.list_parts(l10n.language):
         body += [_render_heading(card), *show_persons(tx, card.body, which)]
     about = _list_facts(tx, minutes, version, l10n)
-    about.append((l10n.words("Edition"), (name_edition(which, l10n),)))
-    return [*body, l10n.text("About this version", Style.HEADING), l10n.fields(about)]
+    about.append((l10n.minutes.words("Edition"), (name_edition(which, l10n),)))
+    return [*body, l10n.minutes.text("About this version", Style.HEADING), l10n.fields(about)]
 
 
 def _render_heading(card: Card) -> Text:
@@ -285,7 +291,7 @@ def link_published(tx: Transaction, l10n: Localizer, url: str) -> list[Element]:
 def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
     name = name_minutes(tx, l10n)
     meeting = read_meeting(tx, minutes.meeting_id)
-    if name == l10n.words("Minutes"):
+    if name == l10n.minutes.words("Minutes"):
         return l10n.say("Do you agree with the minutes of {meeting}?", meeting=meeting)
     return l10n.say("Do you agree with the {note} of {meeting}?", note=name, meeting=meeting)
 

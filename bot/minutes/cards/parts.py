@@ -28,19 +28,19 @@ from bot.minutes.cards.item_names import name_item
 from bot.minutes.cards.persons import keep_person, mark_spans
 from bot.minutes.cards.votes import name_topic, render_votes, write_question
 from bot.minutes.texts import Original, Texts
-from bot.phrases import Localizer, gettext_noop
+from bot.phrases import Localizer, minutes_noop
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text
 
 TITLES = {
-    Part.MEETING: gettext_noop("The meeting"),
-    Part.ATTENDANCE: gettext_noop("Attendance"),
-    Part.AGENDA: gettext_noop("Agenda and discussion"),
-    Part.UPDATES: gettext_noop("More from the groups"),
-    Part.DECISIONS: gettext_noop("Decisions of the room"),
-    Part.VOTES: gettext_noop("Votes"),
-    Part.ELECTIONS: gettext_noop("Elections"),
-    Part.ACTIONS: gettext_noop("Actions"),
+    Part.MEETING: minutes_noop("The meeting"),
+    Part.ATTENDANCE: minutes_noop("Attendance"),
+    Part.AGENDA: minutes_noop("Agenda and discussion"),
+    Part.UPDATES: minutes_noop("More from the groups"),
+    Part.DECISIONS: minutes_noop("Decisions of the room"),
+    Part.VOTES: minutes_noop("Votes"),
+    Part.ELECTIONS: minutes_noop("Elections"),
+    Part.ACTIONS: minutes_noop("Actions"),
 }
 ORDER = (
     Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
@@ -54,12 +54,15 @@ def render_minutes_part(
     tx: Transaction, meeting: Meeting, which: Part, texts: Texts, l10n: Localizer
 ) -> Card:
     """A part of the minutes from current data; it may be empty. People are stored by id."""
+    l10n = l10n.minutes
     body = _WORDED[which](tx, meeting, texts, l10n) if which in _WORDED else _FIXED[which](tx, meeting, l10n)
-    return l10n.card(l10n.words(TITLES[which]), *body)
+    return l10n.card(l10n.minutes.words(TITLES[which]), *body)
 
 
 def render_remark(l10n: Localizer) -> Text:
-    return l10n.text("You read the original here, because it has no up-to-date translation.", Style.MUTED)
+    return l10n.minutes.text(
+        "You read the original here, because it has no up-to-date translation.", Style.MUTED
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,6 +117,7 @@ def number_items(tx: Transaction, meeting: Meeting) -> Mapping[int | None, str]:
 
 
 def find_item_title(tx: Transaction, minuted: MinutedItem, l10n: Localizer) -> Original:
+    l10n = l10n.minutes
     title = name_item(tx, minuted.item, l10n)
     topics = {write_question(vote, l10n): name_topic(tx, vote, l10n) for vote in minuted.proceedings.votes}
     return Texts(tx, minuted.item.meeting_id).find_title(minuted.item, topics.get(title, title))
@@ -140,7 +144,7 @@ def _render_item(tx: Transaction, minuted: MinutedItem, texts: Texts, l10n: Loca
     yield from _render_reports(tx, heading, minuted.reports, texts, l10n)
     discussion = texts.find_discussion(minuted.item.id, minuted.proceedings.discussion)
     if minuted.reports and discussion.text:
-        yield l10n.paragraph(Strong(l10n.words("Discussion.")))
+        yield l10n.paragraph(Strong(l10n.minutes.words("Discussion.")))
     if discussion.text:
         yield l10n.prose(texts.read(discussion, l10n.language))
     originals = (find_item_title(tx, minuted, l10n), *texts.list_report_texts(minuted.reports), discussion)
@@ -191,11 +195,11 @@ def _render_reports(
     yield l10n.paragraph(*heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
     for report in reports:
         if report.withdrawn_at is not None:
-            yield l10n.text("The report was withdrawn.", Style.MUTED)
+            yield l10n.minutes.text("The report was withdrawn.", Style.MUTED)
             continue
         yield from render_text_and_links(_reword_report(report, texts, l10n), l10n)
         who = keep_person(tx, report.member_id, report.author_organisation_id, l10n, report.meeting_id)
-        yield l10n.text("Reported by {who}", Style.MUTED, who=who)
+        yield l10n.minutes.text("Reported by {who}", Style.MUTED, who=who)
 
 
 def _reword_report(report: Update, texts: Texts, l10n: Localizer) -> Update:
@@ -210,7 +214,7 @@ def _write_outcome(original: Original, texts: Texts, l10n: Localizer) -> str:
     """A decision or an action has its own remark, because it also appears in a list."""
     text = texts.read(original, l10n.language)
     is_missing = texts.lacks_translation(original, l10n.language)
-    return l10n.words("{text} (not translated)", text=text) if is_missing else text
+    return l10n.minutes.words("{text} (not translated)", text=text) if is_missing else text
 
 
 def _render_decisions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> Iterator[Element]:
@@ -230,14 +234,14 @@ def _render_actions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Local
         )
         for action in tx.days.list_actions(meeting.id)
     )
-    header = (l10n.words("Item"), l10n.words("Action"), l10n.words("Owner"))
+    header = (l10n.minutes.words("Item"), l10n.minutes.words("Action"), l10n.minutes.words("Owner"))
     return [l10n.table(header, rows)] if rows else []
 
 
 def _say_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     who = keep_person(tx, action.member_id, action.organisation_id, l10n, action.meeting_id)
     day = to_local(action.due_at, tx.people.member(action.giver_id).zone).date()
-    return l10n.say("{who}, by {day}", who=who, day=day)
+    return l10n.minutes.say("{who}, by {day}", who=who, day=day)
 
 
 _WORDED: Mapping[Part, Callable[[Transaction, Meeting, Texts, Localizer], Iterable[Element]]] = {

@@ -41,10 +41,10 @@ def keep_person(
 ) -> Person:
     """A person in a stored text, with what readers see who may not see names: usually the organisation."""
     if organisation_id is None:
-        return Person(l10n.words("the secretariat"), member_id=member_id)
+        return Person(l10n.minutes.words("the secretariat"), member_id=member_id)
     name = tx.days.list_organisations(meeting_id).get(organisation_id)
     return Person(
-        name or name_organisation(tx, organisation_id) or l10n.words("a member"), member_id=member_id
+        name or name_organisation(tx, organisation_id) or l10n.minutes.words("a member"), member_id=member_id
     )
 
 
@@ -58,7 +58,7 @@ def keep_voters(elements: Iterable[Element], l10n: Localizer) -> tuple[Element, 
 
     def keep(span: Span) -> Spans:
         if isinstance(span, Person) and span.member_id is not None:
-            return (replace(span, name=l10n.words("a member")),)
+            return (replace(span, name=l10n.minutes.words("a member")),)
         return (span,)
 
     return tuple(_change_spans(element, keep) for element in elements)

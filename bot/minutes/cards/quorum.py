@@ -20,25 +20,29 @@ def say_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Sp
     if quorum is None:
         return ()
     if not quorum.needed:
-        return l10n.say("No quorum needed.")
-    sentences = [l10n.say("Quorum: {needed} of {all} members.", needed=quorum.needed, all=quorum.eligible)]
+        return l10n.minutes.say("No quorum needed.")
+    sentences = [
+        l10n.minutes.say("Quorum: {needed} of {all} members.", needed=quorum.needed, all=quorum.eligible)
+    ]
     for number, session in enumerate(quorum.sessions, 1):
         said = _say_session(session, quorum.needed, l10n)
         if len(quorum.sessions) > 1:
-            said = l10n.say("{label}: {text}", label=l10n.words("Session {number}", number=number), text=said)
+            said = l10n.minutes.say(
+                "{label}: {text}", label=l10n.minutes.words("Session {number}", number=number), text=said
+            )
         sentences.append(said)
     return join_sentences(*sentences)
 
 
 def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> Spans:
     if session is None:
-        return l10n.say("Attendance was not taken.")
+        return l10n.minutes.say("Attendance was not taken.")
     if session.present < needed:
-        return l10n.count(
+        return l10n.minutes.count(
             "It was not met, with {count} present.", "It was not met, with {count} present.", session.present
         )
     met = _say_met(session, l10n)
-    lost = l10n.count(
+    lost = l10n.minutes.count(
         "After some had left early, only {count} was present.",
         "After some had left early, only {count} were present.",
         session.remaining,
@@ -51,12 +55,12 @@ def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> 
 def _say_met(session: SessionCount, l10n: Localizer) -> Spans:
     """Fewer than all who took part were there together if some left before others came."""
     if session.together < session.present:
-        return l10n.count(
+        return l10n.minutes.count(
             "It was met, with {count} present at the same time.",
             "It was met, with {count} present at the same time.",
             session.together,
         )
-    return l10n.count(
+    return l10n.minutes.count(
         "It was met, with {count} present.", "It was met, with {count} present.", session.together
     )
 
@@ -67,8 +71,8 @@ def say_vote_quorum(vote: Vote, eligible: int, l10n: Localizer) -> Spans:
     if not needed or vote.rule.straw:
         return ()
     if vote.result is Result.NO_QUORUM:
-        return l10n.say("The vote’s quorum of {needed} was not met.", needed=needed)
-    return l10n.say("The vote’s quorum of {needed} was met.", needed=needed)
+        return l10n.minutes.say("The vote’s quorum of {needed} was not met.", needed=needed)
+    return l10n.minutes.say("The vote’s quorum of {needed} was met.", needed=needed)
 
 
 def say_majority(rule: Rule, l10n: Localizer) -> Spans:
@@ -78,9 +82,9 @@ def say_majority(rule: Rule, l10n: Localizer) -> Spans:
         return ()
     base = BASES[threshold.base]
     if threshold.unanimous:
-        required = l10n.say("Required majority: unanimity, counting {base}.", base=base)
+        required = l10n.minutes.say("Required majority: unanimity, counting {base}.", base=base)
     else:
-        required = l10n.say(
+        required = l10n.minutes.say(
             "Required majority: {share} of {base}.", share=name_share(threshold.share), base=base
         )
     return join_sentences(required, *say_conditions(threshold, l10n))

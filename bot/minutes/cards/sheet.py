@@ -103,17 +103,21 @@ class Sheet:
         numbers = {*filter(None, map(read_item_number, headings)), *self.summary.course.unreached}
         if all(str(place + 1) in numbers for place in range(len(numbers))):
             return ()
-        return self.l10n.say("Items keep their numbers from the agenda; empty ones are left out.")
+        return self.l10n.minutes.say("Items keep their numbers from the agenda; empty ones are left out.")
 
     def _render_decisions(self, matters: Sequence[_Matter]) -> list[Element]:
         ordered = sorted(matters, key=lambda matter: (matter.item == NO_ITEM, matter.item.zfill(9)))
         rows = [
             (one.item, one.statement or one.question or one.name, one.result) for one in ordered if one.result
         ]
-        header = (self.l10n.words("Item"), self.l10n.words("Decision"), self.l10n.words("Result"))
+        header = (
+            self.l10n.minutes.words("Item"),
+            self.l10n.minutes.words("Decision"),
+            self.l10n.minutes.words("Result"),
+        )
         if not rows:
             return []
-        return [self.l10n.text("Decisions", Style.HEADING), self.l10n.table(header, rows)]
+        return [self.l10n.minutes.text("Decisions", Style.HEADING), self.l10n.table(header, rows)]
 
     def _render_part(self, card: Card) -> list[Element]:
         return [self._render_heading((card.title,)), *card.body] if card.body else []
@@ -123,7 +127,7 @@ class Sheet:
 
     def _render_one_text(self, decided: Sequence[_Matter]) -> list[Element]:
         outcomes = (element for matter in decided for element in self._render_matter(matter, ""))
-        first = self.l10n.card(self.l10n.words("Votes and decisions"), *outcomes)
+        first = self.l10n.card(self.l10n.minutes.words("Votes and decisions"), *outcomes)
         return [*self._render_part(first), *self._render_part(self.parts[Part.AGENDA])]
 
     def _render_items(self, decided: Sequence[_Matter]) -> Iterator[Element]:
@@ -136,12 +140,12 @@ class Sheet:
             waiting = [matter for matter in waiting if matter.item != number]
             yield self._render_heading(passage.heading or (agenda.title,))
             if number in self.summary.course.unreached:
-                yield self.l10n.text("This item was not reached.")
+                yield self.l10n.minutes.text("This item was not reached.")
             yield from _run_in_leads(passage.body)
             for matter in own:
                 yield from self._render_matter(matter, plain(passage.heading))
         if others := [matter for matter in waiting if matter in decided]:
-            yield self.l10n.text("Other votes and decisions", Style.HEADING)
+            yield self.l10n.minutes.text("Other votes and decisions", Style.HEADING)
             for matter in others:
                 yield from self._render_matter(matter, "")
 
@@ -163,7 +167,7 @@ class Sheet:
 
     def _render_unreached(self) -> Iterator[Element]:
         if headings := self.summary.course.unreached.values():
-            yield self.l10n.text("Items that were not reached", Style.HEADING)
+            yield self.l10n.minutes.text("Items that were not reached", Style.HEADING)
             yield from (self.l10n.paragraph(*heading) for heading in headings)
 
     def _render_matter(self, matter: _Matter, heading: str) -> Iterator[Element]:
@@ -174,7 +178,7 @@ class Sheet:
         yield from matter.body
 
     def _say_labelled(self, label: str | Strong, text: Spans) -> Spans:
-        return self.l10n.say("{label}: {text}", label=label, text=text) if text else (label,)
+        return self.l10n.minutes.say("{label}: {text}", label=label, text=text) if text else (label,)
 
     def _list_votes(self) -> Iterator[_Matter]:
         for passage, outcome in _pair_passages(self.parts[Part.VOTES], self.summary.votes):
@@ -199,7 +203,7 @@ class Sheet:
                 yield _Matter(NO_ITEM, passage.body, title=title)
 
     def _name_counts(self) -> str:
-        return self.l10n.words("How the elections were counted")
+        return self.l10n.minutes.words("How the elections were counted")
 
     def _render_counts(self) -> Iterator[Element]:
         """Versions up to release 0.3.0 end with the arithmetic of their elections."""
@@ -217,16 +221,16 @@ class Sheet:
         return [replace(result, spans=spans)] if spans else []
 
     def _list_decisions(self) -> Iterator[_Matter]:
-        added = Outcome(NO_ITEM, self.l10n.say("Agreed in the room"))
+        added = Outcome(NO_ITEM, self.l10n.minutes.say("Agreed in the room"))
         for reference, text in read_decisions(self.parts[Part.DECISIONS]):
             outcome = self.summary.decisions.get(reference, added)
-            label = Strong(outcome.label or self.l10n.words("Decision"))
+            label = Strong(outcome.label or self.l10n.minutes.words("Decision"))
             lines = filter(None, (self._say_labelled(label, (text,)), outcome.numbers))
             body = [self.l10n.paragraph(*line) for line in lines]
             yield _Matter(outcome.item, body, (text,), outcome.result)
 
     def _list_actions(self) -> Iterator[_Matter]:
-        label = Strong(self.l10n.words("Action"))
+        label = Strong(self.l10n.minutes.words("Action"))
         for table in (element for element in self.parts[Part.ACTIONS].body if isinstance(element, Table)):
             for item, text, owner in table.rows:
                 line = self.l10n.paragraph(*self._say_labelled(label, (*text, " — ", *owner)))
@@ -235,7 +239,7 @@ class Sheet:
     def _render_participants(self) -> Iterator[Element]:
         stored = self.parts[Part.ATTENDANCE].body
         if stored:
-            yield self.l10n.text("Who took part", Style.HEADING)
+            yield self.l10n.minutes.text("Who took part", Style.HEADING)
         for element in stored:
             if isinstance(element, Table):
                 yield from render_participants(self.tx, element, self.edition, self.l10n)

@@ -60,6 +60,7 @@ class Summary:
 
 def render_outcomes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
     """The summary as a card, which is how versions store it. `read_summary` reads it."""
+    l10n = l10n.minutes
     items = {
         vote.id: str(minuted.number)
         for minuted in list_minuted_items(tx, meeting)
@@ -84,7 +85,7 @@ def render_outcomes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
         say_participation(tx, meeting, l10n), say_meeting_quorum(tx, meeting, l10n)
     )
     summary = Summary(participation, votes, elections, decisions, read_course(tx, meeting, l10n))
-    return l10n.card(l10n.words("Decided"), *_write_summary(summary, l10n.language))
+    return l10n.card(l10n.minutes.words("Decided"), *_write_summary(summary, l10n.language))
 
 
 def replace_summary(card: Card, summary: Summary) -> Card:
@@ -166,7 +167,9 @@ def _sum_up_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> Out
     statement = say_endorsement(tx, vote, l10n)
     if statement and gives_endorsement(vote):
         result = say_tally(tx, vote, l10n) or result
-    return Outcome(item, result, (Link(l10n.words("Check this result"), f"/votes/{vote.id}"),), statement)
+    return Outcome(
+        item, result, (Link(l10n.minutes.words("Check this result"), f"/votes/{vote.id}"),), statement
+    )
 
 
 def _sum_up_election(
@@ -182,6 +185,9 @@ def _sum_up_election(
     result = say_elected(tx, election, l10n)
     counted = [vote for vote in votes if vote.state in COUNTED_STATES]
     if len(counted) == 1:
-        return Outcome(item, result, (Link(l10n.words("See the count"), f"/votes/{counted[0].id}"),))
-    links = (Link(l10n.words("Count of vote {number}", number=one.id), f"/votes/{one.id}") for one in counted)
+        return Outcome(item, result, (Link(l10n.minutes.words("See the count"), f"/votes/{counted[0].id}"),))
+    links = (
+        Link(l10n.minutes.words("Count of vote {number}", number=one.id), f"/votes/{one.id}")
+        for one in counted
+    )
     return Outcome(item, result, tuple(links))

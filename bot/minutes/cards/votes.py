@@ -45,7 +45,7 @@ def name_topic(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
         return elections.name_election(tx, election, l10n)
     if not _seeks_endorsement(vote):
         return write_question(vote, l10n)
-    return l10n.words("Endorsement of {subject}", subject=_name_subject(tx, vote, l10n))
+    return l10n.minutes.words("Endorsement of {subject}", subject=_name_subject(tx, vote, l10n))
 
 
 def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
@@ -66,8 +66,8 @@ def _name_subject(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     subject = Subject.parse(vote.rule.subject)
     name = endorsements.name_subject(tx, subject, l10n)
     if subject.kind is SubjectKind.MANDATE:
-        return l10n.words("the {mandate}", mandate=name)
-    return l10n.words("“{title}”, version {version}", title=name, version=subject.version)
+        return l10n.minutes.words("the {mandate}", mandate=name)
+    return l10n.minutes.words("“{title}”, version {version}", title=name, version=subject.version)
 
 
 def say_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
@@ -76,7 +76,7 @@ def say_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return ()
     if not gives_endorsement(vote):
         return (name_topic(tx, vote, l10n),)
-    return l10n.say("The meeting endorsed {subject}.", subject=_name_subject(tx, vote, l10n))
+    return l10n.minutes.say("The meeting endorsed {subject}.", subject=_name_subject(tx, vote, l10n))
 
 
 def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
@@ -101,15 +101,15 @@ def _render_options(vote: Vote, contest: Contest, l10n: Localizer) -> Text:
     """All options with their numbers, because the result only names the winner."""
     chart = results.render_chart(vote.rule, contest, l10n)
     numbers = " · ".join(f"{option} ({number})" for option, number in chart.bars)
-    return l10n.text("{label}: {text}", label=chart.title, text=numbers)
+    return l10n.minutes.text("{label}: {text}", label=chart.title, text=numbers)
 
 
 def say_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """“Endorsed, with 21 for, 4 against and 2 abstained.” A result that can still change says so."""
     if vote.state is VoteState.VOID:
-        return (Strong(l10n.words("Cancelled.")),)
+        return (Strong(l10n.minutes.words("Cancelled.")),)
     if vote.result is None:
-        return l10n.say("It is open until {at}.", at=vote.closes_at)
+        return l10n.minutes.say("It is open until {at}.", at=vote.closes_at)
     return join_sentences(
         _say_outcome(tx, vote, l10n), say_majority(vote.rule, l10n), _say_finality(vote, l10n)
     )
@@ -120,13 +120,13 @@ def say_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     tally = find_shown_figures(tx, vote)
     if not isinstance(tally, Tally):
         return ()
-    return l10n.say(
+    return l10n.minutes.say(
         "{yes} for, {no} against, {abstain} abstained.", yes=tally.yes, no=tally.no, abstain=tally.abstain
     )
 
 
 def _say_finality(vote: Vote, l10n: Localizer) -> Spans:
-    return () if is_final(vote) else l10n.say("Not final yet.")
+    return () if is_final(vote) else l10n.minutes.say("Not final yet.")
 
 
 def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
@@ -134,7 +134,7 @@ def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     figures = find_shown_figures(tx, vote)
     if not word or figures is None or isinstance(figures, Contest):
         return results.say_outcome(tx, vote, l10n)
-    outcome = l10n.say(
+    outcome = l10n.minutes.say(
         "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
         outcome=Strong(word),
         yes=figures.yes,
@@ -148,8 +148,8 @@ def _name_outcome(vote: Vote, l10n: Localizer) -> str:
     """The word for a motion that has passed or was rejected; "" for any other result."""
     endorses = vote.rule.endorses and not vote.rule.withdraws and vote.state is VoteState.CERTIFIED
     if vote.result is Result.PASSED:
-        return l10n.words("Endorsed") if endorses else l10n.words("Passed")
-    return l10n.words("Rejected") if vote.result is Result.NOT_PASSED else ""
+        return l10n.minutes.words("Endorsed") if endorses else l10n.minutes.words("Passed")
+    return l10n.minutes.words("Rejected") if vote.result is Result.NOT_PASSED else ""
 
 
 def _say_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:

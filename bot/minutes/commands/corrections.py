@@ -160,7 +160,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     boxes = (
         Paragraph(
             name,
-            ctx.l10n.words(TITLES[part]),
+            ctx.l10n.minutes.words(TITLES[part]),
             values[name],
             optional=True,
             limit=editors.find_limit(_find_original(editing, part)),
