@@ -18,6 +18,7 @@ from bot.facts.roll_call import Entry, list_entries
 from bot.meetings.cards.attendance import label_entry
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.leaving import list_sessions_to_leave
+from bot.meetings.online import can_join_online, drop_online
 from bot.requests import Args
 from bot.views import Button, Choice, Form, Input, Several, Text
 
@@ -90,6 +91,7 @@ class AttendanceForm:
         submit = name_act(ctx.command, ctx.l10n)
         empty = Form(title, ctx.command.name, (), submit, ctx.language, tuple(args.items()), spine)
         form = self._fill(empty, parts[shown], shown, [entry for entry in entries if entry.key in named], how)
+        form = drop_online(ctx.tx, self.meeting, form, HOW)
         others = (self.build_button(_name_part(part), at) for at, part in enumerate(parts) if at != shown)
         return replace(form, others=(*form.others, *others))
 
@@ -120,7 +122,8 @@ class AttendanceForm:
         others = []
         if awaited and not ticks_awaited:
             others.append(self.build_button(l10n.words("Tick all signed up"), number, tick="yes"))
-        if present:
+        is_anybody_online = any(entry.presence is Presence.ONLINE for entry in present)
+        if is_anybody_online or (present and can_join_online(self.ctx.tx, self.meeting)):
             others.append(self.build_button(l10n.words("Room or online"), number, move="yes"))
         return replace(
             form,

@@ -166,7 +166,7 @@ class SignUpWithdrawn(Notification):
                 person=tx.people.member(registration.member_id).name,
                 meeting=meeting,
             ),
-            build_registration_buttons(meeting, l10n),
+            build_registration_buttons(tx, meeting, l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -195,7 +195,7 @@ class AnswerEntered(Notification):
             title = l10n.words("The secretariat has signed you up")
         if not meeting.is_ahead(tx.now):
             return l10n.card(title, render_line(meeting, l10n))
-        buttons = build_registration_buttons(meeting, l10n).buttons
+        buttons = build_registration_buttons(tx, meeting, l10n).buttons
         return l10n.card(
             title,
             render_line(meeting, l10n),
@@ -224,7 +224,7 @@ def _ask_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
     return ctx.l10n.card(
         ask_whether_coming(ctx.tx, ctx.l10n),
         describe_when_and_where(ctx.tx, meeting, ctx.l10n),
-        build_registration_buttons(meeting, ctx.l10n),
+        build_registration_buttons(ctx.tx, meeting, ctx.l10n),
         _warn_of_lost_vote(ctx, meeting),
     )
 
@@ -242,7 +242,7 @@ def _call_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
     return l10n.card(
         title,
         describe_start(meeting, tx.groups.plenary.title_in(l10n.language), ctx.sent_at, l10n),
-        build_registration_buttons(meeting, l10n),
+        build_registration_buttons(tx, meeting, l10n),
     )
 
 
@@ -279,7 +279,7 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
     if not meeting.is_ahead(tx.now):
         return mark_overtaken(card, say_meeting_end(meeting, tx.now, l10n))
     change = l10n.button("Change", "attend", str(meeting.id), form=True)
-    return l10n.card(card.title, *card.body, change if own else build_registration_buttons(meeting, l10n))
+    return l10n.card(card.title, *card.body, change if own else build_registration_buttons(tx, meeting, l10n))
 
 
 def _mark_unanswered(ctx: RenderContext, meeting: Meeting, request: Card) -> Card:

@@ -177,6 +177,7 @@ def test_an_untouched_correction_keeps_an_early_leaver_and_the_version(club: Mak
 
 @pytest.mark.parametrize("line", ["attendance 1 form", "correct-attendance 1"])
 def test_a_button_moves_people_between_the_room_and_online(club: Makers, line: str) -> None:
+    club.does("Sam", "meeting 1 link https://meet.example.org/makers")
     club.does("Sam", "attendance 1 Sam, Ben in")
     if "correct" in line:
         end_meeting(club)

@@ -20,6 +20,7 @@ from tests.rigs.outgoing import deliver
 @pytest.fixture
 def club(tmp_path: Path) -> Iterator[Makers]:
     with Makers(tmp_path) as makers:
+        makers.does("Sam", "meeting 1 link https://meet.example.org/makers")
         yield makers
 
 

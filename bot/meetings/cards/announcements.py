@@ -20,6 +20,7 @@ from bot.meetings.cards.briefing_message import build_briefing_button, describe_
 from bot.meetings.cards.fates import say_session_fate
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.whereabouts import name_place
+from bot.meetings.online import can_join_online
 from bot.minutes.cards.decisions import label_with_outcome, name_outcome
 from bot.minutes.cards.item_names import name_item
 from bot.notifications.overtaken import mark_overtaken
@@ -134,7 +135,9 @@ def render_session(
     titles = " · ".join(name_item(tx, item, l10n) for item in coming[:2]) if is_known else ""
     ways = {"online": l10n.words("I am here")}
     if reader is None:
-        ways = {"in": l10n.words("In the room"), "online": l10n.words("Online")}
+        ways = {"in": l10n.words("In the room")}
+        if can_join_online(tx, meeting):
+            ways["online"] = l10n.words("Online")
     card = l10n.card(
         l10n.words("{session} begins at {hour}", session=name, hour=hour),
         l10n.text("First: {items}", items=titles) if titles else None,

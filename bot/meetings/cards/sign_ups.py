@@ -10,6 +10,7 @@ from bot.facts import meetings as meeting_facts
 from bot.facts.meetings import find_own_answer, is_signed_up, number_sessions
 from bot.facts.organisations import list_related
 from bot.meetings.cards import sessions
+from bot.meetings.online import can_join_online, list_answers
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Strong, Style, Text
@@ -30,10 +31,10 @@ def render_participation(
         name = sessions.name_session(tx, session, number, l10n)
         session_args = ("session", str(number)) if len(current) > 1 else ()
         presence = find_own_presence(marks, session.id, member.id)
-        elements += [
-            _render_presence(name, presence, l10n),
-            _build_check_in_buttons(meeting, session_args, presence, l10n),
-        ]
+        elements.append(_render_presence(name, presence, l10n))
+        check_in = _build_check_in_buttons(tx, meeting, session_args, presence, l10n)
+        if check_in.buttons:
+            elements.append(check_in)
     return elements
 
 
@@ -45,14 +46,17 @@ def _render_presence(name: str, presence: Presence | None, l10n: Localizer) -> T
 
 
 def _build_check_in_buttons(
-    meeting: Meeting, session_args: tuple[str, ...], presence: Presence | None, l10n: Localizer
+    tx: Transaction,
+    meeting: Meeting,
+    session_args: tuple[str, ...],
+    presence: Presence | None,
+    l10n: Localizer,
 ) -> Actions:
     """Buttons for checking in, without the way in which the member is present already."""
     style = Style.NORMAL if presence else Style.PRIMARY
-    ways = (
-        (Presence.IN, l10n.words("In the room"), style),
-        (Presence.ONLINE, l10n.words("Online"), Style.NORMAL),
-    )
+    ways = [(Presence.IN, l10n.words("In the room"), style)]
+    if can_join_online(tx, meeting):
+        ways.append((Presence.ONLINE, l10n.words("Online"), Style.NORMAL))
     return Actions(
         tuple(
             Button(label, "attend", (str(meeting.id), how.value, *session_args), style)
@@ -79,7 +83,7 @@ def render_registration(
     elif registration is None and organisation.votes and tx.community.needs_sign_up:
         lines.append(l10n.text("Only organisations that sign up can vote.", Style.MUTED))
     not_coming = "" if is_subject else name_not_coming(tx, l10n)
-    return [*lines, build_registration_buttons(meeting, l10n, not_coming)]
+    return [*lines, build_registration_buttons(tx, meeting, l10n, not_coming)]
 
 
 def name_not_coming(tx: Transaction, l10n: Localizer) -> str:
@@ -87,10 +91,12 @@ def name_not_coming(tx: Transaction, l10n: Localizer) -> str:
     return l10n.words("Not coming to {meeting}", meeting=tx.groups.plenary)
 
 
-def build_registration_buttons(meeting: Meeting, l10n: Localizer, not_coming: str = "") -> Actions:
-    labels = {how: l10n.name("attendance", how.value).capitalize() for how in Attendance}
+def build_registration_buttons(
+    tx: Transaction, meeting: Meeting, l10n: Localizer, not_coming: str = ""
+) -> Actions:
+    labels = {how: l10n.name("attendance", how.value).capitalize() for how in list_answers(tx, meeting)}
     labels[Attendance.NO] = not_coming or l10n.words("Not coming")
-    return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in Attendance))
+    return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in labels))
 
 
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:

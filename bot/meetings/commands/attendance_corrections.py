@@ -31,6 +31,7 @@ from bot.meetings.attendance_form import (
 )
 from bot.meetings.commands.attendance import list_begun_sessions
 from bot.meetings.commands.marking import describe_marks, follow_marks, mark_guests, refuse_entered
+from bot.meetings.online import drop_online
 from bot.minutes.commands.minutes import MEETING, find_minuted_meeting
 from bot.minutes.commands.saving import open_editing, require_editable
 from bot.phrases import gettext_noop
@@ -66,7 +67,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         intro = [warning, *intro]
     if values.get("person"):
         params = tuple(replace(param, optional=False) for param in ctx.command.params)
-        return build_form(ctx, replace(ctx.command, params=params), values, tuple(intro))
+        form = build_form(ctx, replace(ctx.command, params=params), values, tuple(intro))
+        return drop_online(ctx.tx, editing.meeting, form, "where")
     meeting = editing.meeting
     form = AttendanceForm(ctx, meeting, None, {"meeting": str(meeting.id)}).build(
         ctx.l10n.words("Correct attendance")

@@ -22,6 +22,7 @@ from bot.facts.minutes import can_be_corrected, plan_indexing
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.commands.participants import MOST_BOXES, require_open_list, show_changed_list, split_off_way
 from bot.meetings.meeting_choice import ANY_MEETING, find_held_meeting, find_meeting
+from bot.meetings.online import drop_online
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form
@@ -39,7 +40,8 @@ def _has_begun(ctx: Context, meeting: Meeting) -> bool:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Asks for the attendance only once the meeting has begun."""
     if ctx.text("meeting") and _has_begun(ctx, find_meeting(ctx)):
-        return build_form(ctx, ctx.command, {**values, "how": values.get("how") or Presence.IN.value})
+        form = build_form(ctx, ctx.command, {**values, "how": values.get("how") or Presence.IN.value})
+        return drop_online(ctx.tx, find_meeting(ctx), form, _HOW.name)
     params = tuple(param for param in ctx.command.params if param is not _HOW or values.get("how"))
     return build_form(ctx, replace(ctx.command, params=params), values)
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
+from bot.commands.forms import build_form
 from bot.commands.params import offer_names
 from bot.commands.registry import Router
 from bot.commands.values import find_people
@@ -29,13 +30,14 @@ from bot.meetings.meeting_choice import (
     find_meeting,
     find_meeting_or_next,
 )
+from bot.meetings.online import drop_online
 from bot.meetings.sign_up_reminders import AnswerEntered
 from bot.minutes.commands.minutes import offer_sending
 from bot.minutes.commands.refusals import refuse_settled
 from bot.minutes.versions import follow_changed_list
 from bot.phrases import gettext_noop
 from bot.requests import Reply
-from bot.views import Button, Element
+from bot.views import Button, Element, Form
 
 router = Router()
 
@@ -94,6 +96,11 @@ def _list_present_ids(ctx: Context, meeting: Meeting) -> set[int | None]:
 _PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, several=True)
 
 
+def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    form = build_form(ctx, ctx.command, values)
+    return drop_online(ctx.tx, find_meeting(ctx), form, "how") if ctx.text("meeting") else form
+
+
 @router.command(
     "enter-sign-up",
     Action.ADMINISTER,
@@ -114,6 +121,7 @@ _PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, several=Tr
     ),
     title="Enter a sign-up",
     submit="Sign them up",
+    form=_build_sign_up_form,
     requires=find_coming_meeting,
 )
 def enter_sign_up(ctx: Context) -> Reply:

@@ -35,6 +35,7 @@ from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.sign_ups import name_not_coming, render_answers
 from bot.meetings.commands.check_out import leave_meeting
 from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
+from bot.meetings.online import drop_online, list_answers
 from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import can_name_delegate, name_delegate
@@ -106,6 +107,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     how = ctx.find_spelled("attendance", Attendance, ctx.text("meeting")) or values["how"]
     command = drop_delegate(ctx.tx, ctx.command)
     form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
+    form = drop_online(ctx.tx, meeting, form, "how")
     if not (values.get(_DELEGATE.name) or _list_own_people(ctx)):
         form = replace(form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE.name))
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
@@ -428,6 +430,6 @@ def _read_attendance(ctx: Context, meeting: Meeting) -> Attendance:
     if how := ctx.find_spelled("attendance", Attendance, ctx.text("how")):
         return how
     refusal = Refusal("“{word}” is not a way to attend.", word=ctx.text("how"), remedy="Choose one:")
-    for how in Attendance:
+    for how in list_answers(ctx.tx, meeting):
         refusal.offer(phrase("{name}", name=ctx.l10n.name("attendance", how)), "attend", str(meeting.id), how)
     raise refusal

@@ -80,7 +80,7 @@ def _list_cards(
         yield l10n.card(
             ask_whether_coming(tx, l10n),
             meetings.render_line(meeting, l10n),
-            build_registration_buttons(meeting, l10n),
+            build_registration_buttons(tx, meeting, l10n),
         )
 
 
