@@ -174,7 +174,8 @@ def test_a_prepared_show_of_hands_needs_the_quorum_too(club: Makers) -> None:
 
 def test_the_room_learns_whom_it_has_elected(club: Makers) -> None:
     election = club.call("Treasurer", "Ana", "Ben", when=1)
-    assert "after 15 minutes on: Election: Treasurer" in club.reads("Eli", "agenda")
+    assert "after 15 minutes on: Election: Treasurer" in club.reads("Eli", "briefing")
+    assert "15 minutes on" not in club.reads("Eli", "agenda")
     begin(club, QUORUM)
     club.does("Sam", "item 2 now")
     club.vote(election, Sam="Ana", Ana="Ana", Ben="Ben", Cleo="Ana")
@@ -191,7 +192,7 @@ def test_the_room_learns_whom_it_has_elected(club: Makers) -> None:
 def test_a_vote_ends_after_its_minutes_and_a_notice(club: Makers, own: str, minutes: int) -> None:
     club.load(f"{FILE}more_profiles: {{plenary-motion: {{{own}}}}}\n")
     prepare_vote(club)
-    assert f"after {minutes} minutes on:" in club.reads("Eli", "agenda")
+    assert f"after {minutes} minutes on:" in club.reads("Eli", "briefing")
     begin(club, QUORUM)
     club.does("Sam", "item 2 now")
     assert "The meeting can end this vote" in read_ballot(club)

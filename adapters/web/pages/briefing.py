@@ -19,8 +19,8 @@ from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.groups.cards.reports import name_author, write_day
-from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing, render_document
+from bot.meetings.cards.briefing_message import render_room_ends
 from bot.phrases import Localizer
 from bot.ports import Transaction
 

@@ -54,7 +54,7 @@ from bot.minutes.readers import find_members_version
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import VALUES
-from bot.views import Actions, Element, Style, Text, join_facts
+from bot.views import Actions, Element, Style, join_facts
 
 DAY = timedelta(days=1)
 WIDE = 1000
@@ -149,9 +149,6 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         "own": None if hall else build_own_part(tx, meeting, visit),
         "owed": find_open_duties(tx, member).updates if member and is_next and common["is_coming"] else (),
         "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,
-        "room_ends": render_part(lambda: share(tx, _render_room_ends, meeting, visit.anonymous), [])
-        if sees
-        else (),
         "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
         "may_propose": is_next and is_held and (may_edit or (takes_part and not common["is_closed"])),
         "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
@@ -248,10 +245,6 @@ def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content
         "ways": ", ".join(ways),
         "silent": [organisation.name for organisation in silent if visit.runs and meeting.is_ahead(tx.now)],
     }
-
-
-def _render_room_ends(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Text]:
-    return agenda.render_room_ends(tx, meeting, visit.l10n)
 
 
 def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:

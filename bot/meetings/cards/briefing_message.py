@@ -10,20 +10,22 @@ from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.instants import to_local
+from bot.domain.meetings.agenda import can_be_edited
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prose import ProseLine, Run
 from bot.facts.agenda import list_agenda_items
 from bot.facts.briefing import list_news_for, list_presentations
 from bot.facts.calendar_buttons import offer_calendar
+from bot.facts.item_votes import predict_room_minutes
 from bot.facts.meetings import find_own_answer, is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_state, render_figures
 from bot.groups.cards.updates import render_body
-from bot.meetings.cards.agenda import render_room_ends
 from bot.meetings.cards.briefing import name_slot, summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
+from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import (
@@ -41,6 +43,8 @@ from bot.views import (
 )
 from bot.votes.cards import endorsements
 
+LONGEST_TITLE = 45
+"""Characters of an item's title within a sentence."""
 MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 """What fits into one message on every platform: groups, updates of each, and characters of all texts."""
 OPENING_LINES, OPENING = 6, 400
@@ -65,6 +69,25 @@ def _render_summary(
         yield prose if is_mail else prose.cut(lines=3, characters=300)
     yield from summarise(tx, meeting, l10n, sent_at)
     yield from render_room_ends(tx, meeting, l10n)
+
+
+def render_room_ends(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Text]:
+    """Tells a club which votes its meeting can end, so that absent members do not count on having days."""
+    if not tx.community.is_of_people or not can_be_edited(meeting, tx.now):
+        return []
+    titles: dict[int, list[str]] = {}
+    for item in list_agenda_items(tx, meeting):
+        if minutes := predict_room_minutes(tx, item):
+            titles.setdefault(minutes, []).append(l10n.excerpt(name_item(tx, item, l10n), LONGEST_TITLE))
+    return [
+        l10n.text(
+            "The meeting can end the voting after {minutes} minutes on: {titles}",
+            Style.MUTED,
+            minutes=minutes,
+            titles=" · ".join(names),
+        )
+        for minutes, names in titles.items()
+    ]
 
 
 def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Iterator[Text]:
