@@ -12,6 +12,7 @@ from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.votes import rights
 from bot.domain.votes.drafts import choose_profile, has_chosen_close, is_secret, takes_options
+from bot.domain.votes.variants import drop_variants
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import select_offered
 from bot.facts.groups import list_groups_of
@@ -95,7 +96,8 @@ def build_start_form(
     shown = {**values, "group": values.get("group") or everybody}
     profiles = [one for one in tx.community.profiles if any(one in offer.profiles for offer in offers)]
     rules = next((offer.profiles for offer in offers if offer.group.slug == values.get("group")), profiles)
-    return draft_forms.build_vote_form(_describe_choices(tx, deciders, profiles, rules, l10n), shown, l10n)
+    listed = drop_variants(rules, values.get("profile", ""))
+    return draft_forms.build_vote_form(_describe_choices(tx, deciders, profiles, listed, l10n), shown, l10n)
 
 
 def _describe_choices(
@@ -141,8 +143,9 @@ def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
 def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10n: Localizer) -> Form:
     """The form to change a draft. The group cannot be changed."""
     profiles = select_offered(tx, list_profiles(tx, tx.groups.get(vote.group_id)))
+    listed = drop_variants(profiles, values.get("profile", ""))
     return replace(
-        draft_forms.build_vote_form(_describe_choices(tx, (), profiles, profiles, l10n), values, l10n),
+        draft_forms.build_vote_form(_describe_choices(tx, (), profiles, listed, l10n), values, l10n),
         title=l10n.words("Change draft {number}", number=vote.id),
         command="redraft",
         submit=l10n.words("Save the draft"),
