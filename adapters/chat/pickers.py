@@ -70,7 +70,13 @@ def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
 def build_words_line(field: Line, l10n: Localizer) -> Line:
     """The input below the pickers. It has the value if they cannot show it."""
     value = field.value.partition(DIFFERS)[2] if _split_value(field) else field.value
-    return replace(field, label=l10n.words("Or in words"), value=value, optional=True, holds="")
+    label = l10n.words("Or type a name") if field.holds == "person" else l10n.words("Or in words")
+    return replace(field, label=label, value=value, optional=True, holds="")
+
+
+def say_one_is_required(field: Line, l10n: Localizer) -> str:
+    """Chats can only require a single input, so they show both the pickers and the words as optional."""
+    return "" if field.optional else l10n.words("Required: choose above or type here.")
 
 
 def note_shown(field: Line) -> dict[str, str]:

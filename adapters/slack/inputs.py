@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import form_values, ranking
-from adapters.chat.pickers import build_words_line
+from adapters.chat.pickers import build_words_line, say_one_is_required
 from adapters.slack.buttons import LONGEST_OPTION_VALUE
 from adapters.slack.folding import fold_blocks
 from adapters.slack.pickers import render_pickers
@@ -88,7 +89,8 @@ def render_input(field: Input, l10n: Localizer) -> list[Json]:
     match field:
         case Line() if field.holds:
             chosen = [_render_block(*picker) for picker in render_pickers(field, l10n)]
-            return [*chosen, *render_input(build_words_line(field, l10n), l10n)]
+            hint = f"{say_one_is_required(field, l10n)} {field.hint}".strip()
+            return [*chosen, *render_input(replace(build_words_line(field, l10n), hint=hint), l10n)]
         case Line():
             element: Json = {"type": "plain_text_input"}
             value = field.value

@@ -8,7 +8,7 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.chat.form_values import is_folded
-from adapters.chat.pickers import PERSON, build_words_line, list_pickers
+from adapters.chat.pickers import PERSON, build_words_line, list_pickers, say_one_is_required
 from adapters.teams.button_data import INPUT
 from adapters.teams.lines import Block, render_heading
 from adapters.teams.markdown import can_escape, write_line
@@ -67,7 +67,9 @@ class _Inputs:
     def render(self, field: Input) -> list[Block]:
         match field:
             case Line() if field.holds:
-                return [self._render_pickers(field), *self.render(build_words_line(field, self._l10n))]
+                words = self.render(build_words_line(field, self._l10n))
+                hint = self._render_hint(say_one_is_required(field, self._l10n))
+                return [self._render_pickers(field), *words, *hint]
             case Line():
                 # An input of one line would lose the line breaks of a stored text.
                 shape = {"isMultiline": True} if "\n" in field.value else {}

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from adapters.slack.inputs import render_inputs
 from bot.requests import Reply
 from bot.views import Form, Line
 from tests.adapters.slack.rig import Scene
+from tests.rigs.office import WORDS
 from tests.rigs.waiting import until
 
 FORM = Form(
@@ -56,3 +58,12 @@ def test_what_is_needed_is_asked_for_under_its_picker(here: Scene) -> None:
     (modal,) = here.slack.modals("T1", "UANN")
     assert modal.errors == {"person.picked": "This is needed."}
     assert [request.command for request in here.core.requests] == ["act"]
+
+
+def test_a_required_value_says_that_one_of_its_two_inputs_is_needed() -> None:
+    blocks = {block["block_id"]: block for block in render_inputs(FORM, WORDS("en"))}
+
+    assert blocks["person"]["label"]["text"] == "Or type a name"
+    assert blocks["person"]["hint"]["text"].startswith("Required: choose above or type here. A mention")
+    assert blocks["due"]["label"]["text"] != "Or type a name"
+    assert "hint" not in blocks["due"]
