@@ -135,7 +135,7 @@ def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None
 
     sam.says_in(channel, "new group")
     sam.front = sam.sees("Create the group", "Its news and votes appear in #Pottery.")
-    assert sam.sees("Or type a name", "Required: choose above or type here.")
+    assert sam.sees("Create the group", "Required: choose above or type here.")
     sam.fills(**{"lead.picked.person": ana.aad_id})
 
     until(lambda: find_notice("Pottery is a new working group"))
