@@ -16,21 +16,21 @@ from bot.domain.tools.tokens import MOST_POSTS
 
 Json = dict[str, Any]
 ABOUT = """\
-What the community decides, as its members read it on the pages. Every text comes in all its languages.
-`worth` and `notice` say what a decision is worth, and belong wherever its text is shown. Instants are in UTC.
+Read the community's decisions as its members see them on the website. Texts come in all their languages.
+`worth` and `notice` give the status of a decision. Show them wherever you show its text. Times are in UTC.
 
-Send the token as `Authorization: Bearer plenary_…`, from a server: pages of other sites cannot call this API.
-Answers have an `ETag`; send it back as `If-None-Match` to get 304 if nothing has changed.
+Send the token as `Authorization: Bearer plenary_…`, from a server. Pages on other sites cannot call this API.
+Responses have an `ETag`. Send it back as `If-None-Match` to get 304 if nothing has changed.
 
-A token that was created `as posting` also posts updates, announcements and polls, in the name of the
-secretary who created it and with their current rights. Each post says “via” and the token's name."""
+A token created `as posting` can also post updates, announcements and polls, on behalf of the secretary
+who created it and with their current permissions. Each post shows “via” and the token's name."""
 REFUSALS = {
-    "400": "A parameter cannot be understood; `parameter` names it.",
-    "401": "The token is missing, unknown or has ended.",
-    "429": "Too many requests; `Retry-After` says for how many seconds to wait.",
-    "503": "Too busy; `Retry-After` says when to ask again.",
+    "400": "A parameter is invalid. `parameter` says which one.",
+    "401": "The token is missing, unknown, expired or revoked.",
+    "429": "Too many requests. `Retry-After` says how many seconds to wait.",
+    "503": "The server is busy. `Retry-After` says when to retry.",
 }
-HIDDEN = "The token does not see this. Whether it exists is not said."
+HIDDEN = "This token cannot access the item, or the item does not exist."
 
 
 def describe_api(url: str) -> Json:
@@ -66,10 +66,12 @@ def _describe_paths() -> Iterator[tuple[str, Json]]:
                 resource.name, resource.about, resource.part.__name__, [*_describe_parameters(resource)], {}
             ),
         )
-        refusals = {"403": HIDDEN, "404": "There is none with this `id`."}
+        refusals = {"403": HIDDEN, "404": "No item has this `id`."}
         yield (
             f"/{resource.name}/{{id}}",
-            _describe_operation(f"{resource.name}_one", f"One of them: {item}.", item, [key], refusals),
+            _describe_operation(
+                f"{resource.name}_one", f"Get one {item} by its `id`.", item, [key], refusals
+            ),
         )
     yield "/files/{id}", _describe_download()
 
@@ -78,24 +80,35 @@ def _describe_post(kind: type[Post]) -> Json:
     key = {
         "name": KEY_HEADER,
         "in": "header",
-        "description": "For 24 hours, the same request with this key gets the same answer and posts nothing.",
+        "description": (
+            "Repeating a request with the same key within 24 hours returns the same response "
+            "and posts nothing new."
+        ),
         "schema": {"type": "string", "minLength": 1, "maxLength": LONGEST_KEY},
     }
     created = {
-        "description": "It is posted, now or by an earlier request with this key.",
+        "description": "Posted, either by this request or by an earlier one with the same key.",
         "headers": {"Location": {"description": "The same as `url`.", "schema": {"type": "string"}}},
         "content": _refer_to("application/json", "Created"),
     }
     refusals = {
-        "400": f"The body is not a JSON object in UTF-8, there is a query, or `{KEY_HEADER}` is malformed.",
-        "403": "The token only reads, or its owner has no open account in an admitted workspace.",
-        "408": "The body arrived too slowly.",
-        "413": f"The body has more than {LARGEST_BODY} bytes.",
+        "400": (
+            "The body is not a JSON object in UTF-8, the URL has a query string, or "
+            f"`{KEY_HEADER}` is malformed."
+        ),
+        "403": "The token is read-only, or its owner has no active account in a connected workspace.",
+        "408": "The request body took too long to arrive.",
+        "413": f"The body is larger than {LARGEST_BODY} bytes.",
         "415": "The content type is not `application/json`.",
-        "422": "Nothing is posted, and `detail` says why: a field is wrong, the command has refused or has a "
-        "question, or the key was used for another request.",
-        "429": f"Too many requests, or {MOST_POSTS} posts in 24 hours; `Retry-After` says how long to wait.",
-        "503": "Too busy. After `Retry-After`, send it again with the same key.",
+        "422": (
+            "Nothing was posted. `detail` gives the reason: a field is invalid, the command was refused or "
+            "needs more information, or the key was used for another request."
+        ),
+        "429": (
+            f"Too many requests, or the limit of {MOST_POSTS} posts in 24 hours was reached. "
+            "`Retry-After` says how long to wait."
+        ),
+        "503": "The server is busy. Retry with the same key after `Retry-After`.",
     }
     return {
         "operationId": f"{kind.route}_post",
@@ -109,22 +122,30 @@ def _describe_post(kind: type[Post]) -> Json:
 def _describe_download() -> Json:
     parameters = [
         {"name": "id", "in": "path", "required": True, "schema": {"type": "integer"}},
-        {"name": "Range", "in": "header", "description": "One range of bytes.", "schema": {"type": "string"}},
+        {
+            "name": "Range",
+            "in": "header",
+            "description": "A single byte range.",
+            "schema": {"type": "string"},
+        },
     ]
     content: Json = {"*/*": {}}
     answers = {
         "200": {"description": "The file. Its `ETag` is its SHA-256.", "content": content},
-        "206": {"description": "The bytes that `Range` names.", "content": content},
+        "206": {"description": "The bytes requested in `Range`.", "content": content},
         "304": {"description": "The client already has the file with this `ETag`."},
         "416": {"description": "`Range` begins after the end of the file."},
     }
     refusals = {
         "403": HIDDEN,
-        "404": "There is none with this `id`, or it was not kept.",
-        "409": "The file is still arriving from a chat.",
+        "404": "No file has this `id`, or the file was not stored.",
+        "409": "The file is still being downloaded from the chat platform.",
         "410": "The file has been removed.",
     }
-    about = "The content of a file. A public token only gets an endorsed version's, if the board is public."
+    about = (
+        "The content of a file. A public token can get only files of endorsed versions, and only if "
+        "the board is public."
+    )
     responses = answers | _describe_refusals(refusals)
     return {
         "get": {
@@ -140,8 +161,8 @@ def _describe_operation(
     name: str, about: str, shape: str, parameters: list[Json], refusals: dict[str, str]
 ) -> Json:
     answers: Json = {
-        "200": {"description": "Here it is.", "content": _refer_to("application/json", shape)},
-        "304": {"description": "Nothing has changed since the answer with this `ETag`."},
+        "200": {"description": "Success.", "content": _refer_to("application/json", shape)},
+        "304": {"description": "Nothing has changed since the response with this `ETag`."},
     }
     answers |= _describe_refusals(refusals)
     return {"get": {"operationId": name, "summary": about, "parameters": parameters, "responses": answers}}

@@ -58,7 +58,7 @@ def _read_key(request: HttpRequest) -> str:
     """The hash of the idempotency key. A request without one gets a key that never comes again."""
     keys = request.headers.getlist(KEY_HEADER)
     if len(keys) > 1:
-        raise Wrong(KEY_HEADER, "it came twice")
+        raise Wrong(KEY_HEADER, "it was sent more than once")
     key = keys[0] if keys else secrets.token_hex(16)
     if not 1 <= len(key) <= LONGEST_KEY:
         raise Wrong(KEY_HEADER, f"use 1 to {LONGEST_KEY} characters")
@@ -89,14 +89,14 @@ def _build_request(tx: Transaction, token: Token, use: TokenUse, post: Post) -> 
     """The request as the token's owner would send it with a form, from their private conversation."""
     group = next((one for one in tx.groups.all() if one.slug == post.group), None)
     if group is None and post.group != EVERYBODY:
-        raise Unprocessable("group: there is no group with this id; /api/v1/groups lists them", "group")
+        raise Unprocessable("group: there is no group with this id; see /api/v1/groups", "group")
     args = Args.from_form({"group": (group or tx.groups.plenary).slug, **post.to_fields()})
 
     owner = tx.people.member(token.member_id)
     open_accounts = (one for one in tx.accounts.of_member(owner.id) if not one.is_closed)
     accounts = [one for one in open_accounts if find_actor(tx, one.key, owner).admitted]
     if not accounts:
-        raise Refused(403, "the owner of this token has no open account in an admitted workspace")
+        raise Refused(403, "the owner of this token has no active account in a connected workspace")
     chats = filter(None, map(tx.conversations.get_private, accounts))
     chat = next((one.key for one in chats), NO_CHAT)
     return Request(use.key, accounts[0].key, chat, post.command, args, in_chat=False, token=use)
@@ -106,9 +106,11 @@ async def _dispatch(site: Site, request: Request) -> Reply:
     try:
         return await site.dispatch(request)
     except KeyReused:
-        raise Unprocessable(f"{KEY_HEADER}: it was used for another request", KEY_HEADER) from None
+        raise Unprocessable(
+            f"{KEY_HEADER}: this key was already used for another request", KEY_HEADER
+        ) from None
     except DailyLimitReached as limit:
-        raise Refused(429, f"a token posts at most {MOST_POSTS} things in 24 hours", limit.wait) from None
+        raise Refused(429, f"a token can create at most {MOST_POSTS} posts in 24 hours", limit.wait) from None
     except CommitUnknown:
-        why = f"this may or may not be posted; send it again with the same {KEY_HEADER}"
+        why = f"the post may or may not have been created; retry with the same {KEY_HEADER}"
         raise Refused(503, why, wait=2) from None

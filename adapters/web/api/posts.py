@@ -70,14 +70,16 @@ class NewUpdate(Post):
 
     group: str = Field(description="The `id` of a group.")
     text: Markdown = Field(description="In Markdown.")
-    objective: int | None = Field(None, ge=1, le=9999, description="Its number in the group's mandate.")
+    objective: int | None = Field(
+        None, ge=1, le=9999, description="The number of the objective in the group's mandate."
+    )
 
     def to_fields(self) -> dict[str, str]:
         return {"text": self.text, "objective": str(self.objective or "")}
 
 
 class NewAnnouncement(Post):
-    """Sends an announcement to a group or to all members, however many people that is."""
+    """Sends an announcement to a group or to all members, with no limit on the number of recipients."""
 
     route = "announcements"
     command = "announce"
@@ -89,7 +91,7 @@ class NewAnnouncement(Post):
 
 
 class NewPoll(Post):
-    """Starts a poll among the people of a group, or among all members. It decides nothing."""
+    """Starts a poll for a group or for all members. A poll is not binding."""
 
     route = "polls"
     command = "poll"
@@ -98,7 +100,9 @@ class NewPoll(Post):
     options: Options | None = Field(None, description="One line each. The default is Yes and No.")
     closes_at: Deadline | None = Field(None, description="RFC 3339. Seconds are ignored.")
     several: bool = Field(default=False, description="Whether a person may choose several options.")
-    limit: int | None = Field(None, ge=1, le=MOST_OPTIONS, description="The most options per person.")
+    limit: int | None = Field(
+        None, ge=1, le=MOST_OPTIONS, description="The maximum number of options that a person may choose."
+    )
     anonymous: bool = Field(default=False, description="Whether the voters' names are hidden.")
     additions: bool = Field(default=False, description="Whether anybody may add an option.")
 

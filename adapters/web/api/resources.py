@@ -37,7 +37,7 @@ class Paging(BaseModel):
 
     model_config = ConfigDict(extra="forbid", frozen=True)
 
-    limit: Annotated[int, Field(ge=1, le=100, description="The largest number of items.")] = 50
+    limit: Annotated[int, Field(ge=1, le=100, description="The maximum number of items to return.")] = 50
     cursor: Annotated[str | None, Field(description="Continues a list. Use the value from `next`.")] = None
 
 
@@ -222,37 +222,37 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
     ),
     Resource(
         "meetings",
-        "Global meetings, the latest first.",
+        "Global meetings, latest first.",
         schemas.Meeting, schemas.Meetings, Paging, _list_meetings, _get_meeting,
     ),
     Resource(
         "decisions",
-        "What was decided by a vote or in the room of a meeting, the newest first.",
+        "Decisions made by a vote or during a meeting, newest first.",
         schemas.Decision, schemas.Decisions, Narrowing, _list_decisions, _get_decision,
     ),
     Resource(
         "results",
-        "Votes with their figures, the newest first.",
+        "Votes with their results, newest first.",
         schemas.Result, schemas.Results, Narrowing, _list_kind(PieceKind.VOTE, _get_result), _get_result,
     ),
     Resource(
         "updates",
-        "Updates and reports of groups, the newest first. Only for members.",
+        "Groups' updates and reports, newest first. Members only.",
         schemas.Update, schemas.Updates, Narrowing, _list_kind(PieceKind.UPDATE, _get_update), _get_update,
     ),
     Resource(
         "reports",
-        "Reports of groups, those for the latest meeting first. Only for members.",
+        "Groups' reports, starting with those for the latest meeting. Members only.",
         schemas.Update, schemas.Updates, Paging, _list_reports, _get_report,
     ),
     Resource(
         "outputs",
-        "Outputs of groups, the newest first. A public token gets those that a public board shows.",
+        "Groups' outputs, newest first. A public token gets only those shown on a public board.",
         schemas.Output, schemas.Outputs, Paging, _list_outputs, _get_output,
     ),
     Resource(
         "calls",
-        "Calls of groups, the latest first. Only for members.",
+        "Groups' calls, latest first. Members only.",
         schemas.Call, schemas.Calls, Narrowing, _list_kind(PieceKind.CALL, _get_call), _get_call,
     ),
 )  # fmt: skip

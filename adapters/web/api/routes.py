@@ -44,11 +44,11 @@ log = logging.getLogger("plenary.api")
 TOKEN, ADDRESS = Rate(burst=60, per_second=1), Rate(burst=240, per_second=5)
 """Limits for one token, and for one address with any tokens."""
 
-_ENDED = "this token is unknown or has ended"
-_ONLY_READS = "this token only reads; a secretary can create one that posts: “token NAME as posting”"
+_ENDED = "this token is unknown, expired or revoked"
+_ONLY_READS = "this token is read-only; a secretary can create one that can post with “token NAME as posting”"
 _WITHOUT_CONTENT = {
-    FileState.WAITING: "this file is still arriving; ask again in a minute",
-    FileState.NOT_KEPT: "this file was not kept",
+    FileState.WAITING: "this file is still being downloaded; try again in a minute",
+    FileState.NOT_KEPT: "this file was not stored",
     FileState.REMOVED: "this file has been removed",
 }
 
@@ -176,7 +176,7 @@ def _read_params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # 
     """Parses the query; refuses unknown and repeated parameters."""
     query = request.query_params
     if twice := next((name for name in query if len(query.getlist(name)) > 1), None):
-        raise Wrong(twice, "it came twice")
+        raise Wrong(twice, "it was sent more than once")
     try:
         return resource.params.model_validate(dict(query))
     except ValidationError as error:
@@ -208,7 +208,7 @@ def _send_content(request: HttpRequest, content: bytes) -> Response:
 
 
 def _refuse_missing(reader: Reader) -> Refused:
-    return Refused(404, "there is none with this id") if reader.is_member else Refused(403, HIDDEN)
+    return Refused(404, "no item has this id") if reader.is_member else Refused(403, HIDDEN)
 
 
 def _refuse_token(why: str) -> Refused:
@@ -234,11 +234,11 @@ async def _answer_error(_: HttpRequest, error: Exception) -> Response:
         case Unprocessable():
             return _send_problem(422, str(error), error.parameter or None)
         case HTTPException():
-            what = "/api/v1/openapi.json says what can be read and posted"
+            what = "see /api/v1/openapi.json for the available endpoints"
             return _send_problem(error.status_code, what, headers=error.headers)
         case Overloaded():
-            return _send_problem(503, "too busy just now", headers={"retry-after": "2"})
+            return _send_problem(503, "the server is busy; try again shortly", headers={"retry-after": "2"})
         case _:
             reference = secrets.token_hex(4)
             log.error("an answer failed", extra={"reference": reference}, exc_info=error)
-            return _send_problem(500, f"something went wrong here; reference {reference}")
+            return _send_problem(500, f"internal server error; reference {reference}")

@@ -10,14 +10,14 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 
 Texts = Annotated[
     dict[str, str],
-    Field(description="By language code. If a translation is missing, it is the original."),
+    Field(description="Keyed by language code. If a translation is missing, the original text is used."),
 ]
 Instant = Annotated[datetime, AfterValidator(lambda at: at.replace(microsecond=0))]
 """In UTC, without fractions of a second."""
 
 
 class Worth(StrEnum):
-    """What a decision is worth."""
+    """The status of a decision."""
 
     SHARED = "shared-not-endorsed"
     PENDING = "not-final"
@@ -27,16 +27,16 @@ class Worth(StrEnum):
 
 
 class Shape(BaseModel):
-    """An object in an answer. Within a version, fields may be added but never removed."""
+    """An object in a response. Within a version, fields may be added but never removed."""
 
     model_config = ConfigDict(frozen=True)
 
 
 class Weighed(Shape):
-    """A text that must not be quoted without saying what it is worth."""
+    """A text that must not be quoted without its status."""
 
     worth: Worth = Field(description="Only `endorsed-by-global-meeting` is endorsed.")
-    notice: Texts = Field(description="The same in words. Show it wherever you show the text.")
+    notice: Texts = Field(description="The status in words. Show it wherever you show the text.")
 
 
 class Mandate(Weighed):
@@ -57,14 +57,16 @@ class Group(Shape):
     state: str
     name: Texts
     organisations: int = Field(
-        description="How many organisations are represented, or how many people if they are the members."
+        description=(
+            "The number of organisations represented, or the number of people if the members are people."
+        )
     )
     mandate: Mandate | None
-    url: str = Field(description="Its page, or the list of groups if it has none.")
+    url: str = Field(description="The group's page, or the list of groups if it has no page.")
 
 
 class Session(Shape):
-    """One sitting of a meeting."""
+    """One session of a meeting."""
 
     id: int
     title: str
@@ -82,8 +84,8 @@ class Meeting(Shape):
     ends_at: Instant
     zone: str = Field(description="Time zone of the meeting (IANA).")
     sessions: list[Session]
-    online_url: str | None = Field(description="The link to take part online. Only for members.")
-    note_url: str | None = Field(description="Its published minutes.")
+    online_url: str | None = Field(description="The link to join online. Members only.")
+    note_url: str | None = Field(description="The meeting's published minutes.")
     url: str
 
 
@@ -92,26 +94,33 @@ class Call(Shape):
 
     id: int
     group: str = Field(description="The `id` of a group; the plenary’s if the call is for all members.")
-    series: int | None = Field(description="If it repeats, the `id` of the first call of its series.")
+    series: int | None = Field(description="For a recurring call, the `id` of the first call in the series.")
     topic: str
     cancelled: bool
     starts_at: Instant
     ends_at: Instant
-    place: str | None = Field(description="Where people meet.")
+    place: str | None = Field(description="The location of the call.")
     online_url: str | None = Field(description="The link to join.")
     url: str
 
 
 class File(Shape):
-    """A file of an update, a report or a version of an output."""
+    """A file attached to an update, a report or a version of an output."""
 
-    name: str = Field(description="Written by a member. It may be empty if the file is not kept.")
-    state: str = Field(description="`kept`, `waiting` while it arrives from a chat, or `not-kept`.")
-    size: int | None = Field(description="In bytes. Null unless it is kept, like the next two fields.")
+    name: str = Field(description="Written by a member. May be empty if the file is not stored.")
+    state: str = Field(
+        description="`kept`, `waiting` (still being downloaded from the chat platform) or `not-kept`."
+    )
+    size: int | None = Field(
+        description="In bytes. This and the next two fields are null unless the file is `kept`."
+    )
     media_type: str | None
     sha256: str | None
     url: str = Field(
-        description="Its download. If it is `not-kept`, a link to another site: send no token there."
+        description=(
+            "The download URL. If the file is `not-kept`, this links to another site, so do "
+            "not send your token."
+        )
     )
 
 
@@ -122,15 +131,15 @@ class Update(Weighed):
     kind: str = Field(description="`update`, `report` or `announcement`.")
     group: str = Field(description="The `id` of a group.")
     organisation: str | None = Field(
-        description="Null for a report that the secretariat has entered, and if the members are people."
+        description="Null if the secretariat entered the report, or if the members are people."
     )
-    meeting: int | None = Field(description="The `id` of the meeting that it is for.")
+    meeting: int | None = Field(description="The `id` of the meeting that the report is for.")
     posted_at: Instant
     version: int = Field(description="Greater than 1 after an edit.")
-    text: str = Field(description="In Markdown. Of a report, its “In short”, which may be empty.")
-    nothing_to_report: bool = Field(description="Whether it has neither a text nor a state.")
-    state: str | None = Field(description="Of a report: `on-track`, `needs-help` or `stalled`.")
-    request: str | None = Field(description="What a report asks of the meeting.")
+    text: str = Field(description="In Markdown. For a report, this is its summary, which may be empty.")
+    nothing_to_report: bool = Field(description="True if there is neither a text nor a state.")
+    state: str | None = Field(description="For a report: `on-track`, `needs-help` or `stalled`.")
+    request: str | None = Field(description="The report's request to the meeting.")
     links: list[str] = Field(description="The slides and papers of a report.")
     files: list[File]
     via: str | None = Field(description="The name of the token that posted it.")
@@ -142,7 +151,7 @@ class Version(Weighed):
 
     version: int
     added_at: Instant
-    link: str | None = Field(description="Where the group has published it, if anywhere.")
+    link: str | None = Field(description="Where the group has published this version, if anywhere.")
     files: list[File]
 
 
@@ -152,40 +161,40 @@ class Output(Shape):
     id: int
     group: str = Field(description="The `id` of a group.")
     title: str
-    versions: list[Version] = Field(description="The newest first. A public token only gets endorsed ones.")
+    versions: list[Version] = Field(description="Newest first. A public token gets only endorsed versions.")
     url: str
 
 
 class Hands(Shape):
-    """The hands that were counted in the room. A coalition counts organisations."""
+    """The count of a show of hands. A coalition counts organisations."""
 
     yes: int
     no: int
     abstained: int
     needs_two_thirds: bool
-    quorum: int = Field(description="How many had to take part; 0 if there was no such rule.")
+    quorum: int = Field(description="The number of voters who had to take part; 0 if there was no such rule.")
 
 
 class Headcount(Shape):
-    """How many voters were present when a decision of the room was recorded."""
+    """How many voters were present when a decision was made in the room."""
 
     present: int
-    quorum: int = Field(description="How many had to be present; 0 in a coalition.")
+    quorum: int = Field(description="The number of voters who had to be present; 0 in a coalition.")
     recorded_later: bool = Field(description="If true, `present` counts all who attended the meeting.")
 
 
 class Decision(Weighed):
-    """A decision, by a vote that has ended or in the room of a meeting."""
+    """A decision, made by a vote that has ended or during a meeting."""
 
     id: str = Field(description="`vote-12`, or `room-34`.")
     decided_at: Instant
     text: Texts
-    outcome: str | None = Field(description="The outcome of a vote or of counted hands; see `Result`.")
+    outcome: str | None = Field(description="The outcome of a vote or a show of hands; see `Result`.")
     hands: Hands | None = Field(description="Null unless hands were counted in the room.")
-    headcount: Headcount | None = Field(description="Null for a vote, and without attendance.")
+    headcount: Headcount | None = Field(description="Null for a vote, or if attendance was not taken.")
     group: str | None = Field(description="The `id` of a group.")
     meeting: int | None = Field(description="The `id` of a meeting.")
-    result_url: str | None = Field(description="Where to read the figures of the vote.")
+    result_url: str | None = Field(description="Where to read the result of the vote.")
     url: str
 
 
@@ -206,7 +215,7 @@ class Figures(Shape):
 
 
 class Option(Shape):
-    """An option to choose."""
+    """An option in a vote."""
 
     text: Texts
     chosen: bool
@@ -227,9 +236,9 @@ class Result(Weighed):
     closes_at: Instant
     outcome: str | None = Field(description="`passed`, `not-passed`, `no-quorum`, `decided` and others.")
     turnout: Turnout | None
-    figures: Figures | None = Field(description="Only for questions with yes and no.")
+    figures: Figures | None = Field(description="Only for yes/no questions.")
     options: list[Option] | None = Field(
-        description="Only for choices between options. Never names of people."
+        description="Only for choices between options. Never contains people's names."
     )
     url: str
 
@@ -238,45 +247,49 @@ T = TypeVar("T", bound=Shape)
 
 
 class Page(Shape, Generic[T]):
-    """A part of a list."""
+    """One page of a list."""
 
-    items: list[T] = Field(description="There may be fewer than `limit`, or none, even if more follow.")
-    next: str | None = Field(description="Address of the next part; null at the end.")
+    items: list[T] = Field(
+        description="May contain fewer than `limit` items, or none, even if more pages follow."
+    )
+    next: str | None = Field(description="URL of the next page; null on the last page.")
 
 
 class Groups(Page[Group]):
-    """A part of the groups."""
+    """One page of groups."""
 
 
 class Meetings(Page[Meeting]):
-    """A part of the meetings."""
+    """One page of meetings."""
 
 
 class Calls(Page[Call]):
-    """A part of the calls."""
+    """One page of calls."""
 
 
 class Updates(Page[Update]):
-    """A part of the updates or reports."""
+    """One page of updates or reports."""
 
 
 class Outputs(Page[Output]):
-    """A part of the outputs."""
+    """One page of outputs."""
 
 
 class Decisions(Page[Decision]):
-    """A part of the decisions."""
+    """One page of decisions."""
 
 
 class Results(Page[Result]):
-    """A part of the results."""
+    """One page of results."""
 
 
 class Created(Shape):
-    """What a token has posted."""
+    """The post that was created."""
 
-    id: int = Field(description="Updates and announcements share their ids, and are read at `/updates/{id}`.")
-    url: str = Field(description="Its page, for members who are signed in.")
+    id: int = Field(
+        description="Updates and announcements share one series of ids. Read either at `/updates/{id}`."
+    )
+    url: str = Field(description="The post's page, for members who are signed in.")
 
 
 class Problem(Shape):
@@ -285,4 +298,4 @@ class Problem(Shape):
     title: str
     status: int
     detail: str
-    parameter: str | None = Field(None, description="The parameter, field or header that is wrong.")
+    parameter: str | None = Field(None, description="The parameter, field or header that is invalid.")

@@ -61,7 +61,7 @@ def erase(site: Website) -> None:
 
 @pytest.mark.parametrize("scope", ["public", "members"])
 def test_a_reading_token_cannot_post(site: Website, scope: str) -> None:
-    assert "only reads" in read_json(announce(create_script(site, scope)), 403)["detail"]
+    assert "is read-only" in read_json(announce(create_script(site, scope)), 403)["detail"]
 
 
 def test_a_token_has_the_rights_that_its_owner_has_at_that_moment(deputys_script: Script) -> None:
@@ -95,7 +95,7 @@ def test_a_token_stops_posting_when_its_owners_accounts_are_closed(deputys_scrip
 
     deputys_script.site.run(close_accounts)
 
-    assert "no open account" in read_json(announce(deputys_script), 403)["detail"]
+    assert "no active account" in read_json(announce(deputys_script), 403)["detail"]
 
 
 def test_another_secretary_can_end_a_token_but_not_take_it_over(deputys_script: Script) -> None:
