@@ -8,8 +8,8 @@
     python3 verify.py receipt.json                  a receipt by itself
 
 It needs Python 3.11 or newer and nothing else. It shares no code with Plenary: it is written from the rules
-(docs/rules.md, docs/counting.md) and the description of the files (docs/record.md). It ends with 0 where all
-is as it should be, with 1 where something is not, and with 2 where it was given no export.
+(docs/rules.md, docs/counting.md) and the description of the files (docs/record.md). The exit code is 0 if
+everything is correct, 1 if something is wrong, and 2 if the path is not an export.
 """
 
 from __future__ import annotations
@@ -369,9 +369,9 @@ class Record:
         for line in text.splitlines():
             first, count = self._read(line)
             if first > following:
-                self.wrong.append(f"Of the record, what comes before entry {first} is missing.")
+                self.wrong.append(f"The part of the record before entry {first} is missing.")
             elif first < following:
-                self.wrong.append(f"Entry {first} stands twice, or not in its place.")
+                self.wrong.append(f"Entry {first} appears twice or is out of order.")
             following = max(following, first + count)
         if following != size:
             self.wrong.append(f"The record has {following} entries, not {size} as signed.")
@@ -392,7 +392,7 @@ class Record:
             leaf_of(line.removeprefix('{"entry":').removesuffix(f',"leaf":"{said["leaf"]}"}}'))
             != said["leaf"]
         ):
-            self.wrong.append(f"Entry {number} was changed: it does not give its hash.")
+            self.wrong.append(f"Entry {number} was changed: it does not match its hash.")
         return number, 1
 
     def root(self, first: int, size: int) -> str:
@@ -411,7 +411,9 @@ class Record:
         except LookupError:
             found = "not shown in this export"
         if found != root:
-            self.wrong.append(f"The first {size} entries do not have the root {root} {where}, but {found}.")
+            self.wrong.append(
+                f"The first {size} entries do not match the root {root} {where}. Their root is {found}."
+            )
 
     def about(self, subject: str) -> list[Json]:
         """The whole entries about something, in order."""
@@ -465,31 +467,31 @@ class Vote:
         if opened:
             self._check_frozen(opened)
         elif any(leaf["kind"] == "vote-opened" for leaf in self.hidden):
-            self.found.append("its rule was erased from the record, which can no longer prove it")
+            self.found.append("its rules were erased from the record and can no longer be verified")
         else:
-            self.refuse("the record does not say that it opened")
+            self.refuse("the record does not show that it opened")
         if set(self.told["roll"]) != set(self.rule["units"]):
-            self.refuse("who could vote is not the list that was frozen when it opened")
+            self.refuse("the voter list is not the one that was frozen when it opened")
         for digest, quote in self.told["words"].items():
             if sha256(f"{quote['salt']}:{quote['words']}") != digest:
-                self.refuse("a reason is not what was written")
+                self.refuse("the text of a reason was changed")
         if "result" in self.told:
             self._check_result(opened)
 
     def _check_frozen(self, opened: Json) -> None:
         code = sha256(opened["rule"]).upper()
         if opened["rule"] != canonical(self.rule):
-            self.refuse("its question, options or rules are not those that were frozen when it opened")
+            self.refuse("its question, options or rules have changed since it opened")
         if not f"{code[:4]}-{code[4:8]}-{code[8:12]}" == opened["code"] == self.told["code"]:
-            self.refuse("its code is not that of its rule")
+            self.refuse("its verification code does not match its rules")
         if opened.get("roll") not in (None, sha256(canonical(self.told["roll"]))):
-            self.refuse("the names of who could vote are not those that were frozen when it opened")
+            self.refuse("the names on the voter list have changed since it opened")
         digests = {"question": self.rule["question"], **{o["key"]: o["names"] for o in self.rule["options"]}}
         for over, person in self.told["people"].items():
             if not person["salt"]:
                 self.found.append("the name of a candidate was erased")
             elif sha256(f"{person['salt']}:{canonical(person['names'])}") != digests.get(over):
-                self.refuse("a candidate is not the one who was frozen when it opened")
+                self.refuse("a candidate has changed since it opened")
 
     def _check_result(self, opened: Json) -> None:
         """The published result is the last that the record tells, and what the ballots give."""
@@ -497,7 +499,7 @@ class Vote:
         if self.payloads("put-to-vote"):
             results.append("put-to-vote")
         if results[-1:] != [self.told["result"]]:
-            self.refuse("its result is not the one in the record")
+            self.refuse("its result does not match the record")
         if not self.counted:
             objecting = {said["unit"]: True for said in self.payloads("objected")}
             for entry in self.entries:
@@ -512,9 +514,9 @@ class Vote:
             choices = dict(Counter(entry["payload"]["choice"] for entry in self.counting.values()))
         self._check_close(choices, next(iter(self.payloads("vote-closed")), {}))
         if choices is None:
-            self.found.append("too few voted in secret for the count to be shown")
+            self.found.append("too few secret ballots were cast for the count to be shown")
         elif self.told["result"] == "tied" and "lot" in opened:
-            self.found.append("a lot is still to be drawn, so it is not counted")
+            self.found.append("a random draw is pending, so it was not recounted")
         else:
             self._recount(choices, opened)
 
@@ -525,10 +527,13 @@ class Vote:
             said = entry["payload"]
             if entry["kind"] in BALLOTS:
                 if said["unit"] not in self.rule["units"]:
-                    self.refuse(f"entry {entry['number']} is a ballot for {said['unit']}, who could not vote")
+                    self.refuse(
+                        f"entry {entry['number']} is a ballot for {said['unit']}, who was "
+                        "not eligible to vote"
+                    )
                 at = datetime(1970, 1, 1, tzinfo=UTC) + timedelta(microseconds=entry["at"])
                 if closes and at >= datetime.fromisoformat(closes):
-                    self.refuse(f"entry {entry['number']} is a ballot that came after the close")
+                    self.refuse(f"entry {entry['number']} is a ballot that was cast after voting closed")
                 stands[said["unit"], said.get("rank") != "alternate"] = entry
             elif entry["kind"] == "unit-recused":
                 stands = {place: other for place, other in stands.items() if place[0] != said["unit"]}
@@ -544,10 +549,10 @@ class Vote:
         elif choices is not None and closed.get("choices") not in (None, sha256(canonical(choices))):
             self.refuse("the ballots are not those that were counted when it closed")
         if closed.get("present", self.told["present"]) != self.told["present"]:
-            self.refuse("not as many were present as when it closed")
+            self.refuse("the number present does not match the number recorded when it closed")
         ballots = sum(entry["kind"] in BALLOTS for entry in (*self.entries, *self.hidden))
         if ballots < cast or ballots != closed.get("ballots", ballots):
-            self.refuse(f"{closed.get('ballots', cast)} ballots were written, but {ballots} are shown")
+            self.refuse(f"{closed.get('ballots', cast)} ballots were recorded, but {ballots} are shown")
 
     def _recount(self, choices: Mapping[str, int], opened: Json) -> None:
         recused, lot = {said["unit"] for said in self.payloads("unit-recused")}, self.told.get("lot", [])
@@ -557,9 +562,9 @@ class Vote:
         )
         self.found.append(found.words)
         if lot and opened.get("lot") not in (None, sha256(f"{self.told['code']}:{lot[0]}")):
-            self.refuse("its lot was not drawn with the number committed to when it opened")
+            self.refuse("its random draw did not use the number committed to when it opened")
         if any(said.get("number", lot[-1]) != lot[-1] for said in self.payloads("vote-lot-drawn")):
-            self.refuse("its lot was not drawn with the number that the chair entered")
+            self.refuse("its random draw did not use the number that the chair entered")
         if found.result != self.told["result"] and not (
             found.result == "tied" and self.payloads("vote-tie-broken")
         ):
@@ -585,7 +590,7 @@ class Vote:
 
     def _check_seats(self, said: Json, places: Places, rule: str) -> None:
         if said.get("rule", rule) != rule:
-            self.refuse(f"the seats were filled by “{rule}”, not by “{said['rule']}”")
+            self.refuse(f"the seats should be filled by “{rule}”, not by “{said['rule']}”")
         units, held = (dict(p.split("=") for p in said[of].split(",") if p) for of in ("units", "held"))
         passed = [*said["gone"].split(","), *said.get("seated", "").split(",")]
         staying = [[one for one in place if one not in passed] for place in places]
@@ -651,7 +656,7 @@ def find(code: str, record: Record) -> str:
             return f"Receipt {code}: entry {number}, {entry['subject']}, {said['unit']}: {said['choice']}."
     for number, leaf in record.leaves.items():
         if leaf.get("receipt") == code.upper():
-            return f"Receipt {code}: entry {number}, {leaf['subject']}. What it says is secret."
+            return f"Receipt {code}: entry {number}, {leaf['subject']}. The ballot is secret."
     record.wrong.append(f"No ballot in this export has the receipt {code}.")
     return ""
 
@@ -681,24 +686,26 @@ def check(files: Mapping[str, bytes], roots: Iterable[str] = (), key: str = "") 
     record = Record(manifest["size"], files["log.jsonl"].decode())
     signature = bytes.fromhex(files["record.sig"].decode())
     if not is_signed(bytes.fromhex(manifest["key"]), files["record.json"], signature):
-        record.wrong.append("The signature is not that of the key in record.json.")
+        record.wrong.append("The signature does not match the key in record.json.")
     if not manifest["key"].startswith(key.replace(" ", "").lower()):
-        record.wrong.append("It is signed with another key than the one you gave.")
+        record.wrong.append("The export is signed with a different key from the one you provided.")
     for name, digest in manifest["files"].items():
         if sha256(files[name]) != digest:
             record.wrong.append(f"{name} is not the file that was signed.")
     record.check_root(f"{manifest['size']}:{manifest['root']}", "that was signed")
     for root in roots:
-        record.check_root(root, "that you gave")
+        record.check_root(root, "that you provided")
     votes = [Vote(record, json.loads(line)) for line in files["votes.jsonl"].decode().splitlines()]
     told = {vote.subject for vote in votes if vote.is_told}
     for number in sorted(record.leaves.keys() - record.erased()):
         if "receipt" not in record.leaves[number] or record.leaves[number]["subject"] in told:
-            record.wrong.append(f"Entry {number} is not shown, and nothing says that it was erased.")
+            record.wrong.append(
+                f"Entry {number} is missing, and the record does not show that it was erased."
+            )
     if not is_table(files["ballots.csv"], (row for vote in votes for row in ballot_rows(vote))):
-        record.wrong.append("ballots.csv does not say what the record says.")
+        record.wrong.append("ballots.csv does not match the record.")
     if not is_table(files["votes.csv"], map(vote_row, votes)):
-        record.wrong.append("votes.csv does not say what the record says.")
+        record.wrong.append("votes.csv does not match the record.")
     return record, votes
 
 
@@ -714,7 +721,11 @@ def report(given: argparse.Namespace) -> tuple[list[str], list[str]]:
     """What was found, and what is wrong."""
     if given.path.suffix == ".json":
         receipt: Json = json.loads(given.path.read_bytes())
-        wrong = [] if leads_to(receipt) == receipt["root"] else ["It does not lead to the root it names."]
+        wrong = (
+            []
+            if leads_to(receipt) == receipt["root"]
+            else ["The receipt's proof does not lead to the root that it states."]
+        )
         root = f"{receipt['size']}:{receipt['root']}"
         return [str(receipt["entry"]), f"This entry is in the record with the root {root}."], wrong
     files = read(given.path)
@@ -722,7 +733,7 @@ def report(given: argparse.Namespace) -> tuple[list[str], list[str]]:
     found = [f"{vote.name}: {'; '.join(map(str, vote.found))}." for vote in votes]
     found += [find(code, record) for code in given.receipt]
     if erased := sorted(record.erased() & record.leaves.keys()):
-        found.append(f"Erased, as the record says: entries {', '.join(map(str, erased))}.")
+        found.append(f"The record shows that these entries were erased: {', '.join(map(str, erased))}.")
     manifest: Json = json.loads(files["record.json"])
     found.append(f"Root {manifest['size']}:{manifest['root']}, key {manifest['key']}.")
     return found, record.wrong
@@ -730,20 +741,26 @@ def report(given: argparse.Namespace) -> tuple[list[str], list[str]]:
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Checks what the command line names, and says what it found."""
-    parser = argparse.ArgumentParser(description="Checks an export of Plenary's record, or a receipt.")
+    parser = argparse.ArgumentParser(
+        description="Verifies an export of Plenary's voting record, or a receipt."
+    )
     parser.add_argument("path", type=Path, help="a folder, a ZIP, or a receipt (.json)")
     parser.add_argument(
-        "--root", action="append", default=[], help="SIZE:ROOT, as the link in a vote's message has it"
+        "--root", action="append", default=[], help="SIZE:ROOT, from the link in a vote's message"
     )
-    parser.add_argument("--key", default="", help="the key in the same link, or its beginning")
-    parser.add_argument("--receipt", action="append", default=[], help="the code of a vote")
+    parser.add_argument("--key", default="", help="the key from the same link, or its first characters")
+    parser.add_argument("--receipt", action="append", default=[], help="the receipt code of a ballot")
     given = parser.parse_args(arguments)
     try:
         found, wrong = report(given)
     except (OSError, LookupError, ValueError, TypeError, AttributeError, zipfile.BadZipFile) as error:
         print(f"REFUSED: {given.path} cannot be read as an export: {error!r}", file=sys.stderr)
         return 2
-    verdict = ["REFUSED:", *wrong] if wrong else ["ACCEPTED: all is there, and the ballots give the results."]
+    verdict = (
+        ["REFUSED:", *wrong]
+        if wrong
+        else ["ACCEPTED: the record is complete, and the results match the ballots."]
+    )
     print("\n".join([*filter(None, found), *verdict]))
     return 1 if wrong else 0
 

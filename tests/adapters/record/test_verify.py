@@ -77,8 +77,9 @@ def test_what_a_spreadsheet_would_take_for_a_formula_is_none_any_more(years: Yea
 
 
 SAID = re.compile(
-    r"was changed|is missing|stands twice|entries, not|do not have the root|was frozen|were frozen|are shown"
-    r"|who could not vote|not the one in the record|the ballots give|when it closed|is not shown"
+    r"was changed|is missing|appears twice|entries, not|do not match the root|was frozen|are shown"
+    r"|changed since it opened|not eligible to vote|its result does not match the record|the ballots give"
+    r"|when it closed"
 )
 
 
@@ -94,7 +95,9 @@ def test_a_changed_export_is_refused_with_the_reason(years: Years) -> None:
         else:
             forged = told_again(exported, log, votes, Signer(bytes(32)))
             reasons = wrong(forged, key=SIGNER.public_key)
-            assert "It is signed with another key than the one you gave." in reasons, change.__name__
+            assert "The export is signed with a different key from the one you provided." in reasons, (
+                change.__name__
+            )
 
         assert any(SAID.search(reason) for reason in reasons), (number, change.__name__, reasons)
 
@@ -115,7 +118,10 @@ def test_a_record_rewritten_from_the_beginning_does_not_fit_the_root_in_a_messag
     reasons = wrong(years.exported(), (f"{seen.size}:{'0' * 64}",))
 
     assert reasons == [
-        f"The first {seen.size} entries do not have the root {'0' * 64} that you gave, but {seen.root}."
+        (
+            f"The first {seen.size} entries do not match the root {'0' * 64} that you provided. "
+            f"Their root is {seen.root}."
+        )
     ]
 
 
@@ -137,10 +143,12 @@ def test_what_was_erased_is_accepted_once_a_later_entry_says_so(tmp_path: Path) 
     record, (vote,) = verify.check(years.exported())
     years.close()
 
-    assert silent == [f"Entry {n} is not shown, and nothing says that it was erased." for n in numbers]
+    assert silent == [
+        f"Entry {n} is missing, and the record does not show that it was erased." for n in numbers
+    ]
     assert record.wrong == []
     assert record.erased() == {*numbers}
-    assert "its rule was erased from the record, which can no longer prove it" in vote.found
+    assert "its rules were erased from the record and can no longer be verified" in vote.found
 
 
 def test_an_election_still_proves_itself_once_a_candidate_is_forgotten(tmp_path: Path) -> None:
