@@ -1,4 +1,4 @@
-# The Slack app, for "Create an app from a manifest". `plenary manifest slack` fills in the addresses.
+# The Slack app, for "Create an app from a manifest". `plenary manifest slack` fills in the URLs.
 display_information:
   name: Plenary
   description: Working groups, updates, votes and meetings of your community
@@ -27,27 +27,27 @@ features:
     - name: Post as update
       type: message
       callback_id: post_as_update
-      description: Share this message as news of your group
+      description: Share this message as an update in your group
 
 oauth_config:
   redirect_urls:
     - PLENARY_URL/slack/oauth_redirect
   scopes:
     bot:
-      - app_mentions:read # to be asked by mention
+      - app_mentions:read # to receive mentions
       - chat:write # to post and edit its own messages, where it has been invited
       - commands # /wg
       - im:write # to open the conversation that a reminder goes to
       - channels:read # to know who is in its channels, and to hear when they change
-      - groups:read # the same of private channels
-      - users:read # name, language and time zone of somebody who asks, and whether an account is closed
-      - users:read.email # to propose, never to make, the link of two accounts of one person
-      # To look for a message of its own by its metadata, after Slack left unanswered whether it was
-      # posted; otherwise a reminder might come twice and a vote's message be lost. And for the replies under
-      # a vote's message, which reach the other platforms; and for mentions that Slack reports only as
-      # messages. With them Slack sends every message of the bot's channels; the others are discarded unread.
-      # Without these three it works too: such a message may be repeated, marked as a repeat, and only a reply
-      # that mentions the bot is a comment.
+      - groups:read # the same for private channels
+      - users:read # name, language and time zone of its users, and whether an account is deactivated
+      - users:read.email # to suggest linking two accounts of one person; it never links them itself
+      # The next three scopes let Plenary find its own message by its metadata when Slack has not confirmed that
+      # it was posted. Otherwise a reminder might arrive twice, or a vote's message might be lost. They also
+      # deliver replies under a vote's message, which are shown on the other platforms, and mentions that Slack
+      # reports only as messages. Slack then sends every message in the bot's channels, and Plenary discards
+      # the others unread. Plenary also works without these scopes, but an unconfirmed message may be sent
+      # again, marked as a repeat, and a reply counts as a comment only if it mentions the bot.
       - channels:history
       - groups:history
       - im:history
