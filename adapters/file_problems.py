@@ -53,4 +53,4 @@ def suggest_word(word: str, among: Iterable[str]) -> str:
     near = find_nearest(word, known)
     if near:
         return f"did you mean {quote_text(near)}?"
-    return f"known here: {', '.join(known)}" if known else "nothing may stand here"
+    return f"expected one of: {', '.join(known)}" if known else "no value is allowed here"

@@ -279,7 +279,7 @@ def test_an_exported_file_means_the_same() -> None:
 
 
 def test_a_file_of_people_has_no_classes_of_organisations() -> None:
-    with pytest.raises(CommunityErrors, match=re.escape("`standing` has no meaning")):
+    with pytest.raises(CommunityErrors, match=re.escape("`standing` does not apply")):
         read_community(f"{SOURCE}standing: {{acts: 2}}\n", "file")
 
 

@@ -24,10 +24,10 @@ def read_ballots(file: Path) -> BallotFile:
             source = opened.read(LARGEST + 1)
     except OSError as error:
         what = f"cannot be read ({error.strerror})"
-        raise BallotErrors([Problem(str(file), 0, what, "check its name and who may read it")]) from None
+        raise BallotErrors([Problem(str(file), 0, what, "check the file name and its permissions")]) from None
     if len(source) > LARGEST:
-        remedy = "write equal ballots once, as .blt does"
-        raise BallotErrors([Problem(str(file), 0, "larger than 50 MB", remedy)])
+        remedy = "list identical ballots only once, as the .blt format does"
+        raise BallotErrors([Problem(str(file), 0, "the file is larger than 50 MB", remedy)])
     try:
         saved = read_table_text(source)
         is_blt = file.suffix.casefold() == ".blt" and not source.startswith(spreadsheets.ZIP)

@@ -88,9 +88,17 @@ class _Reading:
         # The 0 may be missing if the names are in quotation marks, because no ballot looks like that.
         end = next((n - (line != "0") for n, line in numbers if line == "0" or line[0] == '"'), 0)
         if not header:
-            self.note(start, "not the start of a BLT file", "begin with the numbers of candidates and seats")
+            self.note(
+                start,
+                "this is not the first line of a BLT file",
+                "start with the number of candidates and the number of seats",
+            )
         elif not end:
-            self.note(len(lines), "the ballots have no end", "write a line with 0 between ballots and names")
+            self.note(
+                len(lines),
+                "the end of the ballots is not marked",
+                "add a line with 0 between the ballots and the names",
+            )
         else:
             title = self.take_names(int(header[1]), lines[end:])
             ballots = self.take_options([(n, line) for n, line in numbers[1:] if n <= end and line != "0"])
@@ -117,14 +125,18 @@ class _Reading:
                 pairs = zip(words, self.names, strict=True)
                 self.nicks = {word: number for word, number in pairs if not word.isdecimal()}
             case "nick":
-                self.note(line, f"{len(words)} short names", f"write {len(self.names)} different ones")
+                self.note(
+                    line, f"found {len(words)} short names", f"list {len(self.names)} different short names"
+                )
             case "withdrawn":
                 self._withdraw(line, [self.nicks.get(word, word) for word in words])
             case "tie" | "droop":
-                self.notes.append(f"`[{option} …]` is not followed")
+                self.notes.append(f"`[{option} …]` is ignored")
             case _:
                 self.note(
-                    line, f"{quote_text(option)} is no option", "write `nick` or `withdrawn`, or remove it"
+                    line,
+                    f"{quote_text(option)} is not a known option",
+                    "use `nick` or `withdrawn`, or remove it",
                 )
 
     def _number_candidates(self, line: str) -> str:
@@ -144,12 +156,14 @@ class _Reading:
         if len(rows) < count or (len(flat) <= count + 1 and len(rows[0][1]) >= count):
             if 1 < len(rows) == count:
                 last = quote_text(flat[-1][1][0])
-                self.notes.append(f"{last} is read as the title; add one at the end if it is a candidate")
+                self.notes.append(
+                    f"{last} is read as the title; if it is a candidate, add a title at the end"
+                )
             rows = flat
         names = [(number, make_printable(strings[0])) for number, strings in rows]
         if len(names) < count:
             end = lines[-1][0] if lines else 0
-            remedy = "write one for each, withdrawn ones too, then the title"
+            remedy = "list every candidate, including those who withdrew, followed by the title"
             self.note(end, f"{len(names)} names for {count} candidates", remedy)
         self.problems += check_names(self.file, names[:count])
         self.names = {str(at): name for at, (_, name) in enumerate(names[:count], 1)}
@@ -160,7 +174,11 @@ class _Reading:
         if not line.startswith('"'):
             return [_AFTER_UNQUOTED.sub("", line).strip()]
         if not _AFTER_NAMES.fullmatch(_QUOTED.sub("", line)):
-            self.note(number, f"{quote_text(line)} is half in quotation marks", "put the name in two of them")
+            self.note(
+                number,
+                f"{quote_text(line)} is only partly in quotation marks",
+                "put the whole name in quotation marks",
+            )
             return [line]
         strings = [_ESCAPED.sub(r"\1\2", string).strip() for string in _QUOTED.findall(line)]
         return self._read_strings(number, strings[0]) if strings[0].startswith('"') else strings
@@ -179,18 +197,22 @@ class _Reading:
             else:
                 self.note(number, *_explain_line(text))
         if not rankings and not self.problems:
-            self.note(lines[0][0] if lines else 0, "no ballots", "write a line for each, ending in 0")
+            self.note(lines[0][0] if lines else 0, "no ballots", "add one line per ballot, ending in 0")
         return rankings
 
     def _withdraw(self, line: int, numbers: list[str]) -> None:
         self.withdrawn |= {number.lstrip("0") or "0" for number in numbers}
         for number in sorted(self.withdrawn - self.names.keys()):
-            self.note(line, f"no candidate {number} to withdraw", self._number_remedy())
+            self.note(line, f"there is no candidate {number} to withdraw", self._number_remedy())
         if not self.names.keys() - self.withdrawn:
-            self.note(line, "every candidate has withdrawn", "leave those who stand out of this line")
+            self.note(
+                line,
+                "every candidate has withdrawn",
+                "remove the candidates who are still standing from this line",
+            )
 
     def _number_remedy(self) -> str:
-        return f"write a number from 1 to {len(self.names)}"
+        return f"use a number from 1 to {len(self.names)}"
 
     def _read_ranking(self, line: int, preferences: str) -> Ranking:
         """Parses preferences and leaves out withdrawn candidates."""
@@ -216,20 +238,26 @@ class _Reading:
             return
         for number in dict.fromkeys(numbers):
             if number not in self.names:
-                self.note(line, f"no candidate {number}", self._number_remedy())
+                self.note(line, f"there is no candidate {number}", self._number_remedy())
             elif numbers.count(number) > 1:
-                self.note(line, f"candidate {number} stands here twice", "keep the first")
+                self.note(line, f"candidate {number} appears twice on this ballot", "keep only the first")
 
 
 def _explain_line(ballot: str) -> tuple[str, str]:
     """Says why a line is not a ballot, and what to do."""
     words = ballot.split()
     if words[-1] != "0":
-        return "this ballot does not end in 0", "write each ballot on one line and 0 at its end"
+        return "this ballot does not end in 0", "put each ballot on its own line, with 0 at the end"
     wrong = next((w for w in words[1:] if not re.fullmatch(r"-|\d{1,9}(=\d{1,9})*", w)), None)
     if wrong:
-        return f"{quote_text(wrong)} is no candidate's number", "write numbers, with `=` between equals"
-    return f"{quote_text(words[0])} is no number of ballots", "begin with a whole number from 1"
+        return (
+            f"{quote_text(wrong)} is not a candidate number",
+            "use numbers, with `=` between candidates of equal rank",
+        )
+    return (
+        f"{quote_text(words[0])} is not a valid number of ballots",
+        "start the line with a whole number of 1 or more",
+    )
 
 
 _LINE_END = re.compile(r"\r\n|\r|\n")

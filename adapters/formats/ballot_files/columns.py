@@ -98,7 +98,7 @@ def separate_votes(form: Form) -> Votes:
     ballots, sums = _separate_sums([row for row in below if not _is_between(row, top)])
     alone = {row[0]: at for row in ballots if (at := _find_single_text(row)) is not None}
     columns = _Columns(top[1], [row for row in ballots if row[0] not in alone] if alone else ballots)
-    notes = [form.note, f"{_name_lines(sums)} sums and is no ballot" if sums else ""]
+    notes = [form.note, f"{_name_lines(sums)} totals and is not counted as a ballot" if sums else ""]
     notes += columns.choose(form.candidates) if columns.ballots else ()
     notes += [*columns.list_doubts(), *islice(columns.list_voter_doubts(), MOST_ERRORS)]
     # A text under a candidate stays, to be refused later. A number or a code alone is a blank ballot.
@@ -109,7 +109,7 @@ def separate_votes(form: Form) -> Votes:
         if at not in columns.numbering or not _CODE.fullmatch(row[1][at])
     ]
     if headings:
-        notes.append(f"{_name_lines(headings)} a single text and is no ballot")
+        notes.append(f"{_name_lines(headings)} only one cell of text and is not counted as a ballot")
         left_out = {*headings}
         ballots = [row for row in ballots if row[0] not in left_out]
     at = columns.weight
@@ -173,10 +173,10 @@ class _Columns:
     def choose(self, candidates: frozenset[int]) -> Iterator[str]:
         """Keeps the columns of candidates and says what the others are."""
         for is_other, reason in (
-            (lambda at: candidates and at not in candidates and not self.is_weight(at), "is no candidate"),
-            (self.is_text, "holds no ranks and is no candidate"),
-            (self.is_weight, "says how many ballots are alike"),
-            (self.is_number, "numbers the ballots and is no candidate"),
+            (lambda at: candidates and at not in candidates and not self.is_weight(at), "is not a candidate"),
+            (self.is_text, "contains no ranks and is not counted as a candidate"),
+            (self.is_weight, "is read as the number of identical ballots"),
+            (self.is_number, "numbers the ballots and is not counted as a candidate"),
         ):
             for at in filter(is_other, [*self.kept]):
                 if len(self.kept) > 1 and at not in candidates:
@@ -275,7 +275,10 @@ class _Columns:
                 or (len({*given}) > 1 and self._are_only_others_whole(at))
             ):
                 word = "weight" if is_weight else "number"
-                yield f"{self.quote_name(at)} is counted as a candidate; call it `{word}` if it is none"
+                yield (
+                    f"{self.quote_name(at)} is counted as a candidate; if it is not one, "
+                    f"rename it to `{word}`"
+                )
 
     def list_voter_doubts(self) -> Iterator[str]:
         """Says which voters have several ballots, and which ballots name none."""
@@ -287,9 +290,9 @@ class _Columns:
                 lines.setdefault(clean_cell("".join(cells[at : at + 1])), []).append(line)
             for voter, several in lines.items() if len(lines) > 1 or "" not in lines else ():
                 if not voter:
-                    yield f"line {_list_lines(several)} has no {self.quote_name(at)} and counts"
+                    yield f"line {_list_lines(several)} has no {self.quote_name(at)} but is still counted"
                 elif len(several) > 1 and fold_text(voter) not in _NOBODY:
-                    yield f"lines {_list_lines(several)} are all from {quote_text(voter)} and count"
+                    yield f"lines {_list_lines(several)} are all from {quote_text(voter)} and are all counted"
 
     def _adds_up(self, at: int) -> bool:
         ballots = zip(*(self.ranks[other] for other in self.kept if other != at), strict=True)

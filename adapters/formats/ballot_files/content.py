@@ -44,11 +44,11 @@ def check_names(file: str, names: list[tuple[int, str]]) -> Iterator[Problem]:
     """Finds missing and equal names of candidates, because results only contain names."""
     first: dict[str, int] = {}
     if len(names) > MOST_CANDIDATES:
-        yield Problem(file, names[0][0], f"{len(names)} candidates", f"name {MOST_CANDIDATES} at most")
+        yield Problem(file, names[0][0], f"{len(names)} candidates", f"the maximum is {MOST_CANDIDATES}")
     for line, name in names:
         if not name:
-            yield Problem(file, line, "a candidate without a name", "write the name")
+            yield Problem(file, line, "a candidate has no name", "add the name")
         elif name in first:
-            what = f"{quote_text(name)} is a candidate on line {first[name]} already"
-            yield Problem(file, line, what, "add what tells the two apart")
+            what = f"{quote_text(name)} is already a candidate on line {first[name]}"
+            yield Problem(file, line, what, "change one name to tell them apart")
         first.setdefault(name, line)

@@ -21,9 +21,9 @@ _BAR = 40
 """Characters in the longest bar of a chart."""
 _OVER = {
     TieOver.EXCLUSION: "lowest",
-    TieOver.SURPLUS: "equal in surplus",
+    TieOver.SURPLUS: "tied for the largest surplus",
     TieOver.ORDER: "equal",
-    TieOver.SEAT: "equal for the last seats",
+    TieOver.SEAT: "tied for the last seats",
 }
 
 
@@ -45,7 +45,9 @@ def _choose_seats(file: str, method: Method, seats: int | None) -> int:
         what, remedy = f"irv fills one seat, not {seats}", "add `--seats 1`, or count with stv"
         raise BallotErrors([Problem(file, 0, what, remedy)])
     if seats is None and method is not Method.IRV:
-        raise BallotErrors([Problem(file, 0, "does not say how many seats there are", "add `--seats N`")])
+        raise BallotErrors(
+            [Problem(file, 0, "the file does not specify the number of seats", "add `--seats N`")]
+        )
     return seats or 1
 
 
@@ -168,8 +170,14 @@ def _write_rows(count: Count, number: int, before: Stage) -> Iterator[str]:
 
 def _write_matrices(count: Count) -> Iterator[list[str]]:
     if count.pairs:
-        yield ["Ballots that prefer the candidate of the line", *_write_matrix(count, count.pairs.wins)]
-        yield ["Strongest paths from the candidate of the line", *_write_matrix(count, count.pairs.paths)]
+        yield [
+            "Ballots that prefer the row’s candidate to the column’s",
+            *_write_matrix(count, count.pairs.wins),
+        ]
+        yield [
+            "Strongest paths from the row’s candidate to the column’s",
+            *_write_matrix(count, count.pairs.paths),
+        ]
 
 
 def _write_matrix(count: Count, matrix: Mapping[tuple[str, str], int]) -> Iterator[str]:
@@ -189,7 +197,7 @@ def _write_ties(count: Count) -> list[str]:
         return []
     lines = ["Ties", *(f"  Stage {tie.stage}: {_describe_tie(tie)}" for tie in count.ties)]
     if count.lot:
-        lines.append(f"  Lots are drawn by RFC 3797 from {count.lot}")
+        lines.append(f"  Random draws follow RFC 3797, with the key {count.lot}")
     return lines
 
 
@@ -197,11 +205,11 @@ def _describe_tie(tie: Tie) -> str:
     tied = f"{', '.join(tie.candidates)} were {_OVER[tie.over]}"
     match tie.settled:
         case SettledBy.STAGE:
-            return f"{tied}; stage {tie.by_stage} settled it: {tie.chosen[0]}"
+            return f"{tied}; resolved by stage {tie.by_stage}: {tie.chosen[0]}"
         case SettledBy.LOT:
-            return f"{tied}; the lot settled it: {', '.join(tie.chosen)}"
+            return f"{tied}; resolved by random draw: {', '.join(tie.chosen)}"
         case _:
-            return f"{tied}; the rules do not settle it"
+            return f"{tied}; the rules do not break this tie"
 
 
 def _write_chart(count: Count) -> list[str]:

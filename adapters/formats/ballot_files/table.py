@@ -43,21 +43,28 @@ def read_table(text: str, file: str, note: str) -> BallotFile:
         names.pop()
     problems = list(check_names(file, [(top, name) for name in names]))
     if not ballots:
-        problems.append(Problem(file, top, "no ballots", "write a line of ranks for each under the names"))
+        problems.append(Problem(file, top, "no ballots", "add one row of ranks per ballot below the names"))
     numbers = Counter[tuple[int | None, ...]]()
     for row, weight in zip(ballots, votes.weights, strict=True):
         ranks, many = tuple(map(parse_rank, row[1])), parse_rank("".join(weight.split()))  # “1 200”
         if len(ranks) != len(names) or None in ranks:
             problems += _check_row(file, row, names)
         if not many:
-            what = f"{quote_text(weight)} is no number of ballots" if weight else "no weight"
-            problems.append(Problem(file, row[0], what, "write a whole number from 1"))
+            what = (
+                f"{quote_text(weight)} is not a valid number of ballots"
+                if weight
+                else "the weight is missing"
+            )
+            problems.append(Problem(file, row[0], what, "use a whole number of 1 or more"))
         if len(problems) >= MOST_ERRORS:
             break
         numbers[ranks] += many or 0
     if not names or (problems and ballots and not any(map(any, numbers))):
-        remedy = "write them under the candidates; call columns of names `1st choice`, `2nd choice`"
-        _refuse(file, top, "no ranks", remedy)
+        remedy = (
+            "put ranks below the candidates' names, or use the headings `1st choice`, `2nd choice` "
+            "for columns of names"
+        )
+        _refuse(file, top, "no ranks were found", remedy)
     if problems:
         raise BallotErrors(problems)
     rankings = ((_read_ranking(names, ranks, form.is_listed), many) for ranks, many in numbers.items())
@@ -72,11 +79,11 @@ def _refuse(file: str, line: int, what: str, remedy: str) -> NoReturn:
 def _check_beginning(file: str, table: Sequence[Row]) -> None:
     """Refuses an empty table, and Qualtrics' lines of codes, questions and ids. Its workbooks have no ids."""
     if not table:
-        _refuse(file, 1, "an empty file", "begin with a line of candidates' names")
+        _refuse(file, 1, "the file is empty", "start with a row of candidates' names")
     cells = {cell for _, row in table[:3] for cell in row}
     if cells >= {"ResponseId", "Response ID"} or any(cell.startswith('{"ImportId"') for cell in cells):
-        what = "an export of Qualtrics, which can contain previews and unfinished answers"
-        remedy = "delete those, and keep only the columns with ranks under one line of candidates' names"
+        what = "this is a Qualtrics export, which can contain previews and unfinished responses"
+        remedy = "delete those, and keep only the columns with ranks below one row of candidates' names"
         _refuse(file, table[0][0], what, remedy)
 
 
@@ -143,7 +150,12 @@ def _read_form(file: str, table: list[Row]) -> Form:
     several = ranked if len(ranked) > 1 else [names[at] for at, place in places if place == 1]
     if len(several) > 1:
         quoted = ", ".join(map(quote_text, islice(dict.fromkeys(several), MOST_ERRORS)))
-        _refuse(file, top, f"answers to several questions: {quoted}", "keep the columns of one question")
+        _refuse(
+            file,
+            top,
+            f"the file contains answers to several questions: {quoted}",
+            "keep only the columns for one question",
+        )
     for columns in ranked.values():
         candidates = {at: grids[at][2] for at in columns}
         return Form(
@@ -155,7 +167,12 @@ def _read_form(file: str, table: list[Row]) -> Form:
     if lists := _find_lists(below, len(names)):
         return _list_names(file, table, *lists)
     if fold_text(names[0]) in _SWAPPED or sum(map(_is_ballot, names)) > 1:
-        _refuse(file, top, "a line for each candidate", "swap lines and columns: a line for each ballot")
+        _refuse(
+            file,
+            top,
+            "the file has one row per candidate",
+            "swap rows and columns, so that each row is one ballot",
+        )
     return Form(table)
 
 
@@ -192,13 +209,13 @@ def _find_places(file: str, table: Sequence[Row], names: Sequence[str]) -> list[
         ranks = [cell for _, at in places for cell in cells[at : at + 1] if parse_rank(cell)]
         if ranks and not says_sum(cells):
             if any(is_ordinal for _, _, is_ordinal in headings):
-                what = f"{quote_text(ranks[0])} is no candidate's name"
-                _refuse(file, line, what, f"write names under {quote_text(names[places[0][1]])}")
+                what = f"{quote_text(ranks[0])} is not a candidate's name"
+                _refuse(file, line, what, f"enter names in the column {quote_text(names[places[0][1]])}")
             return []  # candidates who are called “Choice 1”
     numbers = {place for place, _ in places}
     if missing := next((place for place in range(1, max(numbers)) if place not in numbers), 0):
-        what = f"no column for place {missing}"
-        _refuse(file, table[0][0], what, f"call it `Choice {missing}`")
+        what = f"there is no column for choice {missing}"
+        _refuse(file, table[0][0], what, f"use the heading `Choice {missing}`")
     return [(at, place) for place, at in places]
 
 
@@ -216,14 +233,14 @@ def _list_names(file: str, table: Sequence[Row], answers: set[int], orders: Iter
                 keys[cell] = "" if parse_rank(cell) == 0 else fold_text(clean_cell(cell))
                 names.setdefault(keys[cell], clean_cell(cell))
             if keys[cell] in ranks:
-                what = f"{quote_text(cell)} is on this ballot twice"
-                problems.append(Problem(file, line, what, "keep the first"))
+                what = f"{quote_text(cell)} appears twice on this ballot"
+                problems.append(Problem(file, line, what, "keep only the first"))
             if keys[cell]:
                 ranks[keys[cell]] = place
         ranked.append(ranks)
     names.pop("", None)
     if len(names) > MOST_CANDIDATES:
-        _refuse(file, top, f"{len(names)} candidates", f"name {MOST_CANDIDATES} at most")
+        _refuse(file, top, f"{len(names)} candidates", f"the maximum is {MOST_CANDIDATES}")
     if problems:
         raise BallotErrors(problems)
     others = [at for at in range(len(header)) if at not in answers]
@@ -246,12 +263,14 @@ def _warn_nameless(names: Sequence[str]) -> str:
 def _check_row(file: str, row: Row, names: Sequence[str]) -> Iterator[Problem]:
     line, cells = row
     if len(cells) < len(names) or any(cells[len(names) :]):
-        what = f"{len(cells)} cells under {len(names)} candidates"
-        yield Problem(file, line, what, "write a cell for each, empty for no opinion")
+        what = f"found {len(cells)} cells for {len(names)} candidates"
+        yield Problem(file, line, what, "use one cell per candidate, and leave it empty for no opinion")
     for name, cell in zip(names, cells, strict=False):
         if parse_rank(cell) is None:
-            what = f"{quote_text(cell)} is no rank for {quote_text(name)}"
-            yield Problem(file, line, what, "write 1 for the most preferred, 2, 3, or `No opinion`")
+            what = f"{quote_text(cell)} is not a valid rank for {quote_text(name)}"
+            yield Problem(
+                file, line, what, "use 1 for the first preference, then 2, 3 and so on, or `No opinion`"
+            )
 
 
 def _read_ranking(names: Sequence[str], ranks: Sequence[int | None], is_listed: bool) -> Ranking:

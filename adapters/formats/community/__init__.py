@@ -78,8 +78,11 @@ def list_warnings(source: str, name: str) -> list[str]:
     omitted = list_omitted_prompts(document.tree)
     if not omitted:
         return []
-    what = f"these reminders are off, because it leaves them out: {', '.join(omitted)}"
-    remedy = "add their rules, with `sent: no` if you mean that. To move only the invitation, use `reminders`"
+    what = f"these reminders are not listed, so they are turned off: {', '.join(omitted)}"
+    remedy = (
+        "add their rules, with `sent: no` if you want them off. "
+        "To reschedule only the invitation, use `reminders`"
+    )
     return [f"Warning: {document.problem(('prompts',), what, remedy)}"]
 
 
@@ -87,8 +90,8 @@ def require_spoken(source: str, name: str) -> None:
     """Raises CommunityErrors if the file lists a language that the bot does not speak."""
     document, spoken = parse_document(source, name), catalogues.languages()
     if foreign := [language for language in find_languages(document.tree) if language not in spoken]:
-        what = f"the bot does not speak {', '.join(foreign)}"
-        raise CommunityErrors([document.problem(("languages",), what, f"choose among {', '.join(spoken)}")])
+        what = f"Plenary is not available in {', '.join(foreign)}"
+        raise CommunityErrors([document.problem(("languages",), what, f"choose from {', '.join(spoken)}")])
 
 
 def find(name: str) -> tuple[str, str]:
@@ -107,7 +110,7 @@ def find(name: str) -> tuple[str, str]:
         line = line_of(error)
         raise CommunityErrors([Problem(name, line, "not UTF-8", "save the file as UTF-8")]) from None
     except (OSError, ValueError) as error:
-        why = getattr(error, "strerror", None) or "not a path"
+        why = getattr(error, "strerror", None) or "invalid path"
         raise CommunityErrors([Problem(name, 0, f"cannot be read ({why})", _suggest_name(name))]) from None
 
 
@@ -115,4 +118,4 @@ def _suggest_name(name: str) -> str:
     near = find_nearest(name, list_communities())
     if near:
         return f"did you mean {quote_text(near)}?"
-    return f"give the path of a file, or a community that is shipped: {', '.join(list_communities())}"
+    return f"use the path of a file, or the name of a built-in community: {', '.join(list_communities())}"

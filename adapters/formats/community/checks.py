@@ -36,7 +36,7 @@ def check_clear_voters(document: Document) -> Iterator[Problem]:
     """An office must not take the vote from the members, so a doubtful file has to say who votes."""
     tree = document.tree
     if "profiles" not in tree and find_voters(tree) is None:
-        what = "it is not clear whether all members vote in the plenary, or only these seats"
+        what = "it is not clear whether all members vote in the plenary, or only the holders of these seats"
         remedy = "add the line `who_votes: members` if they are offices, or `who_votes: seats` for a council"
         yield document.problem(("seats",), what, remedy)
 
@@ -44,7 +44,7 @@ def check_clear_voters(document: Document) -> Iterator[Problem]:
 def _check_who_votes(document: Document) -> Iterator[Problem]:
     tree = document.tree
     if "who_votes" in tree and "profiles" in tree:
-        yield document.problem(("who_votes",), "the file's own `profiles` say who votes", "remove it")
+        yield document.problem(("who_votes",), "this file's `profiles` already define who votes", "remove it")
     if tree.get("who_votes") == Voters.SEATS and not list_plenary_seats(tree):
         yield document.problem(("who_votes",), "the plenary has no seats", "add `seats:`, or remove it")
 
@@ -56,14 +56,14 @@ def _check_names(document: Document, sections: tuple[str, ...]) -> Iterator[Prob
         if not fold_text(name):
             if clean_text(name):  # otherwise it is refused as empty
                 yield document.problem(
-                    path, f"{quote_text(name)} has no letter to type", "write a name in words"
+                    path, f"{quote_text(name)} contains no letters", "use a name that people can type"
                 )
             continue
         owner, place = taken.setdefault(fold_text(name), (slug, path))
         if owner != slug:
             where = f"on line {document.line(place)}" if place[:2] in document.lines else "in the defaults"
-            what = f"{quote_text(name)} is {quote_text(owner)} already, {where}"
-            yield document.problem(path, what, "give each names of its own")
+            what = f"{quote_text(name)} is already a name of {quote_text(owner)}, {where}"
+            yield document.problem(path, what, "use a different name for each")
 
 
 def _list_names(document: Document, section: str) -> Iterator[tuple[str, Path, str]]:
@@ -87,7 +87,7 @@ def _check_members(document: Document) -> Iterator[Problem]:
         return
     for key in ("organisations", "standing"):
         if key in document.tree:
-            what = f"`{key}` has no meaning if the members are people"
+            what = f"`{key}` does not apply if the members are people"
             yield document.problem((key,), what, "remove it, or write `members: organisations`")
 
 
@@ -97,11 +97,14 @@ def _check_plenary(document: Document) -> Iterator[Problem]:
     groups = list_mappings(document.tree["groups"])
     plenaries = [slug for slug, group in groups.items() if group.get("kind") == GroupKind.PLENARY]
     if not plenaries:
-        remedy = "add a group with `kind: plenary`: the body of all who vote"
+        remedy = "add a group with `kind: plenary` for everyone who votes"
         yield document.problem(("groups",), "there is no plenary", remedy)
     for slug in plenaries[1:]:
         first = plenaries[0]
-        what = f"a second plenary; {quote_text(first)} on line {document.line(('groups', first))} is one"
+        what = (
+            f"there can be only one plenary, and {quote_text(first)} on line "
+            f"{document.line(('groups', first))} is already one"
+        )
         yield document.problem(("groups", slug, "kind"), what, "write `kind: working` or `advisory`")
 
 
@@ -114,19 +117,22 @@ def _check_seats(document: Document) -> Iterator[Problem]:
         if not isinstance(body, str):
             continue
         if body not in groups:
-            what = f"no group is called {quote_text(body)}"
+            what = f"there is no group called {quote_text(body)}"
             yield document.problem((*here, "body"), what, suggest_word(body, groups))
         elif groups[body].get("kind") == GroupKind.INFORMATION:
-            what = f"{quote_text(body)} only shares information"
-            yield document.problem((*here, "body"), what, "seats need a group with votes")
+            what = f"{quote_text(body)} is an information-sharing group"
+            yield document.problem((*here, "body"), what, "seats must belong to a group that can vote")
         if seat.get("chair") is True and chairs.setdefault(body, slug) != slug:
-            what = f"a second chair; the first is on line {document.line(('seats', chairs[body]))}"
-            yield document.problem((*here, "chair"), what, "keep one")
+            what = (
+                "there can be only one chair, and there is already one on line "
+                f"{document.line(('seats', chairs[body]))}"
+            )
+            yield document.problem((*here, "chair"), what, "keep only one")
     every = Counter(name for slug, seat in seats.items() for name in number_seats(slug, seat.get("count")))
     for slug in seats:
         if every[slug] > 1:
             yield document.problem(
-                ("seats", slug), f"a counted row has a {quote_text(slug)} too", "rename it"
+                ("seats", slug), f"a seat with `count` also creates {quote_text(slug)}", "rename it"
             )
 
 
@@ -142,12 +148,12 @@ def _check_profiles(document: Document, section: str) -> Iterator[Problem]:
         if profile.get("body") != Body.SEATS:
             continue
         if not seated:
-            remedy = "add `seats:`, or write another body"
+            remedy = "add `seats:`, or choose another body"
             yield document.problem((*here, "body"), "there are no seats", remedy)
         for index, kind in enumerate(named if isinstance(named, list) else ()):
             if seated and kind in list(GroupKind) and kind not in kinds:
                 what = f"no {kind} group has seats"
                 yield document.problem((*here, "for", index), what, "add seats, or remove it")
         if seated and not chaired:
-            what = "no seat is the chair, who opens these votes"
+            what = "these votes are opened by the chair, but no seat is the chair"
             yield document.problem((*here, "body"), what, "add `chair: yes` to a seat")

@@ -49,8 +49,8 @@ def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]
         if key == _PHASES:
             continue
         if key not in tree and foreign and _has_names(default):
-            what = f"nothing built in for `{key}` in {', '.join(foreign)}"
-            problems.append(document.problem(("languages",), what, f"write `{key}:` into the file"))
+            what = f"`{key}` has no built-in names in {', '.join(foreign)}"
+            problems.append(document.problem(("languages",), what, f"add `{key}:` to the file"))
             continue
         # A file may have copied texts from the defaults, in more languages than its own.
         tree[key] = _pick_languages(languages, tree.get(key, default), spoken)

@@ -64,8 +64,8 @@ class Document:
 def parse_document(source: str, file: str) -> Document:
     """Parses `source`; raises CommunityErrors if that is impossible."""
     if len(source.encode(errors="replace")) > LARGEST:
-        remedy = "a community's file holds names and rules only"
-        raise CommunityErrors([Problem(file, 0, "larger than 1 MB", remedy)])
+        remedy = "a community file should contain only names and rules"
+        raise CommunityErrors([Problem(file, 0, "the file is larger than 1 MB", remedy)])
     source = _BEFORE_VALUE.sub(lambda start: _NO_BREAK.sub(" ", start[0]), source)
     try:
         root = _compose(source)
@@ -73,17 +73,21 @@ def parse_document(source: str, file: str) -> Document:
         mark = error.problem_mark or error.context_mark
         line = mark.line + 1 if mark else 0
         raise CommunityErrors(
-            [Problem(file, line, f"not YAML: {error.problem}", _find_remedy(error, source, line))]
+            [Problem(file, line, f"not valid YAML: {error.problem}", _find_remedy(error, source, line))]
         ) from None
     except yaml.reader.ReaderError as error:
         line = source.count("\n", 0, error.position) + 1
-        raise CommunityErrors([Problem(file, line, "a character that YAML forbids", "remove it")]) from None
+        raise CommunityErrors(
+            [Problem(file, line, "this line contains a character that YAML does not allow", "remove it")]
+        ) from None
     except (yaml.YAMLError, ValueError, OverflowError):
         # PyYAML lets some of Python's own errors through, for example for "\UFFFFFFFF".
-        raise CommunityErrors([Problem(file, 0, "not YAML", "look for odd escapes")]) from None
+        raise CommunityErrors(
+            [Problem(file, 0, "not valid YAML", "check for invalid escape sequences")]
+        ) from None
     if not isinstance(root, yaml.MappingNode) or root.tag not in _CORE:
-        remedy = "begin with `community: a-short-name`"
-        raise CommunityErrors([Problem(file, 1, "`key: value` lines are expected", remedy)])
+        remedy = "start with `community: a-short-name`"
+        raise CommunityErrors([Problem(file, 1, "expected `key: value` lines", remedy)])
     walk = _Walk(file)
     tree = walk.value(root, ())
     return Document(file, tree, walk.lines, walk.written, tuple(walk.problems))
@@ -109,7 +113,7 @@ def _compose(source: str) -> yaml.Node | None:
 
 def _find_remedy(error: yaml.MarkedYAMLError, source: str, line: int) -> str:
     if _CURLY.search("".join(source.splitlines()[max(line - 1, 0) : line])):
-        return 'write straight quotation marks, "like these"'
+        return 'use straight quotation marks, "like these"'
     return _explain_syntax(error)
 
 
@@ -118,12 +122,12 @@ def _explain_syntax(error: yaml.MarkedYAMLError) -> str:
     if "'\\t'" in message:
         return "indent with spaces, not tabs"
     if "more than" in message:
-        return "a community's file holds names and rules only"
+        return "a community file should contain only names and rules"
     if "mapping values" in message:
-        return 'put a text that holds ": " in quotes'
+        return 'put quotes around text that contains ": "'
     if "alias" in message or "anchor" in message or "cannot start any token" in message:
-        return "put a text that begins with a special character in quotes"
-    return "look at this line and the one before: indentation, quotes, brackets"
+        return "put quotes around text that starts with a special character"
+    return "check the indentation, quotes and brackets on this line and the previous one"
 
 
 class _Loader(yaml.SafeLoader):
@@ -160,7 +164,7 @@ class _Walk:
         # An alias may contain itself. These limits stop the recursion.
         if self.seen > MOST or len(path) > DEEPEST:
             line = node.start_mark.line + 1
-            raise CommunityErrors([Problem(self.file, line, "too many values", "write it without aliases")])
+            raise CommunityErrors([Problem(self.file, line, "too many values", "remove the YAML aliases")])
         if isinstance(node, yaml.MappingNode):
             return dict(self._read_entries(node, path))
         if isinstance(node, yaml.SequenceNode):
@@ -179,7 +183,7 @@ class _Walk:
     def _read_items(self, node: yaml.SequenceNode, path: Path) -> Iterator[Any]:
         place = 0
         for item in node.value:
-            if self._is_nothing(item, item, "an empty item"):
+            if self._is_nothing(item, item, "a list item is empty"):
                 continue
             self.lines[*path, place] = item.start_mark.line + 1
             yield self.value(item, (*path, place))
@@ -191,34 +195,34 @@ class _Walk:
             if name is None:
                 continue
             self.lines[*path, name] = key.start_mark.line + 1
-            if not self._is_nothing(value, key, f"nothing is written after {quote_text(name)}"):
+            if not self._is_nothing(value, key, f"{quote_text(name)} has no value"):
                 yield name, self.value(value, (*path, name))
 
     def _is_nothing(self, node: yaml.Node, place: yaml.Node, empty: str) -> bool:
         """Reports a value that is empty or has an unsupported tag, so that it is left out."""
         if node.tag == _NULL:
-            self.note(place, empty, "write a value, or remove the line")
+            self.note(place, empty, "add a value, or remove the line")
         elif node.tag not in _CORE:
             self.note(
-                node, f"the tag {quote_text(node.tag)} is not used here", "remove it, or quote the text"
+                node, f"the tag {quote_text(node.tag)} is not supported", "remove it, or quote the text"
             )
         return node.tag == _NULL or node.tag not in _CORE
 
     def _read_key(self, key: yaml.Node, path: Path) -> str | None:
         """The key's name; None if the entry must be left out."""
         if not isinstance(key, yaml.ScalarNode):
-            self.note(key, "a key is one word", "close the brackets or quotes of the line before")
+            self.note(key, "a key must be a single word", "close the brackets or quotes on the previous line")
             return None
         name = str(key.value)
         if key.tag == _MERGE:
-            self.note(key, "`<<` merges are not used here", "write the lines out")
+            self.note(key, "`<<` merges are not supported", "write the lines out in full")
             return None
         if key.tag == _BOOL:
             self.note(key, f"YAML reads {quote_text(name)} as true or false", f'put it in quotes: "{name}"')
         if (*path, name) in self.lines:
             first = self.lines[*path, name]
             self.note(
-                key, f"{quote_text(name)} stands here again, first on line {first}", "keep one of the two"
+                key, f"{quote_text(name)} is a duplicate of the key on line {first}", "remove one of the two"
             )
             return None
         return name

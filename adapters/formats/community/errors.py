@@ -17,12 +17,12 @@ from bot.domain.spelling import quote_text
 _QUOTED_WORD = re.compile(r"'([^']*)'")
 _TEXTS = frozenset({"name", "operator", "strategy", "purpose", "title"})
 _MEANT = {
-    "bool": ("neither yes nor no", "write `yes` or `no`"),
-    "int": ("not a whole number", "write one such as `3`"),
-    "dict": ("`key: value` lines are expected here", "indent them under this key"),
-    "model": ("`key: value` lines are expected here", "indent them under this key"),
-    "tuple": ("a list is expected here", "write it as `[one, another]`"),
-    "too": ("an empty list", "write at least one"),
+    "bool": ("expected yes or no", "write `yes` or `no`"),
+    "int": ("expected a whole number", "use a number such as `3`"),
+    "dict": ("expected `key: value` lines", "indent them under this key"),
+    "model": ("expected `key: value` lines", "indent them under this key"),
+    "tuple": ("expected a list", "write it as `[one, another]`"),
+    "too": ("the list is empty", "add at least one item"),
 }
 """Explanations and remedies by the first word of pydantic's error type."""
 
@@ -44,12 +44,12 @@ def explain_errors(error: ValidationError, document: Document) -> Iterator[Probl
                 pass  # its items are wrong, and each is already reported
             case "extra_forbidden":
                 yield document.problem(
-                    path, "an unknown key", suggest_word(str(path[-1]), list_known_keys(path[:-1]))
+                    path, "unknown key", suggest_word(str(path[-1]), list_known_keys(path[:-1]))
                 )
             case "enum" | "literal_error":
                 among = _QUOTED_WORD.findall(detail["ctx"]["expected"])
                 word = str(detail["input"])
-                what = f"{quote_text(word)} is not possible here"
+                what = f"{quote_text(word)} is not allowed here"
                 yield document.problem(path, what, suggest_word(word, among))
             case _:
                 yield document.problem(path, *_describe_error(detail, document, path))
@@ -60,10 +60,10 @@ def _describe_error(detail: ErrorDetails, document: Document, path: Path) -> tup
         if path in document.written:
             word = document.written[path]
             return f"YAML reads {quote_text(word)} as true or false", f'put it in quotes: "{word}"'
-        return "one text is expected here", "write a single word or sentence"
+        return "expected text", "write a single word or sentence"
     if detail["type"] == "dict_type" and isinstance(detail["input"], str | bool):
         if path[-1] in _TEXTS or "objectives" in path:
-            return "one text for several languages", "write `{en: …, fr: …}`"
+            return "expected a translation for each language", "write `{en: …, fr: …}`"
         return _MEANT["dict"]
     known = _MEANT.get(detail["type"].split("_")[0])
     return known or (detail["msg"], "see docs/community-file.md")

@@ -52,8 +52,8 @@ def _read_file(path: Path) -> bytes:
         with path.open("rb") as file:
             return file.read(LARGEST + 1)
     except (OSError, ValueError) as error:
-        why = getattr(error, "strerror", None) or "not a path"
-        remedy = "put the image next to this file, and write its name"
+        why = getattr(error, "strerror", None) or "invalid path"
+        remedy = "put the image in the same folder as this file, and use its file name"
         raise _Unusable(f"cannot be read ({why})", remedy) from None
 
 
@@ -71,7 +71,9 @@ def parse_logo(value: object) -> Logo | None:
     except ValueError:
         image = b""
     if not image:
-        raise make_single_error("no image", "write the name of a PNG or JPEG file, such as `logo.png`")
+        raise make_single_error(
+            "this is not an image", "use the name of a PNG or JPEG file, such as `logo.png`"
+        )
     try:
         return _check_image(image)
     except _Unusable as error:
@@ -80,11 +82,13 @@ def parse_logo(value: object) -> Logo | None:
 
 def _check_image(image: bytes) -> Logo:
     if len(image) > LARGEST:
-        raise _Unusable(f"is larger than {LARGEST // 1000} KB", "scale it down; 600 pixels are wide enough")
+        raise _Unusable(
+            f"is larger than {LARGEST // 1000} KB", "scale it down; a width of 600 pixels is enough"
+        )
     is_png = image.startswith(_PNG)
     is_jpeg = image.startswith(b"\xff\xd8") and image[6:10] in (b"JFIF", b"Exif")  # Word files need these
     if not is_png and not is_jpeg:
-        raise _Unusable("is no PNG or JPEG that documents can show", "save it as PNG")
+        raise _Unusable("is not a PNG or JPEG that documents can display", "save it as PNG")
     try:
         width, height = _measure_png(image) if is_png else _measure_jpeg(image)
     except (struct.error, ValueError):
@@ -92,7 +96,9 @@ def _check_image(image: bytes) -> Logo:
     if not width or not height:
         raise _Unusable("is damaged", "save it again as PNG")
     if max(width, height) > LONGEST_SIDE:
-        raise _Unusable(f"has {width} by {height} pixels", f"scale it down to at most {LONGEST_SIDE}")
+        raise _Unusable(
+            f"is {width} by {height} pixels", f"scale it down to at most {LONGEST_SIDE} pixels per side"
+        )
     return Logo(image, "image/png" if is_png else "image/jpeg", width, height)
 
 

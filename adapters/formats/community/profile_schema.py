@@ -48,11 +48,13 @@ class QuorumShape(Entry):
 
     def list_faults(self) -> Iterator[Fault]:
         if self.of in {QuorumOf.NONE, QuorumOf.NUMBER} and self.share:
-            yield Fault(f"a quorum of `{self.of}` has no share", "remove it", ("share",))
+            yield Fault(f"a quorum of `{self.of}` cannot have a share", "remove it", ("share",))
         if self.of is QuorumOf.NUMBER and not self.number:
-            yield Fault("how many units make the quorum?", "add `number: 10`", ("of",))
+            yield Fault("the number needed for the quorum is missing", "add `number: 10`", ("of",))
         if self.number and (self.of not in {QuorumOf.NUMBER, QuorumOf.PRESENT} or self.share):
-            yield Fault("a number belongs to `of: number` and stands alone", "remove it", ("number",))
+            yield Fault(
+                "a number requires `of: number` and cannot be combined with a share", "remove it", ("number",)
+            )
 
 
 class ThresholdShape(Entry):
@@ -125,9 +127,12 @@ class ProfileShape(Entry):
         of_plenary = self.body is Body.PLENARY or self.kinds == (GroupKind.PLENARY,)
         if self.endorses and not (of_plenary and self.is_certified):
             remedy = "write `for: [plenary]` and `certified: yes`, or remove it"
-            yield Fault("only a certified vote of the plenary endorses", remedy, ("endorses",))
+            yield Fault("only a certified vote of the plenary can endorse", remedy, ("endorses",))
         if self.tie_break and not (self.body is Body.SEATS and self.is_simple):
-            what = "a chair breaks ties of seats only, under more than 1/2 of yes and no"
+            what = (
+                "a chair can break a tie only in a vote of seats that needs more than 1/2 of "
+                "the yes and no votes"
+            )
             yield Fault(what, "remove it", ("tie_break",))
 
     def _check_groups(self) -> Iterator[Fault]:
@@ -135,45 +140,56 @@ class ProfileShape(Entry):
         if GroupKind.INFORMATION in kinds:
             yield Fault("an information-sharing group has no formal votes", "remove `information`", ("for",))
         if self.body is Body.PLENARY and kinds - {GroupKind.PLENARY}:
-            yield Fault("`body: plenary` is the plenary's alone", "write `for: [plenary]`", ("for",))
+            yield Fault(
+                "`body: plenary` can be used only for the plenary", "write `for: [plenary]`", ("for",)
+            )
         if self.body in (Body.GROUP, Body.PERSONS) and GroupKind.PLENARY in kinds:
-            yield Fault(f"`body: {self.body}` is not the plenary", "write `for: [working]`", ("for",))
+            yield Fault(
+                f"`body: {self.body}` cannot be used for the plenary", "write `for: [working]`", ("for",)
+            )
 
     def _check_times(self) -> Iterator[Fault]:
         if not self.window:
-            yield Fault("a vote that closes as it opens", "write a window such as `5d`", ("window",))
+            yield Fault("the vote would close as soon as it opens", "use a window such as `5d`", ("window",))
         elif self.shortest is not None and not timedelta(0) < self.shortest <= self.window:
-            what = f"not between 0 and the window of {values.write_duration(self.window)}"
+            what = (
+                f"must be longer than 0 and no longer than the window of {values.write_duration(self.window)}"
+            )
             yield Fault(what, "shorten it, or lengthen the window", ("shortest",))
         if self.challenge and not self.is_certified:
-            yield Fault("a challenge comes before a certificate", "write `certified: yes`", ("challenge",))
+            yield Fault("only a certified vote can be challenged", "write `certified: yes`", ("challenge",))
 
     def _check_kind(self) -> Iterator[Fault]:
         decides = self.kind is not Kind.CONSENSUS and not self.straw
         if not decides and (self.endorses or self.certified or self.secrecy is Secrecy.SEALED):
-            what = "a straw poll or consensus call is no formal vote, so it is open and decides nothing else"
+            what = (
+                "a straw poll or consensus call is not a formal vote, so it cannot endorse, be "
+                "certified or be sealed"
+            )
             yield Fault(what, "remove `endorses`, `certified` and `secrecy: sealed`", ("kind",))
         if self.threshold.veto and self.secrecy is not Secrecy.OPEN:
-            what = "a veto names its unit and the reason, so it is no secret ballot"
+            what = "a veto shows who cast it and why, so the vote cannot be secret"
             yield Fault(what, "write `secrecy: open`, or remove it", ("threshold", "veto"))
         if self.endorses and self.kind is not Kind.MOTION:
-            yield Fault("an endorsement is answered yes or no", "write `kind: motion`", ("kind",))
+            yield Fault("an endorsement must be a yes/no vote", "write `kind: motion`", ("kind",))
         if self.seats > 1 and self.kind in (Kind.MOTION, Kind.IRV, Kind.CONSENSUS):
             yield Fault(
-                f"`kind: {self.kind}` has one outcome", "remove it, or choose another kind", ("seats",)
+                f"`kind: {self.kind}` can have only one winner",
+                "remove it, or choose another kind",
+                ("seats",),
             )
         if self.kind is Kind.CONSENSUS and min(self.shortest or SHORTEST_CALL, self.window) < SHORTEST_CALL:
-            remedy = "write `window: 5d` or more, and no shorter `shortest`"
-            yield Fault("a consensus call stands for at least 5 days", remedy, ("window",))
+            remedy = "use `window: 5d` or more, and do not set `shortest` below that"
+            yield Fault("a consensus call must stay open for at least 5 days", remedy, ("window",))
 
     def _check_election(self) -> Iterator[Fault]:
         if self.election is None:
             return
         if self.kind is Kind.MOTION or self.kind.ballot_form is BallotForm.NOTHING or self.straw:
             remedy = "write `kind: stv-scottish`, or remove it"
-            yield Fault("seats are filled by choosing between candidates", remedy, ("election",))
+            yield Fault("an election must be a choice between candidates", remedy, ("election",))
         if self.election.voters is Electorate.CONSTITUENCY and self.body not in (Body.PLENARY, Body.GROUP):
-            what = "only organisations are of a constituency"
+            what = "only organisations belong to a constituency"
             yield Fault(what, "write `voters: all`", ("election", "voters"))
 
     def _check_without_meeting(self) -> Iterator[Fault]:
@@ -183,9 +199,9 @@ class ProfileShape(Entry):
         if self.threshold.base is Base.PRESENT:
             yield Fault("only the plenary counts who is present", remedy, ("threshold", "base"))
         if self.roll is not Roll.SIGNED_UP:
-            yield Fault("only the plenary has a choice of rolls", remedy, ("roll",))
+            yield Fault("only the plenary can choose its voter list", remedy, ("roll",))
         of_group = self.body in (Body.GROUP, Body.PERSONS)
         if of_group and self.from_meeting:
-            yield Fault("a group's vote does not wait for the meeting", remedy, ("from_meeting",))
+            yield Fault("a group's vote cannot be tied to the meeting", remedy, ("from_meeting",))
         if of_group and self.is_certified:
-            yield Fault("a group's vote is final at its close", "remove it", ("certified",))
+            yield Fault("a group's vote is final as soon as it closes", "remove it", ("certified",))

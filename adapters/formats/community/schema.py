@@ -65,9 +65,11 @@ class MandateShape(Entry):
 
     def list_faults(self) -> Iterator[Fault]:
         if self.end <= self.start:
-            yield Fault(f"{self.end} is not after the start, {self.start}", "write a later day", ("end",))
+            yield Fault(f"{self.end} is not after the start, {self.start}", "use a later date", ("end",))
         if not self.review:
-            yield Fault("a review without a rhythm", "write one such as `26 weeks`", ("review",))
+            yield Fault(
+                "the review interval cannot be zero", "use a duration such as `26 weeks`", ("review",)
+            )
 
 
 class GroupShape(Entry):
@@ -81,7 +83,7 @@ class GroupShape(Entry):
     def list_faults(self) -> Iterator[Fault]:
         if self.kind is GroupKind.INFORMATION and self.mandate:
             remedy = "remove it, or write `kind: working`"
-            yield Fault("an information-sharing group has no mandate", remedy, ("mandate",))
+            yield Fault("an information-sharing group cannot have a mandate", remedy, ("mandate",))
 
 
 class SeatShape(Entry):
@@ -98,12 +100,14 @@ class SeatShape(Entry):
 
     def list_faults(self) -> Iterator[Fault]:
         if self.chair and self.count > 1:
-            yield Fault("a body has one chair", "remove it", ("count",))
+            yield Fault("a body can have only one chair", "remove it", ("count",))
         if self.chair and self.kind == "observer":
-            yield Fault("an observer cannot take the chair", "write `kind: permanent`", ("kind",))
+            yield Fault("an observer cannot be the chair", "write `kind: permanent`", ("kind",))
         if self.term_limit and self.kind == "permanent":
             yield Fault(
-                "a permanent seat has no terms", "remove it, or write `kind: elected`", ("term_limit",)
+                "a permanent seat cannot have a term limit",
+                "remove it, or write `kind: elected`",
+                ("term_limit",),
             )
 
 
@@ -141,18 +145,26 @@ class CalendarShape(Entry):
     def list_faults(self) -> Iterator[Fault]:
         first_day = values.find_first_day(self.rule, self.first)
         if first_day is None:
-            yield Fault("this rule has no day at all", "compare its days with its months", ("rule",))
+            yield Fault("this rule matches no date", "check that its days occur in its months", ("rule",))
         elif first_day != self.first:
             yield Fault(
-                f"{self.first} is no day of the rule", f"write {first_day}, the next that is", ("first",)
+                f"{self.first} does not match the rule",
+                f"the next date that matches is {first_day}",
+                ("first",),
             )
         if not timedelta(0) < self.lasts <= timedelta(days=1):
-            yield Fault("a session lasts some time, at most a day", "write one such as `4h`", ("lasts",))
+            yield Fault(
+                "a session must be longer than zero and at most one day",
+                "use a duration such as `4h`",
+                ("lasts",),
+            )
 
 
 def _check_days(period: timedelta) -> timedelta:
     if not timedelta(days=1) <= period <= timedelta(days=365):
-        raise values.make_single_error("not between a day and a year", "write one such as `7 days`")
+        raise values.make_single_error(
+            "must be between one day and one year", "use a duration such as `7 days`"
+        )
     return period
 
 
@@ -186,7 +198,7 @@ def _parse_kind(value: object) -> str:
     word = "update" if value == "meeting" else str(value)
     if word not in REMINDERS:
         raise values.make_single_error(
-            f"{quote_text(word)} is not possible here", suggest_word(word, REMINDERS)
+            f"{quote_text(word)} is not allowed here", suggest_word(word, REMINDERS)
         )
     return word
 
@@ -212,23 +224,29 @@ class PromptShape(Entry):
         kind = REMINDERS[self.about]
         whom = kind.whom
         if self.whom not in (None, whom):
-            yield Fault(f"prompts about a {self.about} go to {whom}", f"write `whom: {whom}`", ("whom",))
+            yield Fault(f"prompts about `{self.about}` go to {whom}", f"write `whom: {whom}`", ("whom",))
         if len(set(self.before)) < len(self.before) or len(set(self.at)) < len(self.at):
-            yield Fault("the same prompt twice", "keep each once", ("before",))
+            yield Fault("the same prompt is listed twice", "remove the duplicate", ("before",))
         if not all(self.before):
-            yield Fault("a prompt at the last instant", "write when before it, such as `3h`", ("before",))
+            yield Fault(
+                "a prompt cannot be sent at the deadline itself",
+                "set how long before the deadline to send it, such as `3h`",
+                ("before",),
+            )
         if self.sent and not self.at and not self.before:
             yield Fault(
-                "a prompt that never comes", "write when before the end, such as `[24h, 3h]`", ("before",)
+                "this prompt would never be sent",
+                "set how long before the deadline to send it, such as `[24h, 3h]`",
+                ("before",),
             )
         if self.at and not kind.has_start:
-            yield Fault(f"no {self.about} has a beginning to count from", "write `before`", ("at",))
+            yield Fault(f"`{self.about}` has no start time to count from", "write `before`", ("at",))
         if Milestone.OPENING in self.at and not (kind.opening or kind.asks_nothing):
-            yield Fault(f"a {self.about} tells of no opening", "write `at: [half-way]`", ("at",))
+            yield Fault(f"`{self.about}` has no opening to announce", "write `at: [half-way]`", ("at",))
         if self.then and whom != _LEADS:
-            yield Fault(f"prompts about a {self.about} go to {whom} only", "remove it", ("then",))
+            yield Fault(f"prompts about `{self.about}` go to {whom} only", "remove it", ("then",))
         if self.stops_after and kind.asks_nothing:
-            yield Fault(f"a {self.about} asks for no answer", "remove it", ("stops_after",))
+            yield Fault(f"`{self.about}` does not ask for an answer", "remove it", ("stops_after",))
 
     @property
     def afterwards(self) -> tuple[str, ...]:
@@ -245,9 +263,9 @@ class StandingShape(Entry):
 
     def list_faults(self) -> Iterator[Fault]:
         if not self.within:
-            yield Fault("nothing can be done within no time", "write one such as `365 days`", ("within",))
+            yield Fault("this period cannot be zero", "use a duration such as `365 days`", ("within",))
         if not self.warning:
-            yield Fault("a warning that comes too late", "write one such as `8 weeks`", ("warning",))
+            yield Fault("the warning would come too late", "use a duration such as `8 weeks`", ("warning",))
 
 
 class KeepShape(Entry):
@@ -263,12 +281,12 @@ class KeepShape(Entry):
     def list_faults(self) -> Iterator[Fault]:
         for kept in PERIODS:
             if getattr(self, kept.value) < LEAST:
-                yield Fault("too short to work with", "write at least `90 days`", (kept.value,))
+                yield Fault("this period is too short", "use at least `90 days`", (kept.value,))
 
 
 def _check_unique(languages: tuple[str, ...]) -> tuple[str, ...]:
     if len(set(languages)) < len(languages):
-        raise values.make_single_error("a language twice", "keep each once")
+        raise values.make_single_error("a language is listed twice", "remove the duplicate")
     return languages
 
 

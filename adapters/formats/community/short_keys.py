@@ -149,7 +149,9 @@ def check_short_keys(community: Community, document: Document, settings: Setting
         for setting in (Setting.NOTICE, Setting.REPORTS):
             if periods.get(setting, briefing) < briefing:
                 remedy = f"write `{setting.key}: {write_duration(briefing)}` or more"
-                yield document.problem(("reminders", setting.key), "later than the briefing", remedy)
+                yield document.problem(
+                    ("reminders", setting.key), "this would be later than the briefing", remedy
+                )
 
 
 def _list_conflicts(
@@ -157,12 +159,12 @@ def _list_conflicts(
 ) -> Iterator[tuple[str, str]]:
     timed = list_timed_profiles(community)
     if setting.section == "votes" and not (community.is_of_people and community.plenary_profiles):
-        yield "this is for a club in which all members vote", "change the rules in `more_profiles`"
+        yield "this applies only to a club in which all members vote", "change the rules in `more_profiles`"
     elif setting is Setting.OPEN_FOR and not (timed and all(one.shortest <= one.window for one in timed)):
-        yield "it does not fit the `plenary-*` profiles", "compare it with their `shortest`, or remove it"
+        yield "this conflicts with the `plenary-*` profiles", "compare it with their `shortest`, or remove it"
     if setting is Setting.NOTICE and find_invitation_rule(community) is None:
         yield "`prompts` must have one rule about `registration`", "add that rule, or remove this key"
     if is_from_chat and setting in community.overruled:
-        yield "a profile has a value of its own", "remove one of the two"
+        yield "a profile sets its own value", "remove one of the two"
     if not is_from_chat and setting in _list_stated_phases(document.tree):
-        yield f"`calendar.phases.{_PHASES[setting]}` says the same", "keep one of the two"
+        yield f"`calendar.phases.{_PHASES[setting]}` sets the same thing", "remove one of the two"

@@ -137,7 +137,7 @@ def write_limit(value: Share) -> str:
 
 def _parse_fraction(text: str, part: str, whole: str, *, whole_is_possible: bool) -> Fraction:
     if not 0 < int(part) < int(whole) + whole_is_possible:
-        raise make_single_error(f"nothing can be {quote_text(text)}", "write a fraction between 0 and 1")
+        raise make_single_error(f"{quote_text(text)} is out of range", "use a fraction between 0 and 1")
     return Fraction(int(part), int(whole))
 
 
@@ -150,7 +150,7 @@ def _suggest_share(text: str, *flags: str) -> str:
         near = (number / 100 if decimal[4] or number > 1 else number).limit_denominator(10)
         if 0 < near < 1:
             flag = flags[-1] if decimal[1] is None else decimal[1].strip()
-            return f"write an exact fraction, such as `{flag} {near.numerator}/{near.denominator}`"
+            return f"use an exact fraction, such as `{flag} {near.numerator}/{near.denominator}`"
     return "write " + " or ".join(f"`{flag} {_USUAL[flag]}`" for flag in flags)
 
 
@@ -160,7 +160,8 @@ def parse_duration(value: object) -> timedelta:
     duration = _DURATION.fullmatch(text)
     if not duration:
         raise make_single_error(
-            f"{quote_text(text)} is not a duration", "write a number and a unit: `5d`, `72h`, `14 days`"
+            f"{quote_text(text)} is not a duration",
+            "use a number and a unit, such as `5d`, `72h` or `14 days`",
         )
     if duration[2].startswith("month"):
         raise make_single_error(
@@ -170,10 +171,10 @@ def parse_duration(value: object) -> timedelta:
     if unit is None:
         known = (names[-1] for names in _UNITS.values())
         raise make_single_error(
-            f"{quote_text(duration[2])} is no unit of time", suggest_word(duration[2], known)
+            f"{quote_text(duration[2])} is not a unit of time", suggest_word(duration[2], known)
         )
     if int(duration[1]) * unit > _LONGEST:
-        raise make_single_error(f"{quote_text(text)} is too long", "nothing here lasts more than 20 years")
+        raise make_single_error(f"{quote_text(text)} is too long", "the maximum is 20 years")
     return int(duration[1]) * unit
 
 
@@ -193,7 +194,7 @@ def parse_day(value: object) -> date:
     try:
         return datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 - a day of the calendar has no zone
     except ValueError:
-        raise make_single_error(f"{quote_text(text)} is not a day", "write it as 2026-12-31") from None
+        raise make_single_error(f"{quote_text(text)} is not a date", "use the format 2026-12-31") from None
 
 
 def parse_time(value: object) -> time:
@@ -202,7 +203,7 @@ def parse_time(value: object) -> time:
     try:
         return datetime.strptime(text, "%H:%M").time()  # noqa: DTZ007 - see above
     except ValueError:
-        raise make_single_error(f"{quote_text(text)} is not a time", "write it as 09:00") from None
+        raise make_single_error(f"{quote_text(text)} is not a time", "use the format 09:00") from None
 
 
 def parse_votes(value: object) -> bool | str:
@@ -226,7 +227,9 @@ def parse_zone(value: object) -> str:
         known = not text.startswith(("posix", "right", "local", "Factory"))
     if not known:
         near = find_nearest(text, available_timezones())
-        remedy = f"did you mean {quote_text(near)}?" if near else "write an IANA zone, such as `Europe/Rome`"
+        remedy = (
+            f"did you mean {quote_text(near)}?" if near else "use an IANA time zone, such as `Europe/Rome`"
+        )
         raise make_single_error(f"{quote_text(text)} is not a time zone", remedy)
     return text
 
@@ -241,8 +244,8 @@ def parse_rule(value: object) -> str:
         return days.write_rule()
     keys = [part.partition("=")[0] for part in text.split(";")]
     if len(keys) > len(set(keys)) or not _RULE.fullmatch(text):
-        remedy = "write one such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU` or `second Tuesday of the month`"
-        raise make_single_error(f"{quote_text(text)} is not a rule of recurrence", remedy)
+        remedy = "use a rule such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU` or `second Tuesday of the month`"
+        raise make_single_error(f"{quote_text(text)} is not a recurrence rule", remedy)
     return text
 
 
@@ -282,15 +285,15 @@ _LONGEST_SLUG = 40
 def _check_slug(text: str) -> str:
     if not _SLUG.fullmatch(text) or len(text) > _LONGEST_SLUG:
         near = "-".join(re.findall("[a-z0-9]+", fold_text(text)))[:_LONGEST_SLUG].strip("-0123456789")
-        what = f"{quote_text(text)} is not a short name of a-z, 0-9 and hyphens"
-        raise make_single_error(what, f"write `{near}`" if near else "write one such as `north-group`")
+        what = f"{quote_text(text)} is not a valid short name (a-z, 0-9 and hyphens)"
+        raise make_single_error(what, f"write `{near}`" if near else "use a name such as `north-group`")
     return text
 
 
 def _check_language(text: str) -> str:
     if not LANGUAGE.fullmatch(text):
         raise make_single_error(
-            f"{quote_text(text)} is not a language", "write its code, such as `en` or `pt-BR`"
+            f"{quote_text(text)} is not a language", "use a language code, such as `en` or `pt-BR`"
         )
     return text
 
@@ -298,16 +301,16 @@ def _check_language(text: str) -> str:
 def _check_line(text: str) -> str:
     line = clean_text(text)
     if not line:
-        raise make_single_error("an empty text", "write something, or remove the line")
+        raise make_single_error("the text is empty", "add some text, or remove the line")
     if not is_printable(line):
-        raise make_single_error(f"control characters in {quote_text(line)}", "write the text without them")
+        raise make_single_error(f"{quote_text(line)} contains control characters", "remove them")
     return line
 
 
 def _check_link(text: str) -> str:
     if not is_public(text):
         raise make_single_error(
-            f"{quote_text(text)} is not a link", "write a whole address: `https://example.org/plan`"
+            f"{quote_text(text)} is not a link", "use a full URL, such as `https://example.org/plan`"
         )
     return text
 
@@ -322,14 +325,14 @@ def _add_language(value: object, info: ValidationInfo) -> object:
 def _check_translations(texts: dict[str, str], info: ValidationInfo) -> dict[str, str]:
     languages: tuple[str, ...] = info.context or tuple(texts)
     faults = [
-        Fault(f"{quote_text(other)} is not among the file's languages", "add it to `languages`", (other,))
+        Fault(f"{quote_text(other)} is not one of the file's languages", "add it to `languages`", (other,))
         for other in texts
         if other not in languages
     ]
     missing = [language for language in languages if language not in texts]
     if missing:
         remedy = " and ".join(f"`{language}: …`" for language in missing)
-        faults.append(Fault(f"no text in {', '.join(missing)}", f"add {remedy}"))
+        faults.append(Fault(f"the text is missing in {', '.join(missing)}", f"add {remedy}"))
     if faults:
         raise make_error(faults)
     return {language: texts[language] for language in languages}

@@ -66,7 +66,7 @@ def test_a_file_that_says_no_seats_is_counted_for_those_asked_for(ballots_folder
 
     assert counted("count none.blt --method stv --seats 1 --json")["winners"] == ["A"]
     assert plenary("count none.blt --method stv").stderr == (
-        "none.blt: does not say how many seats there are; add `--seats N`\n"
+        "none.blt: the file does not specify the number of seats; add `--seats N`\n"
     )
 
 
@@ -75,7 +75,7 @@ def test_a_table_says_nothing_of_seats_and_irv_fills_one() -> None:
 
     unsaid, three = plenary("count table.csv --method stv"), plenary("count rules.blt --method irv")
     assert (unsaid.exit_code, three.exit_code) == (2, 2)
-    assert unsaid.stderr == "table.csv: does not say how many seats there are; add `--seats N`\n"
+    assert unsaid.stderr == "table.csv: the file does not specify the number of seats; add `--seats N`\n"
     assert three.stderr == "rules.blt: irv fills one seat, not 3; add `--seats 1`, or count with stv\n"
 
 
@@ -124,7 +124,7 @@ def test_the_text_shows_every_stage_the_chart_and_who_is_elected() -> None:
 def test_the_text_of_schulze_is_a_matrix() -> None:
     lines = plenary("count table.csv --method schulze --seats 1").stdout.splitlines()
 
-    at = lines.index("Ballots that prefer the candidate of the line")
+    at = lines.index("Ballots that prefer the row’s candidate to the column’s")
     assert lines[at + 1 : at + 5] == ["        1 2 3", "  1 Ada - 2 2", "  2 Bob 1 - 2", "  3 Cy  0 0 -"]
     assert lines[-2:] == ["Elected", "  1. Ada"]
 
@@ -137,10 +137,10 @@ def test_ties_are_told_as_sentences(ballots_folder: Path) -> None:
     stage = plenary("count late.blt --method stv-scottish --seats 1").stdout
     seat = plenary("count tie.blt --method plurality --seats 2").stdout
 
-    assert "  Stage 1: B, C were lowest; the lot settled it: " in lot
-    assert "  Lots are drawn by RFC 3797 from 1./\n" in lot
-    assert "  Stage 2: B, C were lowest; stage 1 settled it: C\n" in stage
-    assert "  Stage 1: B, C were equal for the last seats; the rules do not settle it\n" in seat
+    assert "  Stage 1: B, C were lowest; resolved by random draw: " in lot
+    assert "  Random draws follow RFC 3797, with the key 1./\n" in lot
+    assert "  Stage 2: B, C were lowest; resolved by stage 1: C\n" in stage
+    assert "  Stage 1: B, C were tied for the last seats; the rules do not break this tie\n" in seat
     assert seat.endswith("Elected\n  1. A\n  Seats left open by a tie: 1\n")
 
 
@@ -150,7 +150,7 @@ def test_a_file_with_errors_does_not_keep_the_others_from_being_counted(ballots_
     result = plenary("count bad.blt rules.blt --method stv-scottish --json")
 
     assert result.exit_code == 2
-    assert result.stderr == "bad.blt:2: no candidate 3; write a number from 1 to 2\n"
+    assert result.stderr == "bad.blt:2: there is no candidate 3; use a number from 1 to 2\n"
     assert json.loads(result.stdout)["file"] == "rules.blt"
 
 

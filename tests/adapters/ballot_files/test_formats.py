@@ -133,30 +133,75 @@ def test_a_name_cannot_command_a_terminal(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("source", "line", "said"),
     [
-        ("", 1, "not the start of a BLT file; begin with the numbers of candidates and seats"),
-        ("Ada,Bob\n1,2\n", 1, "not the start of a BLT file; begin with the numbers of candidates and seats"),
-        ("1 1\n1 1 0\n", 3, "the ballots have no end; write a line with 0 between ballots and names"),
-        ("1 1\n0\nA", 0, "no ballots; write a line for each, ending in 0"),
+        (
+            "",
+            1,
+            (
+                "this is not the first line of a BLT file; start with the number of candidates "
+                "and the number of seats"
+            ),
+        ),
+        (
+            "Ada,Bob\n1,2\n",
+            1,
+            (
+                "this is not the first line of a BLT file; start with the number of candidates "
+                "and the number of seats"
+            ),
+        ),
+        (
+            "1 1\n1 1 0\n",
+            3,
+            "the end of the ballots is not marked; add a line with 0 between the ballots and the names",
+        ),
+        ("1 1\n0\nA", 0, "no ballots; add one line per ballot, ending in 0"),
         (
             "2 1\n1 1\n0\nA\nB",
             2,
-            "this ballot does not end in 0; write each ballot on one line and 0 at its end",
+            "this ballot does not end in 0; put each ballot on its own line, with 0 at the end",
         ),
-        ("2 1\n1 3 0\n0\nA\nB", 2, "no candidate 3; write a number from 1 to 2"),
-        ("2 1\n1 1 2 1 0\n0\nA\nB", 2, "candidate 1 stands here twice; keep the first"),
-        ("2 1\n1 1 x 0\n0\nA\nB", 2, "`x` is no candidate's number; write numbers, with `=` between equals"),
-        ("2 1\n0.5 1 0\n0\nA\nB", 2, "`0.5` is no number of ballots; begin with a whole number from 1"),
-        ("2 1\n0 1 0\n0\nA\nB", 2, "`0` is no number of ballots; begin with a whole number from 1"),
-        ("2 1\n-3\n1 1 0\n0\nA\nB", 2, "no candidate 3 to withdraw; write a number from 1 to 2"),
-        ("1 1\n-1\n1 1 0\n0\nA", 2, "every candidate has withdrawn; leave those who stand out of this line"),
+        ("2 1\n1 3 0\n0\nA\nB", 2, "there is no candidate 3; use a number from 1 to 2"),
+        ("2 1\n1 1 2 1 0\n0\nA\nB", 2, "candidate 1 appears twice on this ballot; keep only the first"),
+        (
+            "2 1\n1 1 x 0\n0\nA\nB",
+            2,
+            "`x` is not a candidate number; use numbers, with `=` between candidates of equal rank",
+        ),
+        (
+            "2 1\n0.5 1 0\n0\nA\nB",
+            2,
+            "`0.5` is not a valid number of ballots; start the line with a whole number of 1 or more",
+        ),
+        (
+            "2 1\n0 1 0\n0\nA\nB",
+            2,
+            "`0` is not a valid number of ballots; start the line with a whole number of 1 or more",
+        ),
+        ("2 1\n-3\n1 1 0\n0\nA\nB", 2, "there is no candidate 3 to withdraw; use a number from 1 to 2"),
+        (
+            "1 1\n-1\n1 1 0\n0\nA",
+            2,
+            "every candidate has withdrawn; remove the candidates who are still standing from this line",
+        ),
         (
             "3 1\n1 1 0\n0\nA\nB",
             5,
-            "2 names for 3 candidates; write one for each, withdrawn ones too, then the title",
+            (
+                "2 names for 3 candidates; list every candidate, including those who withdrew, "
+                "followed by the title"
+            ),
         ),
-        ("2 1\n1 1 0\n0\nA\nA", 5, "`A` is a candidate on line 4 already; add what tells the two apart"),
-        ('1 1\n1 1 0\n0\n""', 4, "a candidate without a name; write the name"),
-        ('1 1\n1 1 0\n0\n"A', 4, '`"A` is half in quotation marks; put the name in two of them'),
+        (
+            "2 1\n1 1 0\n0\nA\nA",
+            5,
+            "`A` is already a candidate on line 4; change one name to tell them apart",
+        ),
+        ('1 1\n1 1 0\n0\n""', 4, "a candidate has no name; add the name"),
+        (
+            '1 1\n1 1 0\n0\n"A',
+            4,
+            '`"A` is only partly in quotation marks; put the whole name in quotation marks',
+        ),
     ],
 )
 def test_what_is_wrong_in_a_blt_file_is_said_with_its_line_and_remedy(
@@ -181,7 +226,7 @@ def test_more_candidates_than_every_method_can_take_are_refused(tmp_path: Path, 
     text = source.format(lines="\n".join(names), cells=",".join(names))
     file = written(tmp_path, "x.blt" if "lines" in source else "x.csv", text)
 
-    assert [said for _, said in problems(file)] == ["501 candidates; name 500 at most"]
+    assert [said for _, said in problems(file)] == ["501 candidates; the maximum is 500"]
 
 
 def test_a_csv_file_has_candidates_as_header_and_ranks_as_cells(tmp_path: Path) -> None:
@@ -214,14 +259,36 @@ def test_a_ballot_without_any_opinion_is_a_ballot_and_an_empty_line_is_none(tmp_
 @pytest.mark.parametrize(
     ("source", "line", "said"),
     [
-        ("", 1, "an empty file; begin with a line of candidates' names"),
-        ("A,B\n", 1, "no ballots; write a line of ranks for each under the names"),
-        ("A,B\n1\n", 2, "1 cells under 2 candidates; write a cell for each, empty for no opinion"),
-        ("A,B\n1,2,3\n", 2, "3 cells under 2 candidates; write a cell for each, empty for no opinion"),
-        ("A,B\n1,0\n", 2, "`0` is no rank for `B`; write 1 for the most preferred, 2, 3, or `No opinion`"),
-        ("A,B\n1,x\n", 2, "`x` is no rank for `B`; write 1 for the most preferred, 2, 3, or `No opinion`"),
-        ("A,,B\n1,2,3\n", 1, "a candidate without a name; write the name"),
-        ("A,A\n1,2\n", 1, "`A` is a candidate on line 1 already; add what tells the two apart"),
+        ("", 1, "the file is empty; start with a row of candidates' names"),
+        ("A,B\n", 1, "no ballots; add one row of ranks per ballot below the names"),
+        (
+            "A,B\n1\n",
+            2,
+            "found 1 cells for 2 candidates; use one cell per candidate, and leave it empty for no opinion",
+        ),
+        (
+            "A,B\n1,2,3\n",
+            2,
+            "found 3 cells for 2 candidates; use one cell per candidate, and leave it empty for no opinion",
+        ),
+        (
+            "A,B\n1,0\n",
+            2,
+            (
+                "`0` is not a valid rank for `B`; use 1 for the first preference, then 2, 3 and "
+                "so on, or `No opinion`"
+            ),
+        ),
+        (
+            "A,B\n1,x\n",
+            2,
+            (
+                "`x` is not a valid rank for `B`; use 1 for the first preference, then 2, 3 and "
+                "so on, or `No opinion`"
+            ),
+        ),
+        ("A,,B\n1,2,3\n", 1, "a candidate has no name; add the name"),
+        ("A,A\n1,2\n", 1, "`A` is already a candidate on line 1; change one name to tell them apart"),
         (
             'A,B\n"1,2\n',
             2,
@@ -237,7 +304,7 @@ def test_what_is_wrong_in_a_csv_file_is_said_with_its_line_and_remedy(
 
 def test_a_missing_file_is_refused(tmp_path: Path) -> None:
     assert problems(tmp_path / "none.blt") == [
-        (0, "cannot be read (No such file or directory); check its name and who may read it")
+        (0, "cannot be read (No such file or directory); check the file name and its permissions")
     ]
 
 
@@ -279,7 +346,7 @@ def test_what_may_be_two_names_or_a_name_and_its_party_is_said(tmp_path: Path) -
     found = read_ballots(written(tmp_path, "x.blt", '2 1\n1 2 0\n0\n"Ada" "Bob"\n"Cy"\n'))
 
     assert (found.ballots.candidates, found.title) == (("Ada", "Bob"), "Cy")
-    assert found.note == "`Cy` is read as the title; add one at the end if it is a candidate"
+    assert found.note == "`Cy` is read as the title; if it is a candidate, add a title at the end"
 
 
 def test_short_names_and_the_other_options_of_a_blt_file_are_read(tmp_path: Path) -> None:
@@ -289,16 +356,16 @@ def test_short_names_and_the_other_options_of_a_blt_file_are_read(tmp_path: Path
     found = read_ballots(written(tmp_path, "x.blt", source + ballots + "Ada\nBob\nCy\nDee\nOurs"))
 
     assert places(found) == {"Ada>Cy=Dee": 3, "Dee": 2}
-    assert (found.title, found.note) == ("Ours", "`[tie …]` is not followed")
+    assert (found.title, found.note) == ("Ours", "`[tie …]` is ignored")
 
 
 @pytest.mark.parametrize(
     ("option", "said"),
     [
-        ("[nick a b]", "2 short names; write 3 different ones"),
-        ("[nick a b b]", "3 short names; write 3 different ones"),
-        ("[withdrawn x]", "no candidate x to withdraw; write a number from 1 to 3"),
-        ("[undeclared 3]", "`undeclared` is no option; write `nick` or `withdrawn`, or remove it"),
+        ("[nick a b]", "found 2 short names; list 3 different short names"),
+        ("[nick a b b]", "found 3 short names; list 3 different short names"),
+        ("[withdrawn x]", "there is no candidate x to withdraw; use a number from 1 to 3"),
+        ("[undeclared 3]", "`undeclared` is not a known option; use `nick` or `withdrawn`, or remove it"),
     ],
 )
 def test_an_option_that_cannot_be_followed_is_refused(tmp_path: Path, option: str, said: str) -> None:
@@ -349,12 +416,16 @@ def test_a_table_is_read_alike_however_a_spreadsheet_saved_it(tmp_path: Path, sa
 @pytest.mark.parametrize(
     ("head", "cells", "note"),
     [
-        ("", "01234", "the first column numbers the ballots and is no candidate"),
-        ("#", "12345", "`#` numbers the ballots and is no candidate"),
-        ("Ballot ID", ["a1", "b7", "c2", "d1", "x"], "`Ballot ID` numbers the ballots and is no candidate"),
-        ("N°", "12345", "`N°` numbers the ballots and is no candidate"),
-        ("Bulletin n°", "12345", "`Bulletin n°` numbers the ballots and is no candidate"),
-        ("Paper", "12345", "`Paper` numbers the ballots and is no candidate"),
+        ("", "01234", "the first column numbers the ballots and is not counted as a candidate"),
+        ("#", "12345", "`#` numbers the ballots and is not counted as a candidate"),
+        (
+            "Ballot ID",
+            ["a1", "b7", "c2", "d1", "x"],
+            "`Ballot ID` numbers the ballots and is not counted as a candidate",
+        ),
+        ("N°", "12345", "`N°` numbers the ballots and is not counted as a candidate"),
+        ("Bulletin n°", "12345", "`Bulletin n°` numbers the ballots and is not counted as a candidate"),
+        ("Paper", "12345", "`Paper` numbers the ballots and is not counted as a candidate"),
     ],
 )
 def test_a_first_column_that_numbers_the_ballots_is_no_candidate(
@@ -372,7 +443,7 @@ def test_a_first_column_may_say_how_many_ballots_are_alike(tmp_path: Path, head:
     found = read_ballots(written(tmp_path, "x.csv", f"{head};Ana;Ben\n40;1;2\n3;2;1\n"))
 
     assert (places(found), found.note) == (
-        {"Ana>Ben": 40, "Ben>Ana": 3}, f"`{head}` says how many ballots are alike",
+        {"Ana>Ben": 40, "Ben>Ana": 3}, f"`{head}` is read as the number of identical ballots",
     )  # fmt: skip
 
 
@@ -427,7 +498,7 @@ def test_sums_below_the_ballots_are_no_ballot(tmp_path: Path, text: str) -> None
     found = read_ballots(written(tmp_path, "x.csv", text))
 
     assert places(found) == {"Ana>Ben>Cy": 1, "Ben>Ana>Cy": 1}
-    assert "has sums and is no ballot" in found.note
+    assert "has totals and is not counted as a ballot" in found.note
 
 
 @pytest.mark.parametrize(
@@ -443,12 +514,18 @@ def test_a_text_in_an_otherwise_empty_line_is_no_ballot(tmp_path: Path, text: st
     found = read_ballots(written(tmp_path, "x.csv", text))
 
     assert places(found) == {"Ana>Ben": 1, "Ben>Ana": 1}
-    assert "has a single text and is no ballot" in found.note
+    assert "has only one cell of text and is not counted as a ballot" in found.note
 
 
 def test_a_text_under_a_candidate_is_never_left_out(tmp_path: Path) -> None:
     assert problems(written(tmp_path, "x.csv", "Organisation,Ana,Ben\nNile Aid,1,2\n,x,\n")) == [
-        (3, "`x` is no rank for `Ana`; write 1 for the most preferred, 2, 3, or `No opinion`")
+        (
+            3,
+            (
+                "`x` is not a valid rank for `Ana`; use 1 for the first preference, then 2, 3 and "
+                "so on, or `No opinion`"
+            ),
+        )
     ]
 
 
@@ -472,22 +549,26 @@ def test_sums_and_headers_between_the_ballots_are_no_ballots(tmp_path: Path, tex
 
 @pytest.mark.parametrize(
     ("weight", "said"),
-    [("", "no weight"), ("0", "`0` is no number of ballots"), ("1.5", "`1.5` is no number of ballots")],
+    [
+        ("", "the weight is missing"),
+        ("0", "`0` is not a valid number of ballots"),
+        ("1.5", "`1.5` is not a valid number of ballots"),
+    ],
 )
 def test_a_line_without_its_number_of_ballots_is_refused(tmp_path: Path, weight: str, said: str) -> None:
     file = written(tmp_path, "x.csv", f"Weight,Ana,Ben\n{weight},1,2\n3,2,1\n")
 
-    assert problems(file) == [(2, f"{said}; write a whole number from 1")]
+    assert problems(file) == [(2, f"{said}; use a whole number of 1 or more")]
 
 
 @pytest.mark.parametrize(
     ("text", "doubt"),
     [
-        ("Organisation,Ana,Ben\nNile,1,2\nNile,2,1\n", "lines 2, 3 are all from `Nile` and count"),
-        ("Organisation,Ana,Ben\n,1,2\nNile,2,1\n", "line 2 has no `Organisation` and counts"),
+        ("Organisation,Ana,Ben\nNile,1,2\nNile,2,1\n", "lines 2, 3 are all from `Nile` and are all counted"),
+        ("Organisation,Ana,Ben\n,1,2\nNile,2,1\n", "line 2 has no `Organisation` but is still counted"),
         (
             "Share,Ana,Ben\n1,1,2\n3,2,1\n",
-            "`Share` is counted as a candidate; call it `number` if it is none",
+            "`Share` is counted as a candidate; if it is not one, rename it to `number`",
         ),
     ],
 )
@@ -551,7 +632,7 @@ def test_a_column_of_words_is_no_candidate(tmp_path: Path, head: str, cells: tup
     ):
         found = read_ballots(written(tmp_path, "x.csv", text))
         assert places(found) == {"Ana>Ben": 1, "Ben>Ana": 1}
-        assert found.note == f"`{head}` holds no ranks and is no candidate"
+        assert found.note == f"`{head}` contains no ranks and is not counted as a candidate"
 
 
 @pytest.mark.parametrize(
@@ -598,7 +679,7 @@ def test_an_export_of_qualtrics_is_refused_with_the_cause(tmp_path: Path, text: 
     ((line, said),) = problems(written(tmp_path, "x.csv", text))
 
     assert line == 1
-    assert said.startswith("an export of Qualtrics")
+    assert said.startswith("this is a Qualtrics export")
 
 
 @pytest.mark.parametrize(
@@ -622,34 +703,51 @@ def test_answers_to_other_questions_are_no_candidates(tmp_path: Path, text: str)
         (
             "Chair [Ana],Chair [Ben],Clerk [Cy],Clerk [Dee]\n1,2,1,2\n",
             1,
-            "answers to several questions: `Chair`, `Clerk`; keep the columns of one question",
+            (
+                "the file contains answers to several questions: `Chair`, `Clerk`; keep only the "
+                "columns for one question"
+            ),
         ),
         (
             "1st choice,2nd choice,1st choice (2)\nAna,Ben,Cy\n",
             1,
-            "answers to several questions: `1st choice`, `1st choice (2)`; keep the columns of one question",
+            (
+                "the file contains answers to several questions: `1st choice`, `1st choice (2)`; keep only "
+                "the columns for one question"
+            ),
         ),
-        ("1st choice,2nd choise,3rd choice\nAna,Ben,Cy\n", 1, "no column for place 2; call it `Choice 2`"),
-        ("1st choice,2nd choice\nAna,ana\n", 2, "`ana` is on this ballot twice; keep the first"),
+        (
+            "1st choice,2nd choise,3rd choice\nAna,Ben,Cy\n",
+            1,
+            "there is no column for choice 2; use the heading `Choice 2`",
+        ),
+        ("1st choice,2nd choice\nAna,ana\n", 2, "`ana` appears twice on this ballot; keep only the first"),
         (
             "1st choice,2nd choice\n2,1\n",
             2,
-            "`2` is no candidate's name; write names under `1st choice`",
+            "`2` is not a candidate's name; enter names in the column `1st choice`",
         ),
         *(
             (
                 text,
                 1,
-                "no ranks; write them under the candidates; call columns of names `1st choice`, `2nd choice`",
+                (
+                    "no ranks were found; put ranks below the candidates' names, or use the headings "
+                    "`1st choice`, `2nd choice` for columns of names"
+                ),
             )
             for text in ("ID,Chair?\n1,Ana\n", "ID,Chairs?\n1,Ana;Ben;\n2,Ana;\n", "Ana,Ben\nx,\n,x\n")
         ),
         (
             "Candidate,Nile,Andes\nAna,1,2\nBen,2,1\n",
             1,
-            "a line for each candidate; swap lines and columns: a line for each ballot",
+            "the file has one row per candidate; swap rows and columns, so that each row is one ballot",
         ),
-        ('Votes,Ana,Ben\n"1,500",1,2\n', 2, "`1,500` is no number of ballots; write a whole number from 1"),
+        (
+            'Votes,Ana,Ben\n"1,500",1,2\n',
+            2,
+            "`1,500` is not a valid number of ballots; use a whole number of 1 or more",
+        ),
     ],
 )
 def test_a_table_that_can_be_read_in_two_ways_is_refused(
@@ -672,7 +770,7 @@ def test_remarks_in_a_blt_file_are_skipped(tmp_path: Path, mark: str) -> None:
 def test_what_only_looks_like_a_rank_is_refused(tmp_path: Path, cell: str) -> None:
     ((line, said),) = problems(written(tmp_path, "x.csv", f"Ana,Ben\n1,2\n1,{cell}\n"))
 
-    assert (line, said.split(";")[0]) == (3, f"`{cell}` is no rank for `Ben`")
+    assert (line, said.split(";")[0]) == (3, f"`{cell}` is not a valid rank for `Ben`")
 
 
 def test_names_of_one_word_left_of_the_ranks_are_no_candidate(tmp_path: Path) -> None:
@@ -685,7 +783,7 @@ def test_a_first_column_that_may_be_weights_or_a_candidate_is_told(tmp_path: Pat
     found = read_ballots(written(tmp_path, "x.csv", "Papers,Ana,Ben\n40,1,2\n30,2,1\n"))
 
     assert found.ballots.candidates == ("Papers", "Ana", "Ben")
-    assert found.note == "`Papers` is counted as a candidate; call it `weight` if it is none"
+    assert found.note == "`Papers` is counted as a candidate; if it is not one, rename it to `weight`"
 
 
 def test_candidates_called_like_ranks_are_told_for_their_line_may_be_missing(tmp_path: Path) -> None:
@@ -696,10 +794,10 @@ def test_candidates_called_like_ranks_are_told_for_their_line_may_be_missing(tmp
 
 
 def test_a_line_with_more_cells_than_the_header_is_never_taken_for_the_header(tmp_path: Path) -> None:
-    late = "write a cell for each, empty for no opinion"
+    late = "use one cell per candidate, and leave it empty for no opinion"
 
     assert problems(written(tmp_path, "x.csv", "A,B\n1,2,late\n2,1\n")) == [
-        (2, f"3 cells under 2 candidates; {late}")
+        (2, f"found 3 cells for 2 candidates; {late}")
     ]
 
 

@@ -293,7 +293,7 @@ def test_the_quotation_marks_of_a_word_processor_are_read_as_such() -> None:
 
     assert read_community(plain.replace(name, curly), "x.yaml") == read_community(plain, "x.yaml")
     assert dict(read_community(plain.replace(name, "name: “s”"), "x.yaml").names)["en"] == "s"
-    with pytest.raises(CommunityErrors, match=r"x\.yaml:1: not YAML.*write straight quotation marks"):
+    with pytest.raises(CommunityErrors, match=r"x\.yaml:1: not valid YAML.*use straight quotation marks"):
         read_community("community: “x: y”\n", "x.yaml")
 
 

@@ -118,14 +118,17 @@ def test_a_profile_under_profiles_has_only_what_it_says() -> None:
 @pytest.mark.parametrize(
     ("lines", "error"),
     [
-        ("more_profiles:\n  by-mail: {windw: 9d}", "8: more_profiles.by-mail.windw: an unknown key"),
-        ("more_profiles:\n  hands: {name: Show of hands, body: plenary}", "already, in the defaults"),
+        ("more_profiles:\n  by-mail: {windw: 9d}", "8: more_profiles.by-mail.windw: unknown key"),
+        (
+            "more_profiles:\n  hands: {name: Show of hands, body: plenary}",
+            "already a name of `show-of-hands`, in the defaults",
+        ),
         ("more_profiles:\n  all: {name: All, body: group, roll: everybody}", "only the plenary"),
-        ("more_profiles: [by-mail]", "`key: value` lines are expected"),
-        ("more_profiles:\n  by-mail: 9d", "`key: value` lines are expected"),
+        ("more_profiles: [by-mail]", "expected `key: value` lines"),
+        ("more_profiles:\n  by-mail: 9d", "expected `key: value` lines"),
         ("who_votes: seats", "the plenary has no seats"),
-        ("who_votes: [all]", "is not possible here"),
-        ("who_votes: members\nprofiles:\n  motion: {name: Motion, body: plenary}", "own `profiles`"),
+        ("who_votes: [all]", "is not allowed here"),
+        ("who_votes: members\nprofiles:\n  motion: {name: Motion, body: plenary}", "file's `profiles`"),
     ],
 )
 def test_a_mistake_is_explained(lines: str, error: str) -> None:

@@ -39,13 +39,13 @@ def test_the_stored_text_and_an_export_have_the_logo(tmp_path: Path, image: byte
     ("image", "logo", "refused"),
     [
         (b"", "missing.png", "cannot be read"),
-        (b"<svg/>", "logo.png", "is no PNG or JPEG"),
+        (b"<svg/>", "logo.png", "is not a PNG or JPEG"),
         (make_png()[:-20], "logo.png", "is damaged"),
         (JPEG[:-2], "logo.png", "is damaged"),
         (make_png() + bytes(200_000), "logo.png", "is larger than 200 KB"),
-        (make_png(2001, 1), "logo.png", "has 2001 by 1 pixels"),
-        (b"", "[a, b]", "no image"),
-        (b"", "data:image/png;base64,AAAA", "is no PNG or JPEG"),
+        (make_png(2001, 1), "logo.png", "is 2001 by 1 pixels"),
+        (b"", "[a, b]", "not an image"),
+        (b"", "data:image/png;base64,AAAA", "is not a PNG or JPEG"),
     ],
     ids=range(8),
 )

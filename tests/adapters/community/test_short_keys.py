@@ -63,10 +63,13 @@ def test_an_export_means_the_same(calendar: str) -> None:
 @pytest.mark.parametrize(
     ("source", "error"),
     [
-        (CLUB + "reminders: {notice: 2d}", "stored:5: reminders.notice: later than the briefing"),
+        (
+            CLUB + "reminders: {notice: 2d}",
+            "stored:5: reminders.notice: this would be later than the briefing",
+        ),
         (CLUB + "votes: {quorum: 25 %}", "at least 1/4"),
-        (CLUB.replace("people", "organisations") + "votes: {quorum: 5}", "for a club"),
-        (CLUB + CALENDAR + "  phases: {freeze: 2d}\nreminders: {briefing: 3d}", "keep one"),
+        (CLUB.replace("people", "organisations") + "votes: {quorum: 5}", "only to a club"),
+        (CLUB + CALENDAR + "  phases: {freeze: 2d}\nreminders: {briefing: 3d}", "remove one"),
         (CLUB + "votes: {open_for: 2d}\nmore_profiles: {plenary-motion: {shortest: 3d}}", "`shortest`"),
     ],
 )
@@ -81,7 +84,7 @@ def test_a_reminder_that_is_left_out_gets_a_warning() -> None:
     (warning,) = list_warnings(CLUB + prompts, "club.yaml")
 
     assert "club.yaml:5" in warning
-    assert "out: vote, update, action-due," in warning
+    assert "turned off: vote, update, action-due," in warning
     assert list_warnings(CLUB, "club.yaml") == list_warnings(*find("logistics")) == []
 
 
