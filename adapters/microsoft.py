@@ -29,7 +29,7 @@ def _parse_day(value: object) -> date:
     with suppress(ValueError):
         if (day := date.fromisoformat(str(value))).year >= 2000:
             return day
-    raise ValueError("write the day as year, month and day, such as 2028-12-31")
+    raise ValueError("use the format year-month-day, such as 2028-12-31")
 
 
 Day = Annotated[date, BeforeValidator(_parse_day)]

@@ -153,25 +153,30 @@ def _is_reworded(old: Names, new: Names) -> bool:
 
 def _check_same_members(sql: Sql, before: Community | None, file: Community) -> None:
     if before and before.members is not file.members and sql.execute(select(votes.c.id).limit(1)).first():
-        problem = f"This community has votes, so its members stay {before.members}."
+        problem = f"This community already has votes, so its members must remain {before.members}."
         raise FileRefused([f"{problem} Write `members: {before.members}`."])
 
 
 def _check_nothing_missing(sql: Sql, groups_: Succession, seats_: Succession, file: Community) -> None:
     """Raises FileRefused if the file lacks something in use, and lists everything that is missing."""
     problems = [
-        f"The file leaves out the group “{slug}”, in which people have worked. Close it first "
-        f"(`group {slug} close`), or name “{slug}” among the aliases of the group that it has become."
+        (
+            f"The file is missing the group “{slug}”, which people have worked in. Close the group first "
+            f"(`group {slug} close`), or add “{slug}” to the aliases of the group that replaces it."
+        )
         for slug in groups_.missing
     ]
     problems += [
-        f"The file leaves out the seat “{slug}”, which somebody holds or has held. Keep its line."
+        f"The file is missing the seat “{slug}”, which someone holds or has held. Keep it in the file."
         for slug in seats_.missing
     ]
     kinds = set() if file.is_of_people else {kind.slug for kind in file.kinds}
     in_use = sql.execute(select(organisations.c.kind).distinct().where(_IS_ORGANISATION)).scalars()
     problems += [
-        f"The file leaves out the class “{kind}”, to which organisations belong. Keep its line."
+        (
+            f"The file is missing the category “{kind}”, which organisations still belong to. "
+            "Keep it in the file."
+        )
         for kind in sorted({*in_use} - kinds)
         if kinds
     ]
@@ -207,7 +212,10 @@ def _check_names_free(own: Iterable[GroupEntry], entries: Iterable[GroupEntry]) 
     """Raises FileRefused if a name in the file already belongs to another group."""
     taken = {fold_text(name): entry.slug for entry in entries for name in entry.list_names()}
     problems = [
-        f"The file calls {taken[fold_text(name)]} “{name}”, which is also another group's name: {entry.slug}."
+        (
+            f"The file gives {taken[fold_text(name)]} the name “{name}”, which is already a name of "
+            f"another group: {entry.slug}."
+        )
         for entry in own
         for name in entry.list_names()
         if taken.get(fold_text(name), entry.slug) != entry.slug

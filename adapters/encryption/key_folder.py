@@ -31,7 +31,7 @@ class KeysFolderUnusable(Exception):
     """The folder cannot hold keys. The message says why and what to do."""
 
     def __init__(self, folder: Path, reason: str) -> None:
-        super().__init__(f"PLENARY_KEYS: {folder} cannot hold the keys of sealed votes: {reason}")
+        super().__init__(f"PLENARY_KEYS: {folder} cannot be used for the keys of encrypted votes: {reason}")
 
 
 class KeyFolder:
@@ -47,15 +47,15 @@ class KeyFolder:
         try:
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
             if stat.S_IMODE(folder.stat().st_mode) & 0o077:
-                remedy = f"Run “chmod 700 {folder}”, or name a folder that is not there."
-                raise KeysFolderUnusable(folder, f"other users may enter it. {remedy}")
+                remedy = f"Run “chmod 700 {folder}”, or choose a folder that does not exist yet."
+                raise KeysFolderUnusable(folder, f"other users can access it. {remedy}")
             _sync_folder(folder.parent)
             trial = folder / f"trial-{secrets.token_hex(8)}"
             self._place(trial)
             self._wipe(trial)
         except OSError as error:
             raise KeysFolderUnusable(
-                folder, f"{error.strerror}. Name a folder that the bot may write to."
+                folder, f"{error.strerror}. Choose a folder that Plenary can write to."
             ) from None
 
     def create(self, vote_id: int) -> None:

@@ -52,13 +52,11 @@ def parse_server(url: str, sender: str) -> MailServer:
         raise ValueError(f"write {OAUTH_URL}")
     has_more = parts.path.strip("/") or parts.fragment or (parts.query and not is_oauth)
     if parts.scheme not in PORTS or not parts.hostname or has_more:
-        raise ValueError(
-            "write smtps://USER:PASSWORD@HOST, smtp+starttls://USER:PASSWORD@HOST or smtp://HOST"
-        )
+        raise ValueError("use smtps://USER:PASSWORD@HOST, smtp+starttls://USER:PASSWORD@HOST or smtp://HOST")
     if parts.scheme == "smtp" and parts.username:
-        raise ValueError("a password is not sent in the clear: write smtp+starttls:// or smtps://")
+        raise ValueError("Plenary does not send passwords unencrypted; use smtp+starttls:// or smtps://")
     if not is_address(parseaddr(sender)[1]):
-        raise ValueError("write an email address, for example Plenary <plenary@example.org>")
+        raise ValueError("use an email address, for example Plenary <plenary@example.org>")
     return MailServer(
         parts.scheme,
         parts.hostname,

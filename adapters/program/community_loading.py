@@ -24,7 +24,9 @@ log = logging.getLogger("plenary")
 def load_named_community(tx: Transaction, settings: Settings) -> None:
     """Loads the community in the settings, unless an operator has loaded another one in its place."""
     if tx.find_replaced_setting() == settings.community:
-        log.info("PLENARY_COMMUNITY names %s; the community that was loaded since stays", settings.community)
+        log.info(
+            "PLENARY_COMMUNITY is set to %s; keeping the community that was loaded later", settings.community
+        )
         return
     source, label = community.find(settings.community)
     file = community.read_community(source, label, may_be_unclear=tx.has_loaded(source))
@@ -47,5 +49,5 @@ def set_up_community(tx: Transaction, settings: Settings, localizers: Localizers
         if member.mail and settings.mail_server:
             welcome_secretary(tx, member.id)
         if member.mail:
-            how = "the address" if settings.mail_server else "a code from “plenary invite-secretary”"
+            how = "your email address" if settings.mail_server else "a code from “plenary invite-secretary”"
             log.warning("first secretary: enter %s at %s/sign-in", how, url)

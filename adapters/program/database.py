@@ -24,8 +24,8 @@ class NotRestored(Exception):
 
     def __init__(self) -> None:
         super().__init__(
-            "This database is a backup: it would send again what was sent, and take presses for other votes. "
-            "Move it away and run “plenary restore” with it."
+            "This database is a backup. Using it directly would resend old messages and apply button "
+            "presses to the wrong votes. Move it elsewhere and run “plenary restore” on it."
         )
 
 
@@ -48,7 +48,7 @@ async def open_checked_store(
             return
         if restored := await highwater.continue_numbering(store, settings.keys_folder):
             log.warning(
-                "%s", describe_restored(restored, "An older copy of the database was put in place, of")
+                "%s", describe_restored(restored, "The database was replaced with an older copy from")
             )
         async with highwater.keep_marking(store, settings.keys_folder):
             yield store
@@ -75,9 +75,16 @@ def describe_restored(restored: Restored, what: str) -> str:
     lines = [f"{what} {epoch.backed_up_at:%Y-%m-%d %H:%M} UTC; epoch {epoch.number} begins."]
     if restored.suspended:
         numbers = ", ".join(map(str, restored.suspended))
-        lines.append(f"Suspended until who may open them says “resume” or “void”: votes {numbers}.")
+        lines.append(
+            f"These votes are suspended until someone who can open them sends “resume” or “void”: {numbers}."
+        )
     if restored.held_back:
         number = restored.held_back
-        lines.append(f"Prompts not sent, because they may have been: {number}; see “plenary doctor”.")
-    lines.append("What happened after that is missing: ballots, roles, departures. Tell the secretariat.")
+        lines.append(
+            f"Reminders held back because they may already have been sent: {number}. See “plenary doctor”."
+        )
+    lines.append(
+        "Everything after that time is missing, including ballots, roles and departures. "
+        "Tell the secretariat."
+    )
     return "\n".join(lines)

@@ -24,8 +24,8 @@ _VOTERS = {
     Roll.SIGNED_UP: "the {members} that have signed up",
     Roll.PRESENT: "the {members} in the room",
     Body.GROUP: "the group’s {members}",
-    Body.PERSONS: "the representatives, each for themselves",
-    Body.SEATS: "the holders of seats",
+    Body.PERSONS: "the representatives, as individuals",
+    Body.SEATS: "the seat holders",
 }
 
 
@@ -35,9 +35,9 @@ def describe_loading(tx: Transaction, file: Community, source: str) -> list[str]
     lines = describe_changes(tx, loading.after)
     for setting, value in tx.read_settings().items():
         fate = (
-            "holds until the file changes that key"
+            "will apply until that key is changed in the file"
             if setting in loading.settings
-            else "gives way to this file"
+            else "will be replaced by the value in this file"
         )
         lines.append(f"{setting}: {value or 'none'} was set in chat, and {fate}.")
     return lines
@@ -59,16 +59,16 @@ def describe_changes(tx: Transaction, file: Community) -> list[str]:
         *_compare_values((), before, after),
         *_describe_meetings(tx, file),
     ]
-    return lines or ["Loading it would change nothing."]
+    return lines or ["Loading this file would change nothing."]
 
 
 def _describe_succession(what: str, changes: Succession) -> Iterator[str]:
     renamed = [f"{old} becomes {new}" for old, new in changes.renamed.items()]
     for change, slugs in (
-        ("new", changes.added),
+        ("added", changes.added),
         ("renamed", renamed),
-        ("dropped, because nobody has used them", changes.dropped),
-        ("over, and kept in the record", changes.recorded),
+        ("removed, because they were never used", changes.dropped),
+        ("ended, but kept in the record", changes.recorded),
     ):
         if slugs:
             yield f"{what} {change}: {', '.join(slugs)}."
@@ -97,12 +97,12 @@ def _name_voters(community: Community, kind: GroupKind) -> str:
 
 
 def _describe_profiles(before: Community, after: Community) -> Iterator[str]:
-    for change, having, lacking in (("new", after, before), ("lost", before, after)):
+    for change, having, lacking in (("added", after, before), ("removed", before, after)):
         if names := [f"{p.slug} ({p.names[0][1]})" for p in having.profiles if not lacking.profile(p.slug)]:
             yield f"Kinds of vote {change}: {', '.join(names)}."
     kept = [profile.slug for profile in after.profiles if before.profile(profile.slug)]
     if kept != [profile.slug for profile in before.profiles if after.profile(profile.slug)]:
-        yield f"Kinds of vote have another order, and the first that fits is used: {', '.join(kept)}."
+        yield f"The kinds of vote are in a different order, and the first match is used: {', '.join(kept)}."
 
 
 def _compare_values(path: tuple[str, ...], before: object, after: object) -> Iterator[str]:
@@ -111,7 +111,7 @@ def _compare_values(path: tuple[str, ...], before: object, after: object) -> Ite
     if before == after:
         return
     if path[:1] == ("groups",) and path[2:] == ("mandate",) and before:
-        yield f"{place} differs, but only a decision in Plenary changes a mandate."
+        yield f"{place} differs, but a mandate can be changed only by a decision in Plenary."
     elif isinstance(before, Mapping) and isinstance(after, Mapping):
         for key in {**before, **after}:
             if place not in _NAMED_APART or (key in before and key in after):
@@ -139,28 +139,28 @@ def _describe_meetings(tx: Transaction, file: Community) -> Iterator[str]:
     for meeting, occurrence in plan.following:
         yield from _describe_following(tx, meeting, occurrence)
     for meeting in plan.left_over:
-        fate = "stays, because a vote depends on it" if is_needed(tx, meeting) else "is cancelled"
+        fate = "will be kept, because a vote depends on it" if is_needed(tx, meeting) else "will be cancelled"
         yield f"{_name_meeting(meeting)} has no date in this calendar and {fate}."
     for occurrence in plan.missing:
-        yield f"A new meeting is planned for {_write_sittings(occurrence.sittings)}."
+        yield f"A new meeting will be scheduled for {_write_sittings(occurrence.sittings)}."
     if file.calendar != tx.community.calendar:
         moved = tx.meetings.list_moved_by_hand()
         for meeting in tx.meetings.upcoming():
             if meeting.id in moved:
-                yield f"{_name_meeting(meeting)} stays, because somebody has moved it."
+                yield f"{_name_meeting(meeting)} will not change, because someone has rescheduled it."
 
 
 def _describe_following(tx: Transaction, meeting: Meeting, occurrence: Occurrence) -> Iterator[str]:
     sittings = find_new_sittings(tx, meeting, occurrence)
     if meeting.starts_at != occurrence.starts_at:
-        own = f"{_write_start(occurrence.sittings[0])}, with the sessions that it has"
-        yield f"{_name_meeting(meeting)} moves to {_write_sittings(sittings) or own}."
+        own = f"{_write_start(occurrence.sittings[0])}, keeping its current sessions"
+        yield f"{_name_meeting(meeting)} will be rescheduled to {_write_sittings(sittings) or own}."
     elif sittings:
-        yield f"{_name_meeting(meeting)} changes to {_write_sittings(sittings)}."
+        yield f"{_name_meeting(meeting)} will change to {_write_sittings(sittings)}."
 
 
 def _name_meeting(meeting: Meeting) -> str:
-    return f"Meeting {meeting.id} of {_write_start(meeting)}"
+    return f"Meeting {meeting.id} on {_write_start(meeting)}"
 
 
 def _write_start(event: Meeting | Sitting) -> str:

@@ -17,16 +17,18 @@ FILES_WITHOUT_URL = "files-url"
 def check_files(settings: Settings, stored_bytes: int) -> Iterator[Problem]:
     quota = settings.file_quota
     used = ceil(stored_bytes / MEGABYTE)
-    use = f"Members' files take {used} MB of the quota of {quota} MB."
+    use = f"Members' files use {used} MB of the {quota} MB quota."
     if quota and stored_bytes >= NEARLY_FULL * quota * MEGABYTE:
-        remedy = "Raise PLENARY_FILE_QUOTA if the disk has room, or let a secretary remove files."
+        remedy = (
+            "Increase PLENARY_FILE_QUOTA if there is enough disk space, or ask a secretary to remove files."
+        )
         yield Problem("quota", "files", use, remedy)
     elif quota and used:
         yield Problem("files", "files", use, "")
     elif used:
-        what = f"Members' files take {used} MB, and new files stay links."
+        what = f"Members' files use {used} MB. New files are kept only as links."
         yield Problem("files", "files", what, "To store them, set PLENARY_FILE_QUOTA.")
 
     if quota and is_local(settings.url):
-        what = "There is a quota for files, but no public URL at which members could download them."
+        what = "A file quota is set, but there is no public URL where members can download files."
         yield Problem("files-url", "files", what, "Set PLENARY_URL, or set PLENARY_FILE_QUOTA to 0.")

@@ -14,7 +14,7 @@ from bot.prompts.forecast import ForecastPrompt
 
 def describe_prompts(prompts: list[ForecastPrompt]) -> str:
     """One line per prompt: when, to whom, about what, and which rule of the plan asks."""
-    return "\n".join(map(_describe_prompt, prompts)) or "No reminders are due in this time."
+    return "\n".join(map(_describe_prompt, prompts)) or "No reminders are due in this period."
 
 
 def _describe_prompt(prompt: ForecastPrompt) -> str:
@@ -22,8 +22,8 @@ def _describe_prompt(prompt: ForecastPrompt) -> str:
     unit = f" for {prompt.data}" if prompt.data else ""
     return (
         f"{local:%a %Y-%m-%d %H:%M} {prompt.member.zone} ({prompt.at:%Y-%m-%d %H:%M} UTC)  "
-        f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{unit}: {prompt.rule} asks "
-        f"{_describe_time(prompt)}; it ends {prompt.deadline:%Y-%m-%d %H:%M} UTC and has not been done"
+        f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{unit}: {prompt.rule}, sent "
+        f"{_describe_time(prompt)}; due {prompt.deadline:%Y-%m-%d %H:%M} UTC and not done yet"
     )
 
 
@@ -36,9 +36,11 @@ def _describe_time(prompt: ForecastPrompt) -> str:
 
 def describe_erasures(forecast: ErasureForecast) -> str:
     """One line for each person who will be erased, and one for everything else."""
-    people = [f"{at:%Y-%m-%d %H:%M} UTC  {member.name} is erased" for at, member in forecast.people]
+    people = [
+        f"{at:%Y-%m-%d %H:%M} UTC  {member.name}: data will be erased" for at, member in forecast.people
+    ]
     entries = ", ".join(f"{count} of {kept.value}" for kept, count in forecast.entries.items() if count)
-    return "\n".join([*people, f"Erased in this time: {entries or 'nothing'}."])
+    return "\n".join([*people, f"To be erased in this period: {entries or 'nothing'}."])
 
 
 def write_json(prompts: list[ForecastPrompt]) -> str:

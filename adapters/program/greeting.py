@@ -28,7 +28,9 @@ async def greet(store: Store, settings: Settings, listening: str) -> None:
         else:
             log.info("✗ %s %s", finding.what, finding.remedy)
     chats = {chat.platform.value.capitalize(): bool(settings.connections(chat)) for chat in PLATFORMS}
-    if unused := [way for way, is_set in {**chats, "mail": bool(settings.mail_server)}.items() if not is_set]:
+    if unused := [
+        way for way, is_set in {**chats, "email": bool(settings.mail_server)}.items() if not is_set
+    ]:
         log.info("Not set up: %s.", ", ".join(unused))
     used = [chat for chat, is_set in chats.items() if is_set]
     log.info("%s", await store.read(lambda tx: _say_next_step(tx, used, settings.url or listening)))
@@ -38,12 +40,12 @@ async def greet(store: Store, settings: Settings, listening: str) -> None:
 def _say_next_step(tx: Transaction, chats: list[str], url: str) -> str:
     where = " or ".join(chats)
     if chats and has_started(tx):
-        return f"Next: write “help” to Plenary in {where}."
+        return f"Next: send “help” to Plenary in {where}."
     if chats:
         return (
-            f"Next: the secretary types the line with the start code in {where}. "
-            "If you have none, stop Plenary and run “plenary start-code”."
+            f"Next: the secretary types the start code line in {where}. "
+            "If you do not have a code, stop Plenary and run “plenary start-code”."
         )
     if tx.people.list_with_role("secretary"):
         return f"Next: sign in at {url}/sign-in"
-    return "Next: stop Plenary and run “plenary invite-secretary NAME”, because there is no secretary yet."
+    return "Next: there is no secretary yet, so stop Plenary and run “plenary invite-secretary NAME”."

@@ -49,7 +49,7 @@ def check_libraries() -> Problem | None:
                 library.name,
                 f"The library {library.name} does not work ({type(error).__name__}: {error}). "
                 f"Plenary needs it for {library.needed_for}.",
-                "Stop Plenary and install it again, for example with “pipx reinstall plenary-bot”. "
+                "Stop Plenary and reinstall it, for example with “pipx reinstall plenary-bot”. "
                 "Then run “plenary doctor” for the other checks, and start Plenary.",
             )
     return None
@@ -89,13 +89,13 @@ LAZY_LIBRARIES = (
     Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_URL}")),
     Library("typst", "PDF files", partial(_write_document, "pdf")),
     Library("python-docx", "Word files", partial(_write_document, "docx")),
-    Library("xlsxwriter", "lists as Excel files", partial(write_xlsx, ("name",), ())),
+    Library("xlsxwriter", "Excel files", partial(write_xlsx, ("name",), ())),
     Library("icalendar", "calendar files", _write_calendar),
-    Library("segno", "the QR code on the room's screen", partial(draw_qr_code, _URL)),
+    Library("segno", "the QR code on the room display", partial(draw_qr_code, _URL)),
     Library("pillow", "members' pictures", _shrink_picture),
     Library("botbuilder-core", "messages from Teams", _parse_activity),
     Library("prompt_toolkit", "plenary chat", _complete_line),
-    Library("alembic", "upgrades of the database", run_first_migration),
+    Library("alembic", "database upgrades", run_first_migration),
     Library("psycopg", "PostgreSQL", load_postgres_driver),
     Library("greenlet", "PostgreSQL", switch_greenlet),
 )

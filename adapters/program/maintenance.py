@@ -54,7 +54,8 @@ class Maintenance:
         summary = f"Loaded {label}: {summarise_community(loaded)}."
         if instead_of:
             summary += (
-                f"\nPLENARY_COMMUNITY still names {instead_of}. It is not loaded again until you change it."
+                f"\nPLENARY_COMMUNITY is still set to {instead_of}. "
+                "That community will not be loaded again until you change the setting."
             )
         return summary
 
@@ -64,7 +65,7 @@ class Maintenance:
         try:
             return run(read_from_store(read_settings(), lambda tx: describe_loading(tx, loaded, source)))
         except DatabaseIsOlder as older:
-            return [f"It was not compared with the stored community. {older}"]
+            return [f"The file was not compared with the stored community. {older}"]
         except (DatabaseUnusable, LookupError, SettingsErrors):
             return []
 
@@ -93,11 +94,14 @@ class Maintenance:
 
         run(run_in_store(settings, issue))
         where = f"{settings.url}/sign-in"
-        return f"{code}\nWithin 24 hours, once: send the bot “link {code}”, or enter it at {where}."
+        return (
+            f"{code}\nThis code works once and expires in 24 hours. "
+            f"Send “link {code}” to Plenary, or enter the code at {where}."
+        )
 
     def migrate(self) -> str:
         run(run_in_store(read_settings(), lambda tx: tx.now))
-        return "The database has this version's schema."
+        return "The database schema is up to date."
 
     def forecast_prompts(self, weeks: int) -> list[ForecastPrompt]:
         ahead = timedelta(weeks=weeks)
@@ -117,8 +121,9 @@ class Maintenance:
         """Writes a backup while the bot may be running."""
         backup = back_up(read_settings().database, file, progress)
         return (
-            f"Wrote {file}: {sum(backup.rows.values())} rows as of {backup.made_at:%Y-%m-%d %H:%M:%S} UTC, "
-            "read back and whole. It holds no keys of sealed votes."
+            f"Wrote and verified {file}: {sum(backup.rows.values())} rows as of "
+            f"{backup.made_at:%Y-%m-%d %H:%M:%S} UTC. "
+            "The backup does not include the keys of encrypted votes."
         )
 
     def rotate_backups(self, folder: Path, progress: Progress) -> str:
@@ -129,9 +134,7 @@ class Maintenance:
             written = self.backup(folder / name_backup(now), progress)
             deleted = delete_old_backups(folder, now)
         except OSError as error:
-            raise BackupRefused(
-                f"{folder} cannot be used as a folder for backups: {error.strerror}."
-            ) from None
+            raise BackupRefused(f"{folder} cannot be used as a backup folder: {error.strerror}.") from None
         return f"{written}\nOld backups deleted: {deleted}."
 
     def restore(self, file: Path, replace: bool, progress: Progress) -> str:
@@ -140,7 +143,7 @@ class Maintenance:
         settings = read_settings()
         with restore_into(settings.database, file, replace=replace, progress=progress) as url:
             restored = run(_begin_epoch(settings.model_copy(update={"database_url": url})))
-            return describe_restored(restored, "Restored the backup of")
+            return describe_restored(restored, "Restored the backup from")
 
     def export(self, what: str, number: int, folder: Path) -> str:
         """Writes the members' view of the record into a new folder, while the bot may be running."""
@@ -157,7 +160,7 @@ class Maintenance:
         folder.mkdir(mode=0o700, parents=True)  # it is for members, not for every account here
         for name, file_content in sign_files(content, signer).items():
             (folder / name).write_bytes(file_content)
-        return f"Wrote {folder}. Anybody can check it: python3 verify.py {folder}"
+        return f"Wrote {folder}. Anyone can verify it with: python3 verify.py {folder}"
 
 
 def _require_community(tx: Transaction, settings: Settings) -> None:

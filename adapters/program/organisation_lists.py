@@ -30,7 +30,9 @@ from bot.people.organisation_import import list_role_names, read_organisations
 from bot.ports import Transaction
 
 _MOST_NAMES = 20
-_ANSWER_THEM = 'Nothing was changed. Give --same "NAME=OTHER" for the same ones, and --all-new for the rest.'
+_ANSWER_THEM = (
+    'Nothing was changed. Use --same "NAME=OTHER" for names that are the same, and --all-new for the rest.'
+)
 
 
 class OptionsRefused(Exception):
@@ -96,18 +98,18 @@ def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[Organis
     }
     for answer in answers:
         if answer.choice in known - merged:
-            raise answer.refuse(f"nothing is called {quote_text(answer.meaning)}")
+            raise answer.refuse(f"{quote_text(answer.meaning)} was not found")
     if plan.open_questions and options.stops_at_similar:
         raise OptionsRefused([*_list_similar(plan), _ANSWER_THEM])
     return listed, plan
 
 
 def _list_similar(plan: Plan) -> list[str]:
-    return [f"{quote_text(one.name)} is nearly {quote_text(one.other)}." for one in plan.open_questions]
+    return [f"{quote_text(one.name)} is similar to {quote_text(one.other)}." for one in plan.open_questions]
 
 
 def list_warnings(plan: Plan) -> list[str]:
-    return [f"Warning: {similar} It counts as new." for similar in _list_similar(plan)]
+    return [f"Warning: {similar} It is treated as new." for similar in _list_similar(plan)]
 
 
 def _split_options(options: ListOptions) -> Iterator[_Answer]:
@@ -122,7 +124,7 @@ def _split_options(options: ListOptions) -> Iterator[_Answer]:
         for text in texts:
             word, equals, meaning = (part.strip() for part in text.rpartition("="))
             if not (equals and meaning):
-                raise _Answer(subject, text, "").refuse("write it as WORD=MEANING")
+                raise _Answer(subject, text, "").refuse("use the format WORD=MEANING")
             yield _Answer(subject, word, meaning)
 
 
@@ -152,7 +154,7 @@ def _check_lines(answers: Sequence[_Answer], listed: OrganisationList) -> None:
     answered = {str(doubt.row[0]) for doubt in listed.doubts}
     for answer in answers:
         if answer.subject == LINE and answer.word not in answered:
-            raise answer.refuse("give the number of a line of the table")
+            raise answer.refuse("use a line number from the table")
 
 
 def _name_meaning(meaning: str) -> str:
@@ -174,15 +176,15 @@ def suggest_options(unclear: ListUnclear) -> str:
     meaning = "person" if unclear.lacks_names else "MEANING"
     options += [f'--column "HEADING={meaning}"', *(["--skip-problems"] if unclear.can_skip else ())]
     headings = ", ".join(quote_text(column.label) for column in unclear.columns)
-    return f"Nothing was changed. These options may help: {', '.join(options)}. The headings: {headings}."
+    return f"Nothing was changed. These options may help: {', '.join(options)}. The headings are {headings}."
 
 
 def _describe_inferred(columns: Sequence[Column]) -> Iterator[str]:
-    for content, meanings in (("names", NAME_PARTS), ("addresses", ("mail",))):
+    for content, meanings in (("names", NAME_PARTS), ("email addresses", ("mail",))):
         labels = [quote_text(one.label) for one in columns if one.is_inferred and one.meaning in meanings]
         if labels:
             noun = "column" if len(labels) == 1 else "columns"
-            yield f"The {content} are from the {noun} {' and '.join(labels)}."
+            yield f"The {content} were taken from the {noun} {' and '.join(labels)}."
 
 
 def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: bool) -> Iterator[str]:
@@ -191,21 +193,21 @@ def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: b
         added = write_count(len(plan.organisations), "organisation", "organisations")
         known = write_count(
             plan.known,
-            "was on the list before and stays as it is",
-            "were on the list before and stay as they are",
+            "was already on the list and is unchanged",
+            "were already on the list and are unchanged",
         )
         yield f"{verb} {added}; {known}."
     if listed.has_people:
         new = len(plan.new_people)
         known = write_count(len(plan.people) - new, "was", "were")
-        yield f"{verb} {write_count(new, 'person', 'people')}; {known} known before."
+        yield f"{verb} {write_count(new, 'person', 'people')}; {known} already known."
         groups = write_count(len(plan.groups), "group", "groups")
         yield f"{verb} {groups} and {write_count(plan.count_places(), 'role', 'roles')} in groups."
     for label, names in (
         ("New groups", list(plan.groups)),
         ("Confirmed by the list", [entry.label for entry in plan.people if entry.is_unconfirmed]),
-        ("Left out, because their membership has ended", plan.ended),
-        ("No delegate is named for", plan.without_delegate),
+        ("Skipped, because their membership has ended", plan.ended),
+        ("No delegate is listed for", plan.without_delegate),
     ):
         more = f" and {len(names) - _MOST_NAMES} more" if len(names) > _MOST_NAMES else ""
         if names:
@@ -215,5 +217,5 @@ def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: b
         yield f"The list has no headings. Its columns are read as {', '.join(read)}."
     yield from _describe_inferred(listed.columns)
     if listed.unread:
-        yield f"Columns left out: {', '.join(map(quote_text, listed.unread))}."
+        yield f"Ignored columns: {', '.join(map(quote_text, listed.unread))}."
     yield from (str(place_problem(file, note)) for note in plan.notes.collect())

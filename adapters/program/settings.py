@@ -93,7 +93,7 @@ class Settings(BaseModel):
     def _read_quota(cls, value: object) -> int:
         megabytes = re.fullmatch(r"([0-9]{1,9})\s*(MB)?", str(value), re.IGNORECASE)
         if not megabytes:
-            raise ValueError("write a number of megabytes, such as 500, or 0 to store no files")
+            raise ValueError("use a number of megabytes, such as 500, or 0 to store no files")
         return int(megabytes[1])
 
     @field_validator("metrics")
@@ -101,14 +101,16 @@ class Settings(BaseModel):
     def _check_metrics(cls, value: str) -> str:
         port = re.fullmatch(r"[^\s/]+:(\d{1,5})", value)
         if value and not (port and int(port[1]) <= LAST_PORT):
-            raise ValueError("write ADDRESS:PORT, such as 127.0.0.1:9464, or nothing to switch metrics off")
+            raise ValueError(
+                "use ADDRESS:PORT, such as 127.0.0.1:9464, or leave it empty to turn metrics off"
+            )
         return value
 
     @field_validator("url")
     @classmethod
     def _check_url(cls, value: str) -> str:
         if value and not re.fullmatch(r"https?://[^\s/]+(/[^\s]*)?", value):
-            raise ValueError("write the whole URL that members use, for example https://plenary.example.org")
+            raise ValueError("use the full URL that members open, for example https://plenary.example.org")
         return value.rstrip("/")
 
     @field_validator("webhook_hosts")
@@ -116,9 +118,11 @@ class Settings(BaseModel):
     def _check_hosts(cls, values: tuple[str, ...], known: ValidationInfo) -> tuple[str, ...]:
         for host in values:
             if not _HOST.fullmatch(host):
-                raise ValueError(f"{host!r} is not a host; write tools.example.org or tools.example.org:8443")
+                raise ValueError(
+                    f"{host!r} is not a host name; use tools.example.org or tools.example.org:8443"
+                )
         if values and not known.data.get("secret_key", SecretStr("unknown")).get_secret_value():
-            raise ValueError("needs PLENARY_SECRET_KEY too, which seals the secrets of webhooks")
+            raise ValueError("also needs PLENARY_SECRET_KEY, which encrypts webhook secrets")
         return tuple(host.lower() for host in values)
 
     @field_validator("smtp_url")
@@ -127,7 +131,7 @@ class Settings(BaseModel):
         if value.get_secret_value():
             parse_server(value.get_secret_value(), "Plenary <plenary@example.org>")
             if not known.data.get("url", "unknown"):
-                raise ValueError("needs PLENARY_URL too, where the links in emails lead")
+                raise ValueError("also needs PLENARY_URL, for the links in emails")
         return value
 
     @field_validator("mail_from")
@@ -142,11 +146,11 @@ class Settings(BaseModel):
     @classmethod
     def _check_database(cls, value: str) -> str:
         if value and not re.match(r"sqlite:///.|postgresql(\+psycopg)?://", value):
-            raise ValueError("a database is sqlite:///FILE or postgresql://USER@HOST/NAME")
+            raise ValueError("use sqlite:///FILE or postgresql://USER@HOST/NAME")
         try:
             urlsplit(value).port  # noqa: B018 - this parses the port
         except ValueError:
-            raise ValueError("several hosts are written postgresql://USER@/NAME?host=A,B&port=1,2") from None
+            raise ValueError("for several hosts, use postgresql://USER@/NAME?host=A,B&port=1,2") from None
         return value
 
     def connections(self, chat: ChatPlatform[C]) -> tuple[C, ...]:
@@ -292,9 +296,9 @@ def _read_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
         at = _AT_LINE.search(str(error))
         line = int(at[1]) if at else len("\n".join(lines).rstrip().split("\n"))
         if _TYPESET.search(lines[line - 1]):
-            what = f"{path}, line {line}: curly quotation marks or no-break spaces; write plain ones"
+            what = f"{path}, line {line}: found curly quotation marks or no-break spaces; use plain ones"
             raise _file_error(what) from None
-        raise _file_error(f"{path} is not TOML: {error}") from None
+        raise _file_error(f"{path} is not valid TOML: {error}") from None
 
 
 def _file_error(what: str) -> SettingsErrors:
@@ -307,7 +311,7 @@ def _parse_variables(path: str, lines: list[str]) -> dict[str, str]:
         if line and line[0] != "#":
             variable = _VARIABLE.fullmatch(line)
             if not variable:
-                raise _file_error(f"{path}, line {number}: write NAME=value, as on the lines before")
+                raise _file_error(f"{path}, line {number}: use NAME=value, as on the previous lines")
             variables[variable[1]] = variable[2]
     return variables
 

@@ -28,7 +28,7 @@ LONGEST_SLUG = 30
 
 _COMMUNITY = """\
 # Your community. Edit this file, check it with “plenary community check {file}”, and restart Plenary.
-# docs/community-file.md describes all keys. In chat, “settings” sets meeting day, reminders and quorum.
+# docs/community-file.md describes all keys. In chat, “settings” sets the meeting day, reminders and quorum.
 community: "{slug}"
 name: {name}
 zone: {zone}
@@ -38,14 +38,14 @@ members: {members}
 runs_itself: yes  # Plenary opens accepted votes, makes results final, and drafts and publishes the minutes.
 record: {{series: "No."}}  # Published minutes are called “Minutes No. 2027/1”.
 
-# The meeting of all. Its name appears in sentences. The secretary creates the other groups in Plenary.
+# The meeting of all members. Its name is used in sentences. The secretary creates other groups in Plenary.
 groups:
   assembly:
     kind: plenary
     name: {plenary}
 """
 _CALENDAR = """
-# You meet on the {day_name} ({day}) of {months}. “first” must be such a day.
+# You meet on the {day_name} ({day}) of {months}. “first” must be one of these dates.
 calendar:
   name: {title}
   rule: {rule}

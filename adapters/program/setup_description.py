@@ -21,7 +21,7 @@ def read_name(typed: str) -> str:
     try:
         read_community(NewCommunity(typed).write(Clock().now().date()), FILE)
     except CommunityErrors:
-        raise WrongAnswer("Write a name of at most 100 characters.") from None
+        raise WrongAnswer("Enter a name of at most 100 characters.") from None
     return typed
 
 
@@ -29,7 +29,7 @@ def read_day(typed: str) -> str:
     """Returns “first Tuesday” as a rule has it: 1TU."""
     meant = read_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
     if not meant.rhythms or meant.place is None or meant.weekday is None:
-        raise WrongAnswer("Write only the day of the month, such as “first Tuesday” or “last Friday”.")
+        raise WrongAnswer("Enter only the day of the month, such as “first Tuesday” or “last Friday”.")
     return write_day(meant.place, meant.weekday)
 
 
@@ -40,7 +40,7 @@ def read_hour(typed: str) -> str:
     meant = find_dates(f"{day} {typed}", now, "UTC", load_localizers()("en").vocabulary)
     hour = re.fullmatch(rf"{day} (\d\d:\d\d)", " ".join(meant))
     if hour is None:
-        raise WrongAnswer("Write one hour without a time zone, such as 7pm, 9am or 19:30.")
+        raise WrongAnswer("Enter a time without a time zone, such as 7pm, 9am or 19:30.")
     return hour[1]
 
 
@@ -48,7 +48,7 @@ def read_zone(typed: str) -> str:
     meant = zones.find_zones(typed, Clock().now())
     if len(meant) != 1:
         examples = ", ".join(meant[:5]) or "Europe/Rome or Nairobi"
-        raise WrongAnswer(f"Write a time zone or a large city in it, such as {examples}.")
+        raise WrongAnswer(f"Enter a time zone or a large city in that zone, such as {examples}.")
     return meant[0]
 
 
@@ -74,11 +74,13 @@ def read_description(options: Mapping[str, str | None], *, has_file: bool, asks:
         except WrongAnswer as wrong:
             problems.append(f"--{option}: {wrong}")
     if given and has_file:
-        problems.append(f"--{next(iter(given))}: describes a new community, so leave out --community.")
+        problems.append(
+            f"--{next(iter(given))}: describes a new community, so it cannot be used with --community."
+        )
     elif given and not asks and "name" not in given:
         problems.append("--name: is missing. A new community needs a name.")
     if given.keys() & {"day", "hour"} and described.get("rhythm", "" if asks else IRREGULAR) == IRREGULAR:
-        problems.append(f"--rhythm: a day or an hour needs one of these: {', '.join(RHYTHMS)}.")
+        problems.append(f"--rhythm: is required with --day or --hour. Use one of: {', '.join(RHYTHMS)}.")
     if problems:
         raise SettingsErrors(problems)
     return described

@@ -64,7 +64,7 @@ class Dialogue:
         if is_scripted and not self.answers.get("PLENARY_SMTP_URL"):
             return
         if chats and "PLENARY_SMTP_URL" not in self.answers:
-            say("\nEmail reaches people who are not in your chat. Press Enter to go without it.")
+            say("\nPlenary can email people who are not in your chat. Press Enter to skip this.")
         self._connect_mail()
 
     # The community
@@ -86,7 +86,10 @@ class Dialogue:
             path = str(Path.home() / typed[2:]) if typed.startswith("~/") else typed
             return self._read_setting("PLENARY_COMMUNITY", path)
         if typed.islower() and (near := find_nearest(typed, list_communities())):
-            raise WrongAnswer(f"Did you mean the built-in “{near}”? Begin your own name with a capital.")
+            raise WrongAnswer(
+                f"Did you mean the built-in “{near}”? "
+                "If not, start your community’s name with a capital letter."
+            )
         return READERS["name"](typed)
 
     def _describe_community(self) -> None:
@@ -96,8 +99,8 @@ class Dialogue:
         )
         if self.described["rhythm"] in RHYTHMS:
             usual = NewCommunity(**self.described)
-            self._ask_field("day", "On which day of the month", usual.day_name)
-            self._ask_field("hour", "At what hour", usual.at)
+            self._ask_field("day", "Day of the month", usual.day_name)
+            self._ask_field("hour", "Start time", usual.at)
         self._ask_field("zone", "Time zone", setup_community.find_local_zone())
         self.add_community_file()
 
@@ -114,7 +117,7 @@ class Dialogue:
         self.answers["PLENARY_COMMUNITY"] = str(file)
         if first := community.find_first_meeting(today):
             when = f"{first:%A %-d %B %Y} at {community.at}"
-            self.notes.append(f"Your first meeting is on {when}. The secretary can move it.")
+            self.notes.append(f"Your first meeting is on {when}. The secretary can reschedule it.")
 
     # Where people talk
 
@@ -122,7 +125,7 @@ class Dialogue:
         variables = {"slack": (*SLACK, "SLACK_BOT_TOKEN"), "teams": TEAMS}
         if given := tuple(chat for chat in variables if has_any(self.answers, variables[chat])):
             return given
-        return _CHATS[choose("Where do you talk: [slack], teams, both, or only email?", (*_CHATS,), "slack")]
+        return _CHATS[choose("Which do you use: [slack], teams, both, or only email?", (*_CHATS,), "slack")]
 
     def _ask_address(self, chats: tuple[str, ...]) -> None:
         def read(typed: str) -> str:
@@ -130,14 +133,14 @@ class Dialogue:
                 raise WrongAnswer("Teams needs a public https URL, such as https://plenary.example.org")
             if typed and not _ADDRESS.fullmatch(typed):
                 raise WrongAnswer(
-                    "Write it like https://plenary.example.org, or press Enter if you have none."
+                    "Enter a URL such as https://plenary.example.org, or press Enter if you do not have one."
                 )
             return self._read_setting("PLENARY_URL", typed).rstrip("/")
 
         if "PLENARY_URL" not in self.answers:
             self.answers["PLENARY_URL"] = ask("Public https URL, if you have one", read, "")
         elif "teams" in chats and not self.answers["PLENARY_URL"].startswith("https://"):
-            self.answers["PLENARY_URL"] = ask("Public https URL, which Teams needs", read)
+            self.answers["PLENARY_URL"] = ask("Public https URL (required for Teams)", read)
         needs_pages = not chats or has_any(self.answers, ("PLENARY_SMTP_URL", "PLENARY_SECRETARIES"))
         if needs_pages:
             self._ensure_address()
@@ -156,7 +159,7 @@ class Dialogue:
             except ValueError as error:
                 raise SettingsErrors([f"--url: {error}"]) from None
             self._say_step(f"Open this link, choose your workspace and press Create:\n   {link}")
-            self._say_step("Under Install App, install it and copy the token.")
+            self._say_step("Under Install App, install the app and copy the token.")
             self._ask_token("SLACK_BOT_TOKEN", "   Bot token (xoxb-…)", checks.try_bot_token)
         if has_socket and not self.answers.get("SLACK_APP_TOKEN"):
             self._say_step("Under Basic Information, create an app-level token with connections:write.")
@@ -164,7 +167,9 @@ class Dialogue:
         if not has_socket and not self.answers.get("SLACK_SIGNING_SECRET"):
             self._say_step("Under Basic Information, copy the Signing Secret.")
             self.answers["SLACK_SIGNING_SECRET"] = ask("   Signing secret", _read_signing_secret, hidden=True)
-            self.notes.append("When Plenary runs, press Retry under Event Subscriptions if Slack shows it.")
+            self.notes.append(
+                "Once Plenary is running, press Retry under Event Subscriptions if Slack shows that button."
+            )
 
     def _ask_token(self, name: str, question: str, try_token: Callable[[str, str], str]) -> None:
         def read(token: str) -> str:
@@ -183,8 +188,9 @@ class Dialogue:
             "At https://portal.azure.com create an Azure Bot (Single Tenant). Under Channels, add Teams."
         )
         self._say_step(
-            f"Under Configuration, set the messaging endpoint to {self.answers['PLENARY_URL'].rstrip('/')}"
-            "/api/messages\n   Copy both ids from there. Under Manage Password, create a client secret."
+            "Under Configuration, set the messaging endpoint to "
+            f"{self.answers['PLENARY_URL'].rstrip('/')}/api/messages\n   Copy both IDs from that page. "
+            "Under Manage Password, create a client secret."
         )
         while True:
             for name, question in ids.items():
@@ -239,7 +245,7 @@ class Dialogue:
     def _ask_setting(self, name: str, question: str, default: str | None) -> None:
         def read(typed: str) -> str:
             if not typed and default is None:
-                raise WrongAnswer("Plenary needs an answer here.")
+                raise WrongAnswer("An answer is required.")
             return self._read_setting(name, typed)
 
         self.answers[name] = ask(question, read, default)
@@ -262,7 +268,7 @@ def _is_file(typed: str) -> bool:
 def _read_signing_secret(typed: str) -> str:
     """Only a request from Slack can show whether it is the right one."""
     if not typed or typed.startswith(("xox", "xapp-")):
-        raise WrongAnswer("This is not the Signing Secret. It is under App Credentials, behind Show.")
+        raise WrongAnswer("This is not the Signing Secret. To find it, go to App Credentials and press Show.")
     return typed
 
 
@@ -270,7 +276,7 @@ def _read_id(typed: str) -> str:
     try:
         return str(UUID(typed))
     except ValueError:
-        raise WrongAnswer("An id looks like 1b4e28ba-2fa1-4d2b-883f-0016d3cca427.") from None
+        raise WrongAnswer("Enter an ID such as 1b4e28ba-2fa1-4d2b-883f-0016d3cca427.") from None
 
 
 def _read_client_secret(typed: str) -> str:

@@ -15,10 +15,10 @@ def _option(name: str) -> Any:  # noqa: ANN401 - as typer.Option is typed
 
 
 FileOption = Annotated[
-    Path, typer.Option(help="The file to write.", envvar="PLENARY_SETTINGS", dir_okay=False)
+    Path, typer.Option(help="The settings file to write.", envvar="PLENARY_SETTINGS", dir_okay=False)
 ]
 YesOption = Annotated[
-    bool, typer.Option("--yes", help="Use the defaults for the rest, and overwrite an existing file.")
+    bool, typer.Option("--yes", help="Use defaults for all other questions, and overwrite existing files.")
 ]
 
 
@@ -37,23 +37,28 @@ def add_commands(app: typer.Typer) -> None:
         teams_password: Annotated[str | None, _option("teams-password")] = None,
         teams_tenant: Annotated[str | None, _option("teams-tenant")] = None,
         name: Annotated[
-            str | None, typer.Option(help="Write the file of a new community with this name.")
+            str | None, typer.Option(help="Create a community file for a new community with this name.")
         ] = None,
-        members: Annotated[str | None, typer.Option(help="Who votes in it: people or organisations.")] = None,
+        members: Annotated[
+            str | None, typer.Option(help="Who votes in the new community: people or organisations.")
+        ] = None,
         rhythm: Annotated[
-            str | None, typer.Option(help="How often it meets: monthly, quarterly or “twice a year”.")
+            str | None,
+            typer.Option(help="How often the community meets: monthly, quarterly or “twice a year”."),
         ] = None,
         day: Annotated[
-            str | None, typer.Option(help="On which day it meets, such as “first Tuesday”.")
+            str | None, typer.Option(help="The day of the meeting, such as “first Tuesday”.")
         ] = None,
-        hour: Annotated[str | None, typer.Option(help="At what hour it meets, such as 7pm.")] = None,
-        zone: Annotated[str | None, typer.Option(help="Its time zone; by default this machine's.")] = None,
+        hour: Annotated[str | None, typer.Option(help="The start time of the meeting, such as 7pm.")] = None,
+        zone: Annotated[
+            str | None, typer.Option(help="The community's time zone. Defaults to this machine's.")
+        ] = None,
         file: FileOption = Path("plenary.toml"),
         yes: YesOption = False,
     ) -> None:
-        """Ask a few questions, write the community's file and the settings, and check everything.
+        """Ask a few questions, write the community file and the settings, and check everything.
 
-        Questions that an option or an environment variable answers are left out.
+        Setup skips any question that you have answered with an option or an environment variable.
         """
         given = (
             community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_app_token,
@@ -76,7 +81,7 @@ def add_commands(app: typer.Typer) -> None:
 
     @app.command("start-code")
     def start_code() -> None:
-        """Print a new start code for the secretary, while Plenary is stopped. The earlier one ends."""
+        """Print a new start code for the secretary, replacing the previous one. Stop Plenary first."""
         from adapters.program import setup_command  # noqa: PLC0415 - it loads the bot
 
         typer.echo(setup_command.renew_start_code())

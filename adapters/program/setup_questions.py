@@ -37,15 +37,17 @@ QUESTIONS = {
         "logistics",
     ),
     "url": Question(
-        "PLENARY_URL", "The URL that members use. The default is for a trial on this machine.", TRIAL
+        "PLENARY_URL", "The URL that members use. The default is for trying Plenary on this machine.", TRIAL
     ),
     "secretary": Question(
         "PLENARY_SECRETARIES",
-        "Email address of the first secretary. With Slack or Teams, a start code can name them instead.",
+        "Email address of the first secretary. With Slack or Teams, they can use a start code instead.",
         unless=(*SLACK, *TEAMS),
     ),
     "smtp-url": Question(
-        "PLENARY_SMTP_URL", "Sends invitations and links to sign in: smtps://USER:PASSWORD@HOST.", ""
+        "PLENARY_SMTP_URL",
+        "The mail server for invitations and sign-in links: smtps://USER:PASSWORD@HOST.",
+        "",
     ),
     "mail-from": Question(
         "PLENARY_MAIL_FROM",

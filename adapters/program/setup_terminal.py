@@ -44,7 +44,7 @@ def read_choice(typed: str, choices: Sequence[str], default: str) -> str:
     meant = [choice for choice in choices if choice.startswith(words)]
     meant = meant or [choice for choice in choices if words in choice.split()]
     if len(meant) != 1:
-        raise WrongAnswer(f"Write one of these: {', '.join(choices)}.")
+        raise WrongAnswer(f"Enter one of: {', '.join(choices)}.")
     return meant[0]
 
 

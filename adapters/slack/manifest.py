@@ -31,7 +31,7 @@ def write_manifest(url: str, *, socket_mode: bool = False) -> str:
     mode.
     """
     if not _URL.fullmatch(url):
-        raise ValueError("the address must begin with https:// and hold no spaces, quotes or parameters")
+        raise ValueError("the URL must start with https:// and contain no spaces, quotes or parameters")
     manifest = (files("manifest") / "slack.yaml").read_text("utf-8").replace("PLENARY_URL", url.rstrip("/"))
     public = url.startswith("https://")
     if socket_mode or not public:

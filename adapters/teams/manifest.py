@@ -95,12 +95,12 @@ def describe_permissions(package: bytes) -> str:
 def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[str, Any]:
     address = urlsplit(url)
     if address.scheme != "https" or not address.hostname:
-        raise ValueError("Teams needs an https URL: set PLENARY_URL to where members reach Plenary")
+        raise ValueError("Teams needs an https URL: set PLENARY_URL to the URL that members use")
     try:
         app = str(UUID(app_id))
     except ValueError as error:
         raise ValueError(
-            "MICROSOFT_APP_ID must be the id of a registered app, such as 1b4e28ba-2fa1-…"
+            "MICROSOFT_APP_ID must be the ID of a registered app, such as 1b4e28ba-2fa1-…"
         ) from error
     if not 0 < len(name) <= LONGEST_NAME:
         raise ValueError(f"MICROSOFT_APP_NAME can have at most {LONGEST_NAME} characters")

@@ -43,22 +43,22 @@ async def _check(bot: TeamsConnection, session: ClientSession, _url: str) -> lis
     try:
         await Login(bot.registration, real_now, session).token()
     except Undelivered as error:
-        what = f"Microsoft gives the bot no token: {error}."
+        what = f"Could not get a token from Microsoft: {error}."
         remedy = "Check MICROSOFT_APP_ID and MICROSOFT_APP_PASSWORD."
         return [Problem("connection", f"teams:{bot.app_id}", what, remedy)]
-    return [Success("Microsoft knows the bot's id and secret.")]
+    return [Success("Microsoft accepts the bot's ID and secret.")]
 
 
 _CAUSES = {
     tokens.OTHER_BOT: Cause(
-        "meant for another app id", "Compare MICROSOFT_APP_ID with the id of your Azure Bot."
+        "meant for another app id", "Compare MICROSOFT_APP_ID with the ID of your Azure Bot."
     ),
     tokens.UNKNOWN_KEY: Cause(
         "signed with an unknown key",
         "Check MICROSOFT_CLOUD, and look for “keys not fetched” in the log.",
     ),
     tokens.UNKNOWN_HOST: Cause(
-        "to be answered at an unknown host", "Check MICROSOFT_CLOUD and MICROSOFT_SERVICE_HOSTS."
+        "sent with an unknown service URL", "Check MICROSOFT_CLOUD and MICROSOFT_SERVICE_HOSTS."
     ),
     tokens.EXPIRED: WRONG_TIME,
     tokens.EARLY: WRONG_TIME,

@@ -38,8 +38,8 @@ class DatabaseIsNewer(Exception):
 
     def __init__(self, revision: str) -> None:
         super().__init__(
-            f"The database has schema {revision}, this version knows {HEAD} and older. "
-            "Start the newer version again, or restore a backup made before it."
+            f"The database has schema {revision}, but this version supports only {HEAD} and older. "
+            "Start the newer version again, or restore a backup from before the upgrade."
         )
 
 
@@ -48,7 +48,8 @@ class DatabaseIsOlder(Exception):
 
     def __init__(self, revision: str | None) -> None:
         super().__init__(
-            f"The database has schema {revision or 'none'}, {HEAD} is needed: run `plenary migrate`."
+            f"The database has schema {revision or 'none'}, but this version needs {HEAD}. "
+            "Run `plenary migrate`."
         )
 
 
@@ -58,7 +59,7 @@ class DatabaseIsTooOld(Exception):
     def __init__(self, revision: str) -> None:
         super().__init__(
             f"The database has schema {revision}, which is older than Plenary 0.1.0. "
-            "Start version 0.1.0 with it once, then this version."
+            "Run version 0.1.0 on it once, then start this version."
         )
 
 

@@ -82,7 +82,7 @@ def _into_file(path: Path, file: Path, backup: Backup, replace: bool, progress: 
 def _require_room(where: str, taken: bool, replace: bool) -> None:
     if taken and not replace:
         raise BackupRefused(
-            f"There is a database at {where} already. Say --replace to put the backup in its place."
+            f"There is already a database at {where}. Use --replace to replace it with the backup."
         )
 
 
@@ -132,7 +132,7 @@ def _into_postgres(url: URL, file: Path, replace: bool, progress: Progress) -> N
                 target.execute(text(reference))
             _continue_numbers(target)
             if count_rows(target) != count_rows(source):
-                raise BackupRefused("The database has other numbers of rows than the backup. Try again.")
+                raise BackupRefused("The row counts of the database do not match the backup. Try again.")
 
 
 def _require_unused(target: Connection, url: URL) -> None:

@@ -26,7 +26,7 @@ class StoreInUse(Exception):
     def __init__(self, database: Path, pid: str) -> None:
         super().__init__(
             f"{database} is in use by process {pid or 'unknown'}. "
-            "A SQLite database has one writing process; stop that one first."
+            "Only one process can write to a SQLite database, so stop that process first."
         )
         self.pid = pid
 

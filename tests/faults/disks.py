@@ -148,7 +148,7 @@ def run(hall: Hall, name: str, seed: int) -> Outcome:
         outcome.said.update(voter.presses() for _ in range(2) for voter in voters)
         if constant and not _turns(hall, ready=False):
             outcome.wrong.append("nothing can be written, and the bot says that it is ready")
-        if name == FULL and "are free where" not in _doctor(hall):
+        if name == FULL and "of disk space is free" not in _doctor(hall):
             outcome.wrong.append("doctor does not tell that the disk is full")
         outcome.killed = chance.random() < 0.5
         if outcome.killed:

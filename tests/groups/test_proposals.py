@@ -201,7 +201,7 @@ def test_it_lives_on_when_the_file_is_loaded_again(delegates: Timely) -> None:
         file = replace(tx.community, groups=(*tx.community.groups, taken))
         founding.load_community(tx, file, "with a name taken")
 
-    with pytest.raises(FileRefused, match="also another group's name: cash-and-markets"):
+    with pytest.raises(FileRefused, match="already a name of another group: cash-and-markets"):
         delegates.do(load)
 
 

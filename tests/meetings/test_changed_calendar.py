@@ -189,7 +189,7 @@ def test_a_vote_moves_with_its_meeting_and_keeps_it_without_a_calendar(tmp_path:
         (moved,) = office.do(lambda tx: tx.votes.of_meeting(1))
         assert moved.opens_at == expect(vote.opens_at) + timedelta(hours=2)
         without = re.sub(r"(?m)^calendar:\n(  .*\n)*", "", file)
-        assert any("stays, because a vote depends on it" in line for line in check(office, without))
+        assert any("will be kept, because a vote depends on it" in line for line in check(office, without))
         assert restart(office, without) == ["1: 10-20 14:00"]
 
 
@@ -213,12 +213,15 @@ def test_the_check_names_keys_and_meetings_and_changes_nothing(club: Office) -> 
     club.does("Sam", "move-meeting 2 date 2026-11-13 18:00")
     before = club.do(read_state)
 
-    assert check(club, FILE + "# a remark\n") == ["Loading it would change nothing."]
+    assert check(club, FILE + "# a remark\n") == ["Loading this file would change nothing."]
     assert check(club, FILE.replace("18:00", "19:00").replace("runs_itself: yes", "runs_itself: no")) == [
         "runs_itself: no, instead of yes.",
         "calendar.at: 19:00, instead of 18:00.",
-        "Meeting 1 of Thursday 8 October 2026, 18:00 moves to Thursday 8 October 2026, 19:00 to 21:00 (UTC).",
-        "Meeting 2 of Friday 13 November 2026, 18:00 stays, because somebody has moved it.",
+        (
+            "Meeting 1 on Thursday 8 October 2026, 18:00 will be rescheduled to "
+            "Thursday 8 October 2026, 19:00 to 21:00 (UTC)."
+        ),
+        "Meeting 2 on Friday 13 November 2026, 18:00 will not change, because someone has rescheduled it.",
     ]
     assert club.do(read_state) == before
 
@@ -229,7 +232,7 @@ def test_the_check_names_who_votes_and_the_kinds_of_vote_that_are_lost(club: Off
 
     lines = check(club, FILE + seats + profiles)
 
-    voters = "the holders of seats, instead of all people or the people in the room"
+    voters = "the seat holders, instead of all people or the people in the room"
     assert f"Who votes in assembly: {voters}." in lines
-    assert "Kinds of vote new: ours (Ours)." in lines
-    assert any(line.startswith("Kinds of vote lost:") and "plenary-motion" in line for line in lines)
+    assert "Kinds of vote added: ours (Ours)." in lines
+    assert any(line.startswith("Kinds of vote removed:") and "plenary-motion" in line for line in lines)

@@ -271,8 +271,11 @@ def test_a_value_holds_until_the_file_changes_its_key(club: ChatClub) -> None:
     lines = club.do(lambda tx: describe_loading(tx, read_stored(edited), edited))
     restart(club, edited)
 
-    assert "calendar.at: 19:30 was set in chat, and gives way to this file." in lines
-    assert "calendar.first: 2026-10-13 was set in chat, and holds until the file changes that key." in lines
+    assert "calendar.at: 19:30 was set in chat, and will be replaced by the value in this file." in lines
+    assert (
+        "calendar.first: 2026-10-13 was set in chat, and will apply until that key is changed in the file."
+        in lines
+    )
     assert list_meetings(club)[0] == "10-13 17:00"
     assert [one.user for one in club.find_sent("now decides this: Hour")] == ["Sam"]
 

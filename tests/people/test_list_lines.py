@@ -183,5 +183,5 @@ def test_a_first_name_next_to_a_surname_is_no_organisation(staffed: Office) -> N
 
 
 def test_a_similar_name_stops_the_operator_at_a_terminal(staffed: Office) -> None:
-    with pytest.raises(OptionsRefused, match="is nearly"):
+    with pytest.raises(OptionsRefused, match="is similar to"):
         staffed.do(lambda tx: plan_list(tx, "Blue Ridge Releif,ngo", ListOptions(has_terminal=True)))

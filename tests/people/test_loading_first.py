@@ -24,7 +24,7 @@ def test_a_list_is_loaded_into_a_database_that_has_never_been_served(forker: For
     said = server.cli("organisations", "load", "list.csv")
 
     assert "Added 1 organisation;" in said
-    assert "Columns left out: `Tél`" in said
+    assert "Ignored columns: `Tél`" in said
     assert "read as Windows-1252" in said
 
     with server:
@@ -43,7 +43,7 @@ def test_a_script_without_options_loads_a_nearly_known_name_with_a_warning(
     said = server.cli("organisations", "load", "list.csv")
 
     assert "Added 1 organisation;" in said
-    assert "Warning: `Harbor Aid` is nearly `Harbour Aid`" in said
+    assert "Warning: `Harbor Aid` is similar to `Harbour Aid`" in said
     assert "read as 1=organisation, 2=class" in said
     assert "`Total: 1` does not look like a name" in said
     assert "Added 1 org" in server.cli(
@@ -71,8 +71,8 @@ def test_options_say_how_a_list_of_people_is_meant(forker: Forker, tmp_path: Pat
         load += ["--column", column]
     assert '--class "WORD=CLASS", --role "WORD=ROLE"' in refuse()
     load += ["--class", "Trust=NGO", "--class", "=ngo", "--role", "Chair=lead"]
-    assert "`Harbor Aid` is nearly `Harbour Aid`" in refuse()
-    assert "nothing is called `Haven`" in refuse("--same", "Harbor Aid=Haven", "--all-new")
+    assert "`Harbor Aid` is similar to `Harbour Aid`" in refuse()
+    assert "`Haven` was not found" in refuse("--same", "Harbor Aid=Haven", "--all-new")
     assert "Would add 2 organisations" in server.cli(*load, "--all-new", "--dry-run")
 
     said = server.cli(*load, "--same", "Harbor Aid=Harbour Aid")
@@ -80,7 +80,7 @@ def test_options_say_how_a_list_of_people_is_meant(forker: Forker, tmp_path: Pat
     assert "Added 1 organisation;" in said
     assert "Added 2 people" in said
     assert "Added 1 group and 2 roles" in said
-    assert "No delegate is named for: `Harbour Aid`" in said
+    assert "No delegate is listed for: `Harbour Aid`" in said
 
 
 def test_the_list_of_people_to_fill_in_can_be_loaded_as_it_is(forker: Forker, tmp_path: Path) -> None:

@@ -76,7 +76,9 @@ def test_the_upgrade_sends_nothing_and_the_export_means_the_same(tmp_path: Path,
         exported = read_stored(write_community(read_stored(club.source)))
 
         assert (club.platform.sent, club.platform.edited) == ([], {})
-        assert club.do(lambda tx: describe_changes(tx, exported)) == ["Loading it would change nothing."]
+        assert club.do(lambda tx: describe_changes(tx, exported)) == [
+            "Loading this file would change nothing."
+        ]
 
 
 def test_open_votes_keep_their_voters_and_a_draft_asks_everybody(tmp_path: Path) -> None:

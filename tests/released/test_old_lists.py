@@ -143,8 +143,8 @@ def test_a_group_is_nobodys_name(club: Office) -> None:
 @pytest.mark.parametrize(
     ("lines", "said"),
     [
-        ("Member,Email|Ada Quill,ada@", "The names are from the column `Member`."),
-        ("Vorname,Nachname|Ada,Quill", "The names are from the columns `Vorname` and `Nachname`."),
+        ("Member,Email|Ada Quill,ada@", "The names were taken from the column `Member`."),
+        ("Vorname,Nachname|Ada,Quill", "The names were taken from the columns `Vorname` and `Nachname`."),
         ("Ada Quill,ada@,Tenor", "Its columns are read as 1=person, 2=mail."),
     ],
 )
@@ -155,8 +155,8 @@ def test_the_columns_of_the_names_are_printed(club: Office, lines: str, said: st
 def test_a_column_of_offices_is_read_once_an_option_explains_them(club: Office) -> None:
     lines = "Member,Email,Group,Role|Ada Quill,ada@,Boats,Skipper"
 
-    assert "Columns left out: `Role`" in describe(club, lines)
-    assert "Columns left out" not in describe(club, lines, ["Skipper=lead"])
+    assert "Ignored columns: `Role`" in describe(club, lines)
+    assert "Ignored columns" not in describe(club, lines, ["Skipper=lead"])
 
 
 def test_a_wrong_address_under_a_known_heading_stops_the_list(club: Office) -> None:
@@ -177,6 +177,6 @@ def test_the_command_loads_a_list_with_an_unknown_heading(tmp_path: Path) -> Non
             .output
         )
 
-    assert "The names are from the column `Member`." in load("--dry-run")
+    assert "The names were taken from the column `Member`." in load("--dry-run")
     assert "Added 2 people" in load()
-    assert "Added 0 people; 2 were known" in load()
+    assert "Added 0 people; 2 were already known" in load()

@@ -85,10 +85,10 @@ def describe_club(operator: Terminal, chat: str) -> None:
     operator.answers("Name of your community", NAME)
     operator.answers("Who votes", "")
     operator.answers("How often", "")
-    operator.answers("On which day", "")
-    operator.answers("At what hour", "")
+    operator.answers("Day of the month", "")
+    operator.answers("Start time", "")
     operator.answers("Time zone", "")
-    operator.answers("Where do you talk", chat)
+    operator.answers("Which do you use", chat)
 
 
 def _connect_slack(operator: Terminal) -> None:

@@ -118,19 +118,19 @@ def test_a_club_on_a_laptop_is_well_and_only_its_secretary_gets_a_message(
         assert (code, said.splitlines()) == (
             0,
             [
-                "Sol has a test message in Slack. I wait up to 60 s for its button …",
-                "✓ Slack knows the token, and it has all permissions.",
-                "✓ Slack knows the app token for Socket Mode.",
-                "✓ I sent Sol a message in Slack. The press of its button arrived.",
+                "Sent Sol a test message in Slack. Waiting up to 60 s for them to press its button …",
+                "✓ Slack accepts the token, and it has all the required permissions.",
+                "✓ Slack accepts the app token for Socket Mode.",
+                "✓ Sent Sol a message in Slack. The button press was received.",
             ],
         )
         assert not any(TEST_MESSAGE in text for text in ana.reads())
         assert bot.run("doctor", "--try", "--to", "Ana") == (
             2,
-            "--to: Ana is no secretary; choose one of: Sol\n",
+            "--to: Ana is not a secretary; choose one of: Sol\n",
         )
         code, said = bot.run("doctor", "--try", "--wait", "1", "--to", "sol")
-        assert (code, "✗ I sent Sol a message in Slack. No press of its button arrived." in said) == (1, True)
+        assert (code, "✗ Sent Sol a message in Slack. No button press was received." in said) == (1, True)
 
 
 def test_the_way_there_and_back_is_proven_in_slack_in_teams_and_by_mail(
@@ -161,10 +161,10 @@ def test_the_way_there_and_back_is_proven_in_slack_in_teams_and_by_mail(
         code, said = try_while(bot, press)
 
     assert code == 0, said
-    assert f"✓ {bot.url} reaches this Plenary." in said
+    assert f"✓ {bot.url} reaches this Plenary instance." in said
     for way in ("in Slack", "in Teams", "by email"):
-        assert f"✓ I sent Sol a message {way}. The press of its button arrived." in said
-    assert "– Slack: 1 request came today, but it was signed with another secret." in said
+        assert f"✓ Sent Sol a message {way}. The button press was received." in said
+    assert "– Slack: 1 request arrived today, but it was signed with a different secret." in said
 
 
 def test_all_faults_are_named_at_once(
@@ -202,17 +202,17 @@ def test_all_faults_are_named_at_once(
 
     assert code == 1
     assert (
-        "✗ Slack: 3 requests came today, but they were signed with another secret.\n  Compare SLACK_SI"
+        "✗ Slack: 3 requests arrived today, but they were signed with a different secret.\n  Compare SLACK_SI"
         in said
     )
-    assert "✗ The Slack app lacks these permissions in t1: im:write." in said
-    assert f"✗ {dead} does not answer" in said
-    assert '✗ The mail server refuses the sender bot@example.org: "553 not owned by user".' in said
+    assert "✗ The Slack app is missing these permissions in t1: im:write." in said
+    assert f"✗ {dead} does not respond" in said
+    assert '✗ The mail server rejects the sender bot@example.org: "553 not owned by user".' in said
     assert (
-        "✗ Teams: 2 requests came today, but they were meant for another app id.\n"
-        "  Compare MICROSOFT_APP_ID with the id of your Azure Bot.\n"
+        "✗ Teams: 2 requests arrived today, but they were meant for another app id.\n  Compare "
+        "MICROSOFT_APP_ID with the ID of your Azure Bot.\n"
     ) in said
-    assert "– I sent no message in Teams" in said
+    assert "– No message was sent in Teams" in said
     assert not re.search("organisation|delegate|mandate", said, re.IGNORECASE)
     problems = json.loads(printed[printed.index("{") :])["problems"]
     assert {problem["code"] for problem in problems} == {"connection", "address", "trial", "refused"}
@@ -223,8 +223,8 @@ def test_an_address_that_leads_elsewhere_is_a_problem(bot: ForkedServer, slack: 
     other = ForkedServer(folder, f"sqlite:///{folder / 'plenary.db'}", forker=bot.forker)
     with bot, other:
         for url, words in (
-            (other.url, "reaches another Plenary"),
-            (slack.url[:-1], "answers, but not as Plenary"),
+            (other.url, "reaches a different Plenary instance"),
+            (slack.url[:-1], "responds, but it is not Plenary"),
         ):
             misled = replace(bot, settings={**bot.settings, "PLENARY_URL": url})
             assert f"✗ {url} {words}." in misled.run("doctor", "--try", "--wait", "1")[1]

@@ -23,26 +23,26 @@ DRAWN = """\
 Name of your community (or a community file): Riverside Makers
 Who votes, [people] or organisations?
 How often do you all meet: monthly, [quarterly], twice a year, or not regularly?
-On which day of the month [second Thursday]:
-At what hour [18:00]:
+Day of the month [second Thursday]:
+Start time [18:00]:
 Time zone [Europe/Dublin]:
-Where do you talk: [slack], teams, both, or only email? slack
+Which do you use: [slack], teams, both, or only email? slack
 Public https URL, if you have one:
 
 1. Open this link, choose your workspace and press Create:
    https://api.slack.com/apps?new_app=1&manifest_json=…
-2. Under Install App, install it and copy the token.
+2. Under Install App, install the app and copy the token.
    Bot token (xoxb-…):
    ✓ Riverside Makers, all permissions
 3. Under Basic Information, create an app-level token with connections:write.
    App token (xapp-…):
    ✓ connected
 
-Email reaches people who are not in your chat. Press Enter to go without it.
+Plenary can email people who are not in your chat. Press Enter to skip this.
 Mail server (smtps://USER:PASSWORD@HOST), if any:
 
-Your first meeting is on Thursday 11 March 2027 at 18:00. The secretary can move it.
-I wrote community.yaml and plenary.toml. Start Plenary with: plenary serve
+Your first meeting is on Thursday 11 March 2027 at 18:00. The secretary can reschedule it.
+Wrote community.yaml and plenary.toml. Start Plenary with: plenary serve
 Then type this in Slack, to become the secretary: /wg start {code}
 """
 

@@ -99,7 +99,7 @@ def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
         assert f"I cannot find vote {before}" in copied.voters[platform].presses("Yes", "Is this one gone?")
         assert "is paused" in copied.voters[platform].presses("No", "Is this one kept?")
     assert copied.turnout(after) == "0"
-    assert "An older copy of the database was put in place" in copied.server.log_text()
+    assert "The database was replaced with an older copy" in copied.server.log_text()
     public = {**copied.server.settings, "PLENARY_URL": "https://plenary.example.org"}  # as Slack needs
     code, said = replace(copied.server, settings=public).run("doctor", "--json")
     found = {(p["code"], p["about"]) for p in json.loads(said[said.index("{") :])["problems"]}

@@ -79,14 +79,14 @@ def test_a_secretary_signs_in_by_mail_through_the_proxy_and_the_doctor_proves_bo
 
             assert doctor.result().splitlines()[:3] == [
                 f"✓ The mail server accepts the sender {ACCOUNT}.",
-                f"✓ {url} reaches this Plenary.",
-                f"✓ I sent {MAILBOX} a message by email. The press of its button arrived.",
+                f"✓ {url} reaches this Plenary instance.",
+                f"✓ Sent {MAILBOX} a message by email. The button press was received.",
             ]
 
-        with pytest.raises(AssertionError, match=r"answers, but not as Plenary\. Its status is 502"):
+        with pytest.raises(AssertionError, match=r"responds, but it is not Plenary\. The HTTP status is 502"):
             bot.cli("doctor", "--try", "--wait", "1")
         bot.settings = {**bot.settings, "SSL_CERT_FILE": str(tmp_path / "no-certificates")}
-        with pytest.raises(AssertionError, match=f"The certificate of {url} is not valid"):
+        with pytest.raises(AssertionError, match=f"The certificate for {url} is not valid"):
             bot.cli("doctor", "--try", "--wait", "1")
 
 
@@ -105,7 +105,7 @@ def test_the_refusals_of_postfix_are_understood(postfix: Postfix) -> None:
     stranger = f"other@{DOMAIN}"
     assert "authentication failed" in check(postfix.write_url("wrong"), ACCOUNT)
     assert "Must issue a STARTTLS" in check(f"smtp://127.0.0.1:{postfix.port}", ACCOUNT)
-    assert f'refuses the sender {stranger}: "553 5.7.1' in check(postfix.write_url(), stranger)
+    assert f'rejects the sender {stranger}: "553 5.7.1' in check(postfix.write_url(), stranger)
     with pytest.raises(
         ConnectionBroken, match="not owned by user"
     ):  # all mail waits, and nobody counts as unreachable

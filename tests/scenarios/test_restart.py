@@ -120,7 +120,7 @@ def test_a_backup_is_made_beside_the_bot_and_put_back_once_it_has_stopped(tmp_pa
     file = tmp_path / "plenary.db"
 
     with Server(tmp_path, f"sqlite:///{file}", {"PLENARY_SECRETARIES": "sol@example.org"}) as server:
-        assert "read back and whole" in server.cli("backup", "one.plenary")
+        assert "Wrote and verified" in server.cli("backup", "one.plenary")
         assert server.cli("doctor").startswith(("All is well.\n", "Everything works.\nThese mandates"))
         with pytest.raises(AssertionError, match=rf"exit 2: .*in use by process {server.pid}"):
             server.cli("restore", "one.plenary", "--replace")

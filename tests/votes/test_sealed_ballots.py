@@ -134,7 +134,7 @@ def test_the_doctor_says_that_the_key_of_an_open_vote_is_gone(tmp_path: Path, da
         assert scene.troubles() == []
         scene.seals.destroy(1)
         (trouble,) = scene.troubles()
-        assert trouble.what.startswith("The key of sealed vote 1 is missing")
+        assert trouble.what.startswith("The key for encrypted vote 1 is missing")
         assert "before 2026-09-06" in trouble.remedy
 
         scene.now += timedelta(days=6)

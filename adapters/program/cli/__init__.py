@@ -18,7 +18,12 @@ if TYPE_CHECKING:
 
 VersionOption = Annotated[
     bool,
-    typer.Option("--version", callback=lambda asked: _print_version(asked), is_eager=True, help="Print it."),  # noqa: PLW0108
+    typer.Option(
+        "--version",
+        callback=lambda asked: _print_version(asked),  # noqa: PLW0108
+        is_eager=True,
+        help="Show the version and exit.",
+    ),
 ]
 
 
@@ -56,7 +61,7 @@ def _print_version(asked: bool) -> None:
 def _add_secretary(app: typer.Typer, program: Program) -> None:
     @app.command("invite-secretary")
     def invite_secretary(name: str) -> None:
-        """Print a code for a new secretary, valid for 24 hours."""
+        """Print an invitation code for a new secretary, valid for 24 hours."""
         typer.echo(program.invite_secretary(name))
 
 

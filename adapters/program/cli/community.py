@@ -11,14 +11,14 @@ if TYPE_CHECKING:
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
-    community = typer.Typer(no_args_is_help=True, help="The community file.")
+    community = typer.Typer(no_args_is_help=True, help="Check, load or export the community file.")
     app.add_typer(community, name="community")
 
     @community.command("check")
     def check(file: str) -> None:
-        """Check a file or a built-in community: lists every mistake. Exit code 2 if there are any.
+        """Check a community file or a built-in community. Exits with code 2 if there are errors.
 
-        If there is a database, it also says what loading the file would change.
+        Lists every error. If there is a database, it also shows what loading the file would change.
         """
         from adapters.formats.community import find, list_warnings, read_community, require_spoken
         from adapters.program.counts import summarise_community
@@ -32,7 +32,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 
     @community.command("load")
     def load(file: str) -> None:
-        """Load a file into the database. This never changes people, roles and the state of groups."""
+        """Load a community file into the database. This never changes people, roles or group statuses."""
         from adapters.formats.community import find, require_spoken
 
         source, label = find(file)
@@ -41,7 +41,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 
     @community.command("export")
     def export_(file: str) -> None:
-        """Print a file with every default written out."""
+        """Print a community file with all defaults filled in."""
         from adapters.formats.community import find, read_community, write_community
 
         typer.echo(write_community(read_community(*find(file), may_be_unclear=True)), nl=False)

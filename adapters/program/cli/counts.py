@@ -10,13 +10,19 @@ import typer
 from bot.domain.counting import lots
 from bot.domain.counting.methods import Method
 
-FilesArgument = Annotated[list[Path], typer.Argument(help="Ballots: a BLT file or a spreadsheet.")]
-MethodOption = Annotated[Method, typer.Option(help="How to count.")]
-SeatsOption = Annotated[int | None, typer.Option(help="Seats to fill; by default those in the file.", min=1)]
+FilesArgument = Annotated[list[Path], typer.Argument(help="BLT files or spreadsheets with the ballots.")]
+MethodOption = Annotated[Method, typer.Option(help="The counting method.")]
+SeatsOption = Annotated[
+    int | None, typer.Option(help="Number of seats to fill. Defaults to the number in the file.", min=1)
+]
 JsonOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per file.")]
 LotOption = Annotated[
     str | None,
-    typer.Option(help="RFC 3797 key for lots, such as 9319./2.5.8./; by default made from the ballots."),
+    typer.Option(
+        help=(
+            "RFC 3797 key for random draws, such as 9319./2.5.8./. By default it is derived from the ballots."
+        )
+    ),
 ]
 
 
@@ -29,12 +35,14 @@ def add_commands(app: typer.Typer) -> None:
         json: JsonOption = False,
         lot: LotOption = None,
     ) -> None:
-        """Count each file of ballots. Exit code 2 if one has mistakes; the others are still counted."""
+        """Count the ballots in each file. Exits with code 2 if a file has errors, but counts the others."""
         from adapters.formats.ballot_files import BallotErrors
         from adapters.formats.ballot_files.counts import count_file, write_json, write_text
 
         if lot and not lots.is_key(lot):
-            raise typer.BadParameter("write numbers, each with a full stop, a slash after each source")
+            raise typer.BadParameter(
+                "end each number with a full stop and each source with a slash, as in 9319./2.5.8./"
+            )
         refused = False
         for file in files:
             try:

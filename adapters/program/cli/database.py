@@ -16,25 +16,28 @@ if TYPE_CHECKING:
 FileArgument = Annotated[Path, typer.Argument(exists=True, dir_okay=False, readable=True)]
 ReplaceOption = Annotated[bool, typer.Option("--replace", help="Replace an existing database.")]
 RotateOption = Annotated[
-    bool, typer.Option("--rotate", help="FILE is a folder. Keep six hourly and seven daily backups there.")
+    bool,
+    typer.Option(
+        "--rotate", help="Treat FILE as a folder, and keep six hourly and seven daily backups in it."
+    ),
 ]
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
     @app.command()
     def migrate() -> None:
-        """Update the database to this version; `serve` also does it."""
+        """Upgrade the database to this version. `serve` does this automatically."""
         typer.echo(program.migrate())
 
     @app.command()
     def backup(file: Path, rotate: RotateOption = False) -> None:
-        """Write a backup of the database to a new FILE, also while Plenary runs."""
+        """Back up the database to a new FILE. This works while Plenary is running."""
         back_up = program.rotate_backups if rotate else program.backup
         typer.echo(back_up(file, _make_progress()))
 
     @app.command()
     def restore(file: FileArgument, replace: ReplaceOption = False) -> None:
-        """Replace the database by a backup, while Plenary is stopped."""
+        """Restore the database from a backup. Stop Plenary first."""
         typer.echo(program.restore(file, replace, _make_progress()))
 
 

@@ -10,18 +10,18 @@ import typer
 from adapters.program.setup_questions import TRIAL
 
 SocketModeOption = Annotated[
-    bool, typer.Option("--socket-mode", help="For Socket Mode, if Slack cannot reach your server.")
+    bool, typer.Option("--socket-mode", help="Use Socket Mode, for when Slack cannot reach your server.")
 ]
 MentionsOnlyOption = Annotated[
-    bool, typer.Option("--mentions-only", help="Without the permission to read all messages of a channel.")
+    bool, typer.Option("--mentions-only", help="Leave out the permission to read all messages in a channel.")
 ]
 SlashCommandsOption = Annotated[
-    bool, typer.Option("--slash-commands", help="Offer the commands after a slash too (manifest 1.29).")
+    bool, typer.Option("--slash-commands", help="Also offer the commands as slash commands (manifest 1.29).")
 ]
 
 
 def add_commands(app: typer.Typer) -> None:
-    manifest = typer.Typer(no_args_is_help=True, help="The files to create the app in Slack or Teams.")
+    manifest = typer.Typer(no_args_is_help=True, help="Generate the Slack or Teams app manifest.")
     app.add_typer(manifest, name="manifest")
 
     @manifest.command("slack")

@@ -23,30 +23,34 @@ ColumnsOption = Annotated[
 ClassesOption = Annotated[
     list[str] | None,
     typer.Option(
-        "--class", metavar="WORD=CLASS", help="The class that a word means; =CLASS for empty cells."
+        "--class",
+        metavar="WORD=CLASS",
+        help="The category that a word stands for. Use =CLASS for empty cells.",
     ),
 ]
 RolesOption = Annotated[
-    list[str] | None, typer.Option(metavar="WORD=ROLE", help="The role that a word means.")
+    list[str] | None, typer.Option(metavar="WORD=ROLE", help="The role that a word stands for.")
 ]
 SameOption = Annotated[
-    list[str] | None, typer.Option(metavar="NAME=OTHER", help="A name on the list means a known one.")
+    list[str] | None, typer.Option(metavar="NAME=OTHER", help="Treat a name on the list as an existing name.")
 ]
 ReadingsOption = Annotated[
     list[str] | None,
     typer.Option("--line", metavar="NUMBER=READING", help="How to read a line: load, headings or none."),
 ]
-AllNewOption = Annotated[bool, typer.Option("--all-new", help="All other similar names are new.")]
-SkipOption = Annotated[bool, typer.Option("--skip-problems", help="Leave out the lines with problems.")]
-DryRunOption = Annotated[bool, typer.Option("--dry-run", help="Print what it would add, and load nothing.")]
+AllNewOption = Annotated[bool, typer.Option("--all-new", help="Treat all other similar names as new.")]
+SkipOption = Annotated[bool, typer.Option("--skip-problems", help="Skip the lines that have problems.")]
+DryRunOption = Annotated[
+    bool, typer.Option("--dry-run", help="Show what would be added, without importing anything.")
+]
 SheetsOption = Annotated[
     bool, typer.Option("--all-sheets", help="Also read the other sheets with the same headings.")
 ]
-PeopleOption = Annotated[bool, typer.Option("--people", help="A list with one line per person.")]
+PeopleOption = Annotated[bool, typer.Option("--people", help="Print a list with one line per person.")]
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
-    organisations = typer.Typer(no_args_is_help=True, help="The organisations on the list.")
+    organisations = typer.Typer(no_args_is_help=True, help="Import a list of organisations or people.")
     app.add_typer(organisations, name="organisations")
 
     @organisations.command("load")
@@ -62,7 +66,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         dry_run: DryRunOption = False,
         all_sheets: SheetsOption = False,
     ) -> None:
-        """Load organisations, or people with their groups, from a spreadsheet or a CSV file."""
+        """Import organisations, or people with their groups, from a spreadsheet or a CSV file."""
         from adapters.file_problems import place_problem
         from adapters.program.organisation_lists import ListOptions, OptionsRefused, suggest_options
         from bot.domain.people.organisation_import import ListUnclear
@@ -97,7 +101,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 
     @organisations.command("sample")
     def sample(people: PeopleOption = False) -> None:
-        """Print a list to fill in. It has a line for each class of your community."""
+        """Print a sample list to fill in, with a line for each category in your community."""
         from adapters.formats.community import find, read_community
         from adapters.program.settings import read_settings
         from bot.domain.people.list_samples import write_people_sample, write_sample

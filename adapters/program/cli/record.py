@@ -21,18 +21,18 @@ class What(StrEnum):
 
 
 WhatArgument = Annotated[
-    What, typer.Argument(help="What to export: all votes, those of a meeting, or one vote.")
+    What, typer.Argument(help="What to export: all votes, the votes of one meeting, or one vote.")
 ]
 NumberArgument = Annotated[int, typer.Argument(help="Number of the meeting or vote.", min=0, max=2**31 - 1)]
-FolderOption = Annotated[Path, typer.Option("--to", help="A new folder.")]
+FolderOption = Annotated[Path, typer.Option("--to", help="The folder to create for the export.")]
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
     @app.command()
     def export(to: FolderOption, what: WhatArgument = What.COMMUNITY, number: NumberArgument = 0) -> None:
-        """Write the signed record of votes, with which anybody can check them."""
+        """Export the signed voting record, which anyone can use to verify the results."""
         if to.exists():
-            raise typer.BadParameter(f"{to} already exists; name a new folder")
+            raise typer.BadParameter(f"{to} already exists; choose a new folder")
         confirmation = program.export(what, number, to)
         if not confirmation:
             raise typer.BadParameter(f"there is no {what} {number} to export")
@@ -44,5 +44,5 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         context_settings={"allow_extra_args": True, "ignore_unknown_options": True},
     )
     def verify_record(context: typer.Context) -> None:
-        """Check an exported record; `--help` explains it."""
+        """Verify an exported voting record. See `plenary verify --help`."""
         raise typer.Exit(verify.main(context.args))

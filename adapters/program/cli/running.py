@@ -12,16 +12,22 @@ if TYPE_CHECKING:
 
 HostOption = Annotated[str, typer.Option(help="Address to listen on.")]
 PortOption = Annotated[int, typer.Option(help="Port to listen on.", min=1, max=65535)]
-DiagnosisOption = Annotated[bool, typer.Option("--json", help="Print JSON, for programs.")]
+DiagnosisOption = Annotated[bool, typer.Option("--json", help="Print the result as JSON.")]
 TryOption = Annotated[
-    bool, typer.Option("--try", help="Also try the public URL, and send the secretary a test message.")
+    bool, typer.Option("--try", help="Also test the public URL, and send the secretary a test message.")
 ]
-ToOption = Annotated[str, typer.Option(help="With --try: the secretary's name; by default the first one.")]
+ToOption = Annotated[
+    str, typer.Option(help="With --try: the secretary's name. Defaults to the first secretary.")
+]
 WaitOption = Annotated[
     int | None,
-    typer.Option(help="With --try: seconds to wait for the button; by default 180.", min=1, max=3600),
+    typer.Option(
+        help="With --try: how many seconds to wait for the button to be pressed. Defaults to 180.",
+        min=1,
+        max=3600,
+    ),
 ]
-WeeksOption = Annotated[int, typer.Option(help="Weeks to look ahead.", min=1, max=104)]
+WeeksOption = Annotated[int, typer.Option(help="Number of weeks to look ahead.", min=1, max=104)]
 LinesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per reminder.")]
 MessagesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per message.")]
 
@@ -34,21 +40,21 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 
     @app.command()
     def demo(port: PortOption = 3978) -> None:
-        """Run a demo with invented people, open votes and a clock that you can move."""
+        """Run a demo with fictional people, open votes and a clock that you can move."""
         program.demo(port)
 
     @app.command()
     def chat(json: MessagesOption = False) -> None:
-        """Talk to Plenary in this terminal, in the demo's invented community.
+        """Talk to Plenary in this terminal, in the demo's fictional community.
 
-        It needs no setup, and sends and keeps nothing. With lines on standard input it prints the
-        conversation and ends. The exit code is then 1 if a line was refused.
+        No setup is needed, and nothing is sent or stored. If you pipe lines to standard input, it prints
+        the conversation and exits, with code 1 if any line was refused.
         """
         raise typer.Exit(program.chat(as_json=json))
 
     @app.command()
     def tick() -> None:
-        """Run the scheduler once: close due votes, plan reminders and send the outbox."""
+        """Run the scheduler once: close votes that are due, schedule reminders and send queued messages."""
         program.tick()
 
     _add_checks(app, program)
@@ -57,7 +63,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 def _add_checks(app: typer.Typer, program: Program) -> None:
     @app.command()
     def report(weeks: WeeksOption = 4, json: LinesOption = False) -> None:
-        """List the coming reminders, and what will be erased; changes nothing."""
+        """List upcoming reminders and data erasures, without changing anything."""
         from adapters.program import forecasts
 
         prompts = program.forecast_prompts(weeks)
@@ -69,14 +75,14 @@ def _add_checks(app: typer.Typer, program: Program) -> None:
     def doctor(
         json: DiagnosisOption = False, tries: TryOption = False, to: ToOption = "", wait: WaitOption = None
     ) -> None:
-        """List every problem and its remedy; changes nothing. Exit code 1 if there are any."""
+        """List problems and how to fix them. Changes nothing, and exits with code 1 if it finds any."""
         if tries:
             from adapters.program.trial import run_trial
 
             diagnosis = run_trial(to, wait or 180, lambda line: typer.echo(line, err=True))
             text = diagnosis.as_checklist()
         elif to or wait:
-            raise typer.BadParameter("--to and --wait need --try")
+            raise typer.BadParameter("--to and --wait require --try")
         else:
             diagnosis = program.doctor()
             text = diagnosis.as_text()

@@ -115,7 +115,7 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
             "undeliverable",
             Key.MEMBER.of(number),
             f"{cause} Messages not sent: {waiting[number]}.",
-            "The page “Secretariat” shows what helps.",
+            "The secretariat to-do list shows how to fix this.",
         )
     for parked in (*tx.slots.list_parked(), *(prompt for prompt in prompts if prompt.member_id not in lost)):
         yield Problem(
@@ -124,7 +124,7 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
             f"{parked.what} cannot reach {parked.whom}: {parked.reason}.",
             "Nothing is broken. If the message matters, ask whether it has arrived."
             if parked.reason == IN_DOUBT
-            else "Invite or install the bot there again, or end the connection with “unfollow”.",
+            else "Invite or install Plenary there again, or unlink the channel with “unfollow”.",
         )
 
 
@@ -135,7 +135,7 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             "late",
             "timer",
             f"A timer has been due for {_count_minutes(wait)} minutes.",
-            "Start the bot. If it is running, look for “duty failed” and “timer failed” in its log.",
+            "Start Plenary. If it is already running, look for “duty failed” and “timer failed” in its log.",
         )
     for queue in tx.senders.queues():
         # A failure stays noted until the next success, also if nothing is sent for weeks.
@@ -144,7 +144,10 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
         if wait > LATE:
             name = join_key(queue.connection[0].value, queue.connection[1]) if queue.connection else "anybody"
             why, remedy = _explain_wait(queue, tx.now)
-            what = f"{queue.messages} messages wait for {name}, the oldest for {_count_minutes(wait)} minutes"
+            what = (
+                f"{queue.messages} messages are queued for {name}, the oldest for "
+                f"{_count_minutes(wait)} minutes"
+            )
             yield Problem("late", name, f"{what}: {why}.", remedy)
 
 
@@ -160,19 +163,25 @@ def _explain_wait(queue: Queue, now: datetime) -> tuple[str, str]:
     """Why the messages of a connection wait, and what the operator can do."""
     if not _is_being_tried(queue, now):
         return (
-            "nobody has tried to send them",
-            "Start the bot. If it is running, look for “claiming failed” and “duty failed” in its log.",
+            "no attempt has been made to send them",
+            (
+                "Start Plenary. If it is already running, look for “claiming failed” and "
+                "“duty failed” in its log."
+            ),
         )
     if queue.trouble and queue.trouble_since:
-        until = f"; the bot tries again at {queue.paused_until:%H:%M} UTC" if _is_paused(queue, now) else ""
+        until = f"; Plenary will retry at {queue.paused_until:%H:%M} UTC" if _is_paused(queue, now) else ""
         since = f"{queue.trouble_since:%Y-%m-%d %H:%M} UTC"
         return (
-            f"nothing has got through since {since} ({queue.trouble}){until}",
-            "Check whether the platform is down and the credentials are valid. Then everything is sent.",
+            f"nothing has been delivered since {since} ({queue.trouble}){until}",
+            (
+                "Check whether the platform is down and whether the credentials are valid. "
+                "The messages will be sent once the connection works."
+            ),
         )
     return (
-        "the platform limits how fast the bot can send",
-        "You need not do anything: they are sent gradually.",
+        "the platform limits how fast Plenary can send messages",
+        "No action is needed. The messages will be sent gradually.",
     )
 
 
@@ -196,9 +205,9 @@ def _find_copies(tx: Transaction) -> Iterator[Problem]:
         yield Problem(
             "copy",
             "database",
-            f"An older copy of the database was put in place. Its record lacks "
-            f"{event.payload['missing']} entries, from {since:%Y-%m-%d %H:%M} to {until:%Y-%m-%d %H:%M} UTC.",
-            "Tell the secretariat. They can include ballots, new votes, roles and departures.",
+            f"The database was replaced with an older copy. {event.payload['missing']} entries are missing "
+            f"from its record, from {since:%Y-%m-%d %H:%M} to {until:%Y-%m-%d %H:%M} UTC.",
+            "Tell the secretariat. The missing entries may include ballots, new votes, roles and departures.",
         )
 
 
@@ -207,29 +216,29 @@ def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
         yield Problem(
             "suspended",
             Key.VOTE.of(vote.id),
-            f"Vote {vote.id} was open in the restored backup. Nobody can vote in it now.",
-            f"By {vote.closes_at:%Y-%m-%d %H:%M} UTC somebody who may open it sends “resume {vote.id}” or "
-            f"“void {vote.id} …”.",
+            f"Vote {vote.id} was open in the restored backup, and is now suspended.",
+            f"Someone who can open the vote must send “resume {vote.id}” or “void {vote.id} …” by "
+            f"{vote.closes_at:%Y-%m-%d %H:%M} UTC.",
         )
 
 
 def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
     for webhook in (hook for hook in tx.webhooks.all() if hook.trouble_since):
-        tried = "the bot tries again" if webhook.next_at else "the bot has stopped trying"
+        tried = "Plenary will retry" if webhook.next_at else "Plenary has stopped retrying"
         yield Problem(
             "webhook",
             Key.WEBHOOK.of(webhook.id),
             f"{webhook.host} has received nothing since {webhook.trouble_since:%Y-%m-%d %H:%M} UTC "
             f"({webhook.trouble}); {tried}.",
-            "Ask the person who runs that tool. Then press “Try again” on the page “Secretariat”.",
+            "Ask the person who runs that tool. Then press “Try again” on the secretariat to-do list.",
         )
     for token in (token for token in tx.tokens.list_since(tx.now - SHOWN) if token.needs_successor(tx.now)):
         yield Problem(
             "token",
             Key.TOKEN.of(token.id),
-            f"The token of “{token.name}” {'ends' if token.ends_at > tx.now else 'ended'} on "
+            f"The token “{token.name}” {'expires' if token.ends_at > tx.now else 'expired'} on "
             f"{token.ends_at:%Y-%m-%d} UTC.",
-            "The secretariat can create a new one with “token”, and end this one with “tools”.",
+            "The secretariat can create a new token with “token”, and revoke this one with “tools”.",
         )
 
 
@@ -239,7 +248,8 @@ def _find_outdated_mandates(tx: Transaction) -> Iterator[Problem]:
             "mandates",
             "community",
             f"These mandates had already ended when they were loaded: {', '.join(slugs)}.",
-            "The groups can work as usual. One button on the page “Secretariat” extends them all.",
+            "The groups can work as usual. "
+            "You can extend all of these mandates at once from the secretariat to-do list.",
         )
 
 
@@ -250,6 +260,7 @@ def _find_lost_keys(tx: Transaction, seals: Seals) -> Iterator[Problem]:
             yield Problem(
                 "key-lost",
                 Key.VOTE.of(vote.id),
-                f"The key of sealed vote {vote.id} is missing. Nobody can vote, and it will be cancelled.",
+                f"The key for encrypted vote {vote.id} is missing. "
+                "Nobody can vote, and the vote will be cancelled.",
                 f"Put the key back into PLENARY_KEYS before {vote.closes_at:%Y-%m-%d %H:%M} UTC.",
             )

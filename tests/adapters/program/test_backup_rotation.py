@@ -63,5 +63,5 @@ def test_the_command_deletes_old_backups_only_after_a_new_one(
     result = CliRunner().invoke(cli.build(Program()), ["backup", "--rotate", str(folder)])
     assert "Old backups deleted: 8." in result.output
     assert read_back(max(folder.iterdir())).rows
-    with pytest.raises(BackupRefused, match="cannot be used as a folder"):
+    with pytest.raises(BackupRefused, match="cannot be used as a backup folder"):
         Program().rotate_backups(max(folder.iterdir()), print)

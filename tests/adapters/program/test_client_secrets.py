@@ -64,7 +64,7 @@ def test_secretariat_and_doctor_warn_from_a_month_before_until_the_secret_is_ren
 @pytest.mark.parametrize("setting", DATES)
 @pytest.mark.parametrize("day", ["12/31/2028", "2028", "2028-02-30", "0001-01-01"])
 def test_a_date_that_is_none_is_refused_with_an_example(setting: str, day: str) -> None:
-    with pytest.raises(SettingsErrors, match=f"{setting}: write .* 2028-12-31"):
+    with pytest.raises(SettingsErrors, match=f"{setting}: use .* 2028-12-31"):
         read_settings({**TEAMS, setting: day})
 
 

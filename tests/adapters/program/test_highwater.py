@@ -84,8 +84,8 @@ def test_an_older_copy_goes_on_beyond_what_was_given_and_only_once(
     assert bot.drafts() == lost + SKIPPED_NUMBERS + 1
     assert bot.drafts() == lost + SKIPPED_NUMBERS + 2
 
-    assert [m.partition(", of")[0] for m in caplog.messages] == [
-        "An older copy of the database was put in place"
+    assert [m.partition(" from ")[0] for m in caplog.messages] == [
+        "The database was replaced with an older copy"
     ]
     assert bot.epoch() == 2
     assert bot.problems() == ["copy"]
@@ -160,7 +160,7 @@ def test_without_marks_it_starts_and_says_what_cannot_be_told(
     assert bot.problems() == ["numbers"]
     assert bot.drafts() == 3
 
-    assert [f"{bot.keys}" in m and "numbers may be given twice" in m for m in caplog.messages] == [True, True]
+    assert [f"{bot.keys}" in m and "may reuse numbers" in m for m in caplog.messages] == [True, True]
     assert bot.problems() == []
 
 

@@ -74,7 +74,7 @@ def test_mail_needs_a_server_a_sender_and_where_its_links_lead() -> None:
         (problem,) = problems({name: value for name, value in MAIL.items() if name != left_out})
         assert problem.startswith(said)
     wrong = problems({**MAIL, "PLENARY_SMTP_URL": MAIL["PLENARY_SMTP_URL"].replace("smtps", "smtp")})
-    assert "in the clear" in wrong[0]
+    assert "unencrypted" in wrong[0]
     assert_no_canary("\n".join([*wrong, repr(read_settings(MAIL)), repr(server)]).encode())
 
 
@@ -173,13 +173,13 @@ def test_a_file_is_read_as_editors_save_it(tmp_path: Path, content: str, encodin
     [
         (
             "data = 'x'\nurl = “https://secret”".encode(),
-            "line 2: curly quotation marks or no-break spaces; write",
+            "line 2: found curly quotation marks or no-break spaces; use",
         ),
-        ('url = "https://secret”\n'.encode(), "line 1: curly quotation marks"),
-        ('url = "https://secret”'.encode(), "line 1: curly quotation marks"),
+        ('url = "https://secret”\n'.encode(), "line 1: found curly quotation marks"),
+        ('url = "https://secret”'.encode(), "line 1: found curly quotation marks"),
         ('data = "x"\nkeys = "Zoë secret"'.encode("cp1252"), "line 2: not UTF-8; save the file as UTF-8"),
-        ("data\u00a0= 'secret'".encode(), "line 1: curly quotation marks or no-break spaces"),
-        (b"PLENARY_DATA=x\nsecret\n", "line 2: write NAME=value, as on the lines before"),
+        ("data\u00a0= 'secret'".encode(), "line 1: found curly quotation marks or no-break spaces"),
+        (b"PLENARY_DATA=x\nsecret\n", "line 2: use NAME=value, as on the previous lines"),
         (b"PLENARY_DTA=x\n", "PLENARY_DTA: there is no such setting"),
     ],
 )
@@ -275,5 +275,5 @@ def test_files_are_stored_only_with_a_quota() -> None:
 
 @pytest.mark.parametrize("text", ["-1", "2 GB", "1.5", "true"])
 def test_a_quota_is_a_number_of_megabytes(text: str) -> None:
-    with pytest.raises(SettingsErrors, match="PLENARY_FILE_QUOTA: write a number of megabytes"):
+    with pytest.raises(SettingsErrors, match="PLENARY_FILE_QUOTA: use a number of megabytes"):
         read_settings({"PLENARY_FILE_QUOTA": text})

@@ -49,7 +49,7 @@ def test_with_options_it_writes_the_file_makes_the_database_and_ends_green(
     assert code == 0, said
     # From 2027 on, a note about the built-in community's mandates follows.
     assert "All is well." in said or "Everything works.\nThese mandates had already ended" in said
-    assert "I wrote plenary.toml. Start Plenary with: plenary serve\n" in said
+    assert "Wrote plenary.toml. Start Plenary with: plenary serve\n" in said
     assert "https://plenary.example.org/sign-in?code=" in said
     file = tmp_path / "plenary.toml"
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
@@ -74,8 +74,8 @@ def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_not
 
     assert code == 2
     for line in (
-        "--community: is missing, and --yes takes logistics.",
-        "--url: write the whole URL that members use",
+        "--community: is missing (--yes uses logistics).",
+        "--url: use the full URL that members open",
         "--slack-bot-token: is missing.",
         "--teams-password: is missing.",
     ):
@@ -98,9 +98,9 @@ def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path
         operator.answers("Name of your community", "ours.yaml")
         assert "cannot be read" in operator.sees("Name of your community")
         operator.answers("Name of your community", "steering")
-        operator.answers("Where do you talk", "phone")
-        assert "Write one of these" in operator.sees("Where do you talk")
-        operator.answers("Where do you talk", "Mail")
+        operator.answers("Which do you use", "phone")
+        assert "Enter one of" in operator.sees("Which do you use")
+        operator.answers("Which do you use", "Mail")
         operator.answers("Public https URL", "")
         operator.answers("of the secretary:", "Sol")
         assert "'Sol' is not an email address" in operator.sees("of the secretary:")
@@ -162,7 +162,7 @@ def test_a_file_that_is_there_is_shown_without_secrets_and_kept_unless_told_othe
     code, said = run_setup(forker, tmp_path, SECRETARY)
 
     assert (code, file.read_text()) == (2, before)
-    assert "--yes overwrites it" in said
+    assert "use --yes to overwrite it" in said
 
 
 def test_without_a_database_it_keeps_the_earlier_settings(forker: Forker, tmp_path: Path) -> None:
@@ -174,7 +174,7 @@ def test_without_a_database_it_keeps_the_earlier_settings(forker: Forker, tmp_pa
     )
 
     assert code == 2, said
-    assert "I wrote" not in said
+    assert "Wrote" not in said
     assert file.read_text() == 'url = "https://a.org"\n'
 
 
@@ -189,8 +189,8 @@ def test_it_says_what_is_wrong_with_credentials_and_what_to_do(
 
     assert ended == code, said
     assert ("Check SLACK_BOT_TOKEN." in said) == (code == 1)
-    assert ("if you are the secretary sol@example.org: /wg start " in said) == (code == 0)
-    assert ("“plenary start-code” prints" in said) == (code == 1)
+    assert ("if you are sol@example.org, the secretary: /wg start " in said) == (code == 0)
+    assert ("run “plenary start-code”" in said) == (code == 1)
     (workspace,) = settings(tmp_path)["slack"]
     assert workspace["bot_token"] == token
     with_both = read_settings({**given, "PLENARY_SETTINGS": str(tmp_path / "plenary.toml")})
@@ -211,8 +211,8 @@ def test_it_tries_each_secret_as_it_is_pasted_and_asks_again(tmp_path: Path, clo
             operator.answers("Public https URL, if", url)
             manifest = json.loads(unquote(find_in(operator.sees("Bot token"), r"manifest_json=(\S+)")))
             for wrong, why in (
-                ("xapp-1", "begins with xoxb-"),
-                ("xoxb-2", "Slack does not take this token (invalid_auth)"),
+                ("xapp-1", "starts with xoxb-"),
+                ("xoxb-2", "Slack rejected this token (invalid_auth)"),
                 ("xoxb-few", "Neighbours, but these permissions are missing: app_mentions:read, chat:write"),
             ):
                 operator.answers("Bot token", wrong)
@@ -224,7 +224,7 @@ def test_it_tries_each_secret_as_it_is_pasted_and_asks_again(tmp_path: Path, clo
             operator.answers("Microsoft App ID", teams.app.id)
             operator.answers("App Tenant ID", teams.tenant.upper())
             operator.answers("Client secret (", "wrong")
-            assert "✗ Microsoft gives the bot no token" in operator.sees("Microsoft App ID")
+            assert "✗ Could not get a token from Microsoft" in operator.sees("Microsoft App ID")
             operator.answers("Microsoft App ID", "")
             operator.answers("App Tenant ID", "")
             operator.answers("Client secret (", teams.app.password)
@@ -232,7 +232,7 @@ def test_it_tries_each_secret_as_it_is_pasted_and_asks_again(tmp_path: Path, clo
             assert operator.ends() == 0, operator.transcript
 
     assert manifest["settings"]["interactivity"]["request_url"] == f"{url}/slack/events"
-    assert "I wrote community.yaml, plenary-teams.zip and plenary.toml." in operator.transcript
+    assert "Wrote community.yaml, plenary-teams.zip and plenary.toml." in operator.transcript
     assert "Or type this in your chat with Plenary in Teams" in operator.transcript
     written = settings(tmp_path)
     assert (written["slack"][0]["bot_token"], written["teams"][0]["tenant"]) == ("xoxb-1", teams.tenant)
@@ -252,7 +252,7 @@ def test_it_overwrites_a_community_file_only_if_told_to_and_tries_the_mail_serve
         operator.answers("How often", "not")
         operator.answers("Time zone", "Atlantis")
         operator.answers("Time zone", "nairobi")
-        operator.answers("Where do you talk", "only mail")
+        operator.answers("Which do you use", "only mail")
         operator.answers("Public https URL", "")
         operator.answers("Mail server (", f"smtp://127.0.0.1:{closed_port}")
         operator.answers("Sender", "bot@example.org")
@@ -317,7 +317,7 @@ def test_a_script_describes_a_club_whose_server_speaks_plainly_and_whose_calenda
         return forker.run(command, tmp_path, environment(tmp_path), tmp_path / "log")[1]
 
     club = ("--name=Riverside Makers", "--rhythm=monthly", "--day=last Friday", "--hour=7pm", "--zone=Dublin")
-    assert "leave out --community" in run_setup(forker, tmp_path, *club, "--community=steering")[1]
+    assert "cannot be used with --community" in run_setup(forker, tmp_path, *club, "--community=steering")[1]
     ended, said = run_setup(forker, tmp_path, SECRETARY, *club, "--yes")
     assert ended == 0, said
     assert re.search(r"Your first meeting is on Friday .* at 19:00", said)
@@ -327,11 +327,11 @@ def test_a_script_describes_a_club_whose_server_speaks_plainly_and_whose_calenda
         operator.process.send_signal(signal.SIGINT)
         assert operator.ends() == 0
     assert operator.transcript.startswith("Plenary is running for Riverside Makers")
-    assert "Not set up: Slack, Teams, mail.\nNext: sign in at http" in operator.transcript
+    assert "Not set up: Slack, Teams, email.\nNext: sign in at http" in operator.transcript
     assert "{" not in operator.transcript
 
     file = tmp_path / "community.yaml"
     file.write_text(file.read_text("utf-8").replace("19:00", "20:00"), "utf-8")
-    assert run_community("check").count("moves to Friday") == 2
+    assert run_community("check").count("rescheduled to Friday") == 2
     run_community("load")
     assert "would change nothing" in run_community("check")

@@ -70,9 +70,9 @@ def test_the_day_and_the_hour_are_read_as_people_type_them(
 @pytest.mark.parametrize(
     ("options", "problem"),
     [
-        *(({"day": day}, "--day: Write") for day in ("Tuesday", "fifth Monday", "15th", "first Monday 7pm")),
-        *(({"hour": hour}, "--hour: Write") for hour in ("7", "25:00", "24:00", "7pm CET", "evening", "")),
-        ({"rhythm": None, "hour": "7pm"}, "--rhythm: a day or an hour needs"),
+        *(({"day": day}, "--day: Enter") for day in ("Tuesday", "fifth Monday", "15th", "first Monday 7pm")),
+        *(({"hour": hour}, "--hour: Enter") for hour in ("7", "25:00", "24:00", "7pm CET", "evening", "")),
+        ({"rhythm": None, "hour": "7pm"}, "--rhythm: is required with --day or --hour"),
         ({"name": None}, "--name: is missing"),
     ],
 )
