@@ -6,7 +6,7 @@ under “noun” and “noun verb”.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -159,6 +159,16 @@ def list_usable(ctx: Context, first: Route) -> list[Route]:
     has_right = can_be_allowed(ctx.actor, first.right) if first.right else command.is_open_to(ctx.actor)
     own = [first] if has_right and command.is_offered(ctx.tx) else []
     return own + list_usable(ctx, first.otherwise) if first.otherwise else own
+
+
+def list_things(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tuple[str, str]]:
+    """A command with an optional first parameter has its own default, such as the next meeting."""
+    if route.things:
+        return route.things(ctx)
+    first = next(iter(ctx.command.params), None)
+    if first is None or first.options is None or (first.optional and not is_named):
+        return ()
+    return first.options(ctx) if ctx.command.is_open_to(ctx.actor) else ()
 
 
 def write_line(noun: str, verb: Verb, route: Route, group: str, l10n: Localizer) -> str:

@@ -10,6 +10,7 @@ from bot.domain.expecting import expect
 from bot.home.grammar import NOUNS, Route, Verb, write_line
 from bot.views import Text, Typed
 from tests import command_reference
+from tests.crowd.screens import read_view
 from tests.rigs.office import WORDS, Office, as_card
 from tests.typed.slash import CHANNEL, slash
 
@@ -271,8 +272,8 @@ def test_the_help_begins_with_the_main_commands(team: Office, name: str, vote: s
 
 
 def test_a_nouns_help_has_only_the_verbs_that_the_reader_may_use(team: Office) -> None:
-    assert "vote close" in str(slash(team, "Lea", "vote help").reply.view)
-    assert "vote close" not in str(slash(team, "Mia", "vote help").reply.view)
+    assert "close" in read_view(slash(team, "Lea", "vote help").reply.view)
+    assert "close" not in read_view(slash(team, "Mia", "vote help").reply.view)
 
 
 def test_the_reference_is_up_to_date() -> None:

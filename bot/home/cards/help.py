@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.commands.context import Context
-from bot.commands.params import find_example_group, list_own_groups, shorten_name
+from bot.commands.params import list_own_groups, shorten_name
 from bot.domain.groups.groups import can_be_joined
 from bot.domain.policy import Action
-from bot.facts.groups import list_postable_groups
-from bot.home.grammar import NOUNS, Verb, list_usable, write_line
+from bot.domain.profiles import BallotForm
+from bot.facts.to_do import list_waiting_votes
+from bot.home.examples import can_post, find_example
+from bot.home.grammar import NOUNS, Verb, list_usable
 from bot.phrases import gettext_noop
 from bot.views import Card, Text, Typed
+from bot.votes.cards.ballots import write_example_ballot
 from bot.votes.new_votes import may_start
 from bot.votes.reading.polls import SETTINGS
 
@@ -19,7 +22,6 @@ SHORT_FORMS = {
     "group": gettext_noop("join {group}"),
     "update": gettext_noop("update The course is confirmed"),
     "poll": gettext_noop("poll Lunch? Pizza, Curry"),
-    "vote": gettext_noop("vote 12 yes"),
 }
 """What people do most often with a noun. It needs no verb."""
 
@@ -41,14 +43,17 @@ def render_main_commands(ctx: Context) -> Iterator[Text]:
 
 
 def render_noun_help(ctx: Context, noun: str) -> Card:
-    """An example for each verb that the reader may use."""
+    """An example for each verb that works for the reader now. Their other verbs are only named."""
     l10n = ctx.l10n
-    own = list_postable_groups(ctx.tx, ctx.member)
-    group = shorten_name(own[0].entry if own else find_example_group(ctx.tx.community), ctx.language)
     lines = [*_render_short_form(ctx, noun)]
+    later = []
     for verb, first in NOUNS[noun].items():
-        if routes := list_usable(ctx, first):
-            lines.append(l10n.paragraph(Typed(write_line(noun, verb, routes[0], group, l10n))))
+        if example := find_example(ctx, noun, verb):
+            lines.append(l10n.paragraph(Typed(example)))
+        elif list_usable(ctx, first):
+            later.append(l10n.name("noun verb", verb))
+    if later:
+        lines.append(ctx.muted("Not available right now: {verbs}", verbs=", ".join(later)))
     if noun == "poll":
         anonymous, several, limit = (l10n.name("poll setting", name) for name in SETTINGS)
         lines.append(
@@ -60,10 +65,14 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
 
 
 def _render_short_form(ctx: Context, noun: str) -> list[Text]:
+    if noun == "vote":
+        waiting = list_waiting_votes(ctx.tx, ctx.member)
+        asked = [vote for vote in waiting if vote.rule.kind.ballot_form is not BallotForm.NOTHING]
+        return [ctx.l10n.paragraph(Typed(write_example_ballot(vote, ctx.l10n))) for vote in asked[:1]]
     own = list_own_groups(ctx)
     joinable = (group for group in ctx.tx.groups.all() if can_be_joined(group) and group.id not in own)
     group = next((shorten_name(one.entry, ctx.language) for one in joinable), "")
-    if noun not in SHORT_FORMS or (noun == "group" and not group):
+    if noun not in SHORT_FORMS or (noun == "group" and not group) or (noun == "update" and not can_post(ctx)):
         return []
     if noun != "poll" and not ctx.is_allowed(Action.TAKE_PART):
         return []

@@ -25,6 +25,7 @@ from bot.facts.to_do import list_waiting_votes
 from bot.facts.usage import uses_outputs
 from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
+from bot.home.examples import has_subject
 from bot.home.grammar import NOUNS
 from bot.home.listed_commands import is_in_use, is_listed, list_params
 from bot.phrases import Localizer, gettext_noop
@@ -107,7 +108,7 @@ def _show_role(ctx: Context) -> Reply | None:
         return None
     if ctx.is_allowed(Action.ADMINISTER):
         see = ctx.button("See what is missing", "desk")
-        return ctx.done("You run the secretariat", *_advise_secretariat(ctx.l10n), see, everything)
+        return ctx.done("You run the secretariat", *_advise_secretariat(ctx), see, everything)
     if group := next((g for g in list_postable_groups(ctx.tx, ctx.member) if g.id in ctx.actor.leads), None):
         title = ctx.l10n.words("You lead {group}", group=group)
         write = ctx.button("Write an update", "update", group.slug)
@@ -175,14 +176,17 @@ def _advise_lead(ctx: Context, group: str) -> list[Text]:
     return advice
 
 
-def _advise_secretariat(l10n: Localizer) -> list[Text]:
-    return [
+def _advise_secretariat(ctx: Context) -> list[Text]:
+    l10n = ctx.l10n
+    advice = [
         l10n.text("See what is missing: {command}", command=to_type("desk")),
         l10n.text("Remind those concerned: {command}", command=to_type("nudge")),
         l10n.text("Invite a person: {command}", command=to_type("invite")),
         l10n.text("See the next meeting: {command}", command=to_type("meetings")),
-        l10n.text("Make a result final: {command}", command=to_type("certify")),
     ]
+    if has_subject(ctx, "certify"):
+        advice.append(l10n.text("Make a result final: {command}", command=to_type("certify")))
+    return advice
 
 
 SUBJECTS = {

@@ -5,7 +5,6 @@ Such a line never changes anything at once. It shows something, opens a form, or
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.commands.command import Takes
@@ -15,7 +14,7 @@ from bot.domain.policy import Action
 from bot.domain.spelling import fold_text, read_number
 from bot.domain.typed_words import split_texts
 from bot.home.cards.help import render_noun_help
-from bot.home.grammar import NOUNS, Route, Verb, list_usable
+from bot.home.grammar import NOUNS, Route, Verb, list_things, list_usable
 from bot.reading import wishes
 from bot.reading.forms import FLAG
 from bot.reading.intents import Intent, Understood
@@ -125,7 +124,7 @@ def _list_fitting(route: Route, rest: Args, ctx: Context) -> list[str]:
     """The things with this number or with these words in their name. Without any, all that can be used."""
     command = ctx.commands[route.command]
     trial = replace(ctx, command=command)
-    things = _list_things(route, trial, is_named=bool(rest.tokens))
+    things = list_things(route, trial, is_named=bool(rest.tokens))
     if rest.tokens and (number := read_number(rest.tokens[0])):
         return [value for value, _ in things if value == str(number)]
     if "?" in rest.source and not rest.is_quoted(0):  # “vote end the lease?” may be a new question
@@ -135,16 +134,6 @@ def _list_fitting(route: Route, rest: Args, ctx: Context) -> list[str]:
     if len(named) < 2:
         return named
     return [value for value in named if not predict_refusal(trial, {command.params[0].name: value})]
-
-
-def _list_things(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tuple[str, str]]:
-    """A command with an optional first parameter has its own default, such as the next meeting."""
-    if route.things:
-        return route.things(ctx)
-    first = next(iter(ctx.command.params), None)
-    if first is None or first.options is None or (first.optional and not is_named):
-        return ()
-    return first.options(ctx) if ctx.command.is_open_to(ctx.actor) else ()
 
 
 def _run(route: Route, pair: Pair, words: str, line: Line) -> Intent | None:
