@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from starlette.requests import Request as HttpRequest
@@ -16,10 +16,12 @@ from adapters.web.downloads import attach_file
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
+from bot.domain.votes.votes import Vote
 from bot.facts.own_data import collect_own_data, list_kept_files
 from bot.facts.people import name_organisation
 from bot.files.cards import render_file_links
 from bot.people.cards import own_data as cards
+from bot.people.cards.own_entries import describe_entry
 from bot.people.leaving import offer_forgetting
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
@@ -50,16 +52,18 @@ def routes(site: Site) -> list[Route]:
 def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Content:
     member = expect(visit.member)
     l10n = visit.l10n
-    is_simple = tx.community.is_of_people and not is_file
+    stored = collect_own_data(tx, member)
+    votes = _read_votes(tx, [row for rows in stored.values() for row in rows])
+    describe = _describe_row if is_file else partial(describe_entry, votes=votes, l10n=l10n)
     return {
         "sections": [
             {
                 "title": cards.name_kind(kept, l10n),
                 "why": cards.explain_kind(kept, l10n),
                 "until": plain(cards.describe_period(tx, kept, l10n)),
-                "table": _render_table(tx, [*map(_simplify_row, rows)] if is_simple else rows, visit),
+                "table": _render_table(tx, rows, describe, visit),
             }
-            for kept, rows in collect_own_data(tx, member).items()
+            for kept, rows in stored.items()
         ],
         "files": render_file_links(list_kept_files(tx, member.id), l10n, visit.url if is_file else HERE),
         "exports": (cards.render_exports(tx, member, l10n),),
@@ -67,13 +71,20 @@ def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Cont
     }
 
 
-def _render_table(tx: Transaction, rows: Sequence[StoredRow], visit: Visit) -> Table:
+def _read_votes(tx: Transaction, rows: Sequence[StoredRow]) -> dict[int, Vote]:
+    numbers = {row.values.get("vote_id") for row in rows if row.values.get("choice")}
+    return {number: vote for number in numbers if number and (vote := tx.votes.get(number))}
+
+
+def _render_table(
+    tx: Transaction, rows: Sequence[StoredRow], describe: Callable[[StoredRow], str], visit: Visit
+) -> Table:
     l10n = visit.l10n
     dated_rows = sorted(
         ((_find_time(row), row) for row in rows), key=lambda pair: (pair[0] is None, pair[0]), reverse=True
     )
     lines = tuple(
-        ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (_describe_row(row),))
+        ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (describe(row),))
         for at, row in dated_rows
     )
     return Table((l10n.words("When"), l10n.words("Where"), l10n.words("What")), lines, l10n.language)
@@ -97,12 +108,6 @@ def _name_place(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
     if meeting := tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None:
         places.append(l10n.title(meeting))
     return (", ".join(places) or "–",)
-
-
-def _simplify_row(row: StoredRow) -> StoredRow:
-    """A person's entry without the codes that only tell organisations apart. The downloads have them."""
-    values = {name: value for name, value in row.values.items() if name not in ("payload", "rank", "rule")}
-    return replace(row, table="membership" if row.table == "delegations" else row.table, values=values)
 
 
 def _describe_row(row: StoredRow) -> str:

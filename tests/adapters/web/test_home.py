@@ -7,7 +7,9 @@ from pathlib import Path
 
 from adapters.mail.render import Writer
 from bot.facts.prompts import replan_prompts
+from bot.people.cards.own_entries import LABELS
 from bot.ports import Transaction
+from store.schema.inventory import HOLDINGS
 from tests.adapters.web.rig import Browser, Website, website
 from tests.adapters.web.story import CAST
 from tests.rigs.finding import find_in
@@ -129,6 +131,22 @@ def test_members_see_what_is_kept_about_them_and_can_have_it_erased(site: Websit
         assert "</" not in shown
 
     assert "Stays, without the name" in ana.press(page, "Forget me").text
+
+
+def test_the_page_of_own_data_has_plain_words_and_the_download_every_column(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    page = ana.get("/my-data").text
+    saved = ana.get("/my-data.html").text
+
+    for words in ("Your profile · Ana Reyes · English", "Account · Slack", "Your vote · No"):
+        assert words in page
+    for column in ("folded: ", "hours_start: ", "payload: ", "unit: ", "tenant: "):
+        assert column in saved
+        assert column not in page
+
+
+def test_every_table_with_personal_data_has_a_label() -> None:
+    assert LABELS.keys() == {table for table, holding in HOLDINGS.items() if holding.kept}
 
 
 def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:

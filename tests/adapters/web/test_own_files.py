@@ -34,7 +34,8 @@ def test_all_own_files_are_listed_and_the_kept_ones_have_links(site: Website) ->
     page, saved, data = (ana.get(f"/my-data{ending}") for ending in ("", ".html", ".json"))
 
     for shown in (page, saved, data):
-        assert all(name in shown.html for name in ("tents.png", "drone.mp4", "pasted.png", picture.sha256))
+        assert all(name in shown.html for name in ("tents.png", "drone.mp4", "pasted.png"))
+        assert (picture.sha256 in shown.html) is (shown is not page)
         assert not any(hidden in shown.html for hidden in (picture.secret, "opensesame", "other.pdf"))
     url = f"http://127.0.0.1{picture.path}"
     assert [link["href"] for link in page.elements.of("a") if "/files/" in link["href"]] == [picture.path]
