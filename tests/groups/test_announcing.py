@@ -85,6 +85,16 @@ def test_edit_changes_the_audience_and_shows_the_preview_again(club: ChatClub) -
     assert club.submits("Sam", form, group="woodwork").view.title == "Send this to the 3 people in Woodwork?"
 
 
+def test_editing_an_announcement_does_not_call_it_an_update(club: ChatClub) -> None:
+    club.confirms("Sam", f"announce {NEWS}")
+    form = as_form(club.chats_form("Sam", "edit 1"))
+
+    receipt = club.submits("Sam", form, text="The workshop is closed today").view
+
+    words = (form.title, form.submit, *(field.label for field in form.inputs), receipt.title)
+    assert [one for one in words if "announcement" not in one.lower()] == []
+
+
 def test_editing_and_withdrawing_reach_every_copy(club: ChatClub) -> None:
     club.chats("Lee", "timezone America/Lima")
     club.confirms("Sam", f"announce {NEWS}")
@@ -137,7 +147,7 @@ def test_a_former_secretary_still_edits_what_she_announced_to_the_group_that_she
     club.confirms("Jo", f"announce woodwork: {NEWS}")
     club.does("Sam", "office Jo as none")
 
-    assert "Update changed" in club.does("Jo", "edit 1 The workshop is closed today")
+    assert "Announcement changed" in club.does("Jo", "edit 1 The workshop is closed today")
 
 
 def test_it_is_nobodys_news(club: ChatClub) -> None:

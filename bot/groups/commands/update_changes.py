@@ -23,7 +23,7 @@ from bot.groups import publishing
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text
 from bot.groups.cards.updates import UpdateHidden
-from bot.groups.commands import reports
+from bot.groups.commands import announcing, reports
 from bot.groups.commands.announcement_corrections import offer_correction
 from bot.groups.commands.announcing import authorise_announcing
 from bot.groups.commands.new_update import (
@@ -123,8 +123,17 @@ def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if _has_report_form(update):
         return reports.open_report_form(ctx, ctx.tx.groups.get(update.group_id), values.get("text", ""))
     objective = (EDITED_OBJECTIVE,) if _list_objectives(ctx) else ()
-    params = (replace(OWN_UPDATE, key=True), TEXT, *objective)
-    return build_form(ctx, replace(ctx.command, params=params), values)
+    text = announcing.TEXT if update.is_announcement else TEXT
+    params = (replace(OWN_UPDATE, key=True), text, *objective)
+    form = build_form(ctx, replace(ctx.command, params=params), values)
+    if update.is_announcement:
+        return replace(form, title=ctx.l10n.words("Edit the announcement"), submit=_name_saving(ctx, update))
+    return form
+
+
+def _name_saving(ctx: Context, update: Update) -> str:
+    l10n = ctx.l10n
+    return l10n.words("Save the announcement") if update.is_announcement else l10n.words("Save the update")
 
 
 @router.command(
@@ -154,14 +163,18 @@ def edit_update(ctx: Context) -> Reply:
     if content.objective is None and not ctx.request.args.fields:
         content = replace(content, objective=before.objective)  # only a form can take the objective away
     ctx.propose(
-        ctx.l10n.words("Change your update?"),
+        ctx.l10n.words("Change your announcement?")
+        if before.is_announcement
+        else ctx.l10n.words("Change your update?"),
         ctx.muted("Before: {text}", text=cards.shorten_update(before, EXCERPT, ctx.l10n)),
         render_text(content.text, ctx.l10n),
-        yes=ctx.l10n.words("Save the update"),
+        yes=_name_saving(ctx, before),
     )
     edited = publishing.edit_update(ctx, before, content)
     return ctx.show(
-        ctx.l10n.words("Update changed"),
+        ctx.l10n.words("Announcement changed")
+        if before.is_announcement
+        else ctx.l10n.words("Update changed"),
         *cards.render_body(ctx.tx, edited, ctx.l10n, ctx.url),
         *offer_correction(ctx, edited),
         *offer_changes(ctx, edited),
