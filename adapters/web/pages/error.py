@@ -16,7 +16,7 @@ from starlette.responses import JSONResponse, Response
 from adapters.chat.asgi import Disconnected, Refused
 from adapters.formats.documents.workshop import NotReady, NotWritten
 from adapters.web import forms, session
-from adapters.web.site import Site
+from adapters.web.site import NotConfirmed, Site
 from adapters.web.stored_answers import DONE
 from adapters.web.visits import Visit, own_path
 from bot.phrases import gettext_noop
@@ -39,6 +39,7 @@ _FAILED_VIEWS = _FAILURES | {
 }
 """For pages that people only open. “Nothing changed” could sound as if an earlier step had failed."""
 _NOT_UNDERSTOOD = gettext_noop("I did not understand what your browser sent. Nothing changed.")
+_NOT_CONFIRMED = gettext_noop("You are not a confirmed member at the moment.")
 _NOT_READY = gettext_noop("This file is not ready yet. Load this page again in a minute.")
 _NOT_WRITTEN = gettext_noop("I could not write this file. Choose another format, or read it on its page.")
 Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
@@ -50,6 +51,8 @@ def make_handlers(site: Site) -> dict[Any, Handler]:
         match error:
             case Refused(status=403 | 404) if done and request.method == "GET":
                 return site.redirect(f"/chat?{urlencode({DONE: done})}")  # the button has removed its page
+            case NotConfirmed():
+                return await _refuse(site, request, error.status, error.reason, sentence=_NOT_CONFIRMED)
             case Refused():
                 return await _refuse(site, request, error.status, error.reason, error.wait)
             case HTTPException():

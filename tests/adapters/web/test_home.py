@@ -149,6 +149,16 @@ def test_every_table_with_personal_data_has_a_label() -> None:
     assert LABELS.keys() == {table for table, holding in HOLDINGS.items() if holding.kept}
 
 
+def test_a_former_member_learns_why_a_page_is_closed(site: Website) -> None:
+    ana = site.member("Ana Reyes")
+    site.run(lambda tx: tx.people.set(tx.people.find_by_name("Ana Reyes")[0].id, organisation_id=None))
+
+    page = ana.get("/people")
+
+    assert page.status == 403
+    assert "You are not a confirmed member" in page.text
+
+
 def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     page = site.visitor().get("/groups/training")
     assert "Have organisations train together" in page.text
