@@ -71,7 +71,7 @@ def show_profile(ctx: Context) -> Reply:
     if ctx.tx.community.is_of_people:
         belonging = () if own else belonging[:1]
     pairs: tuple[tuple[str, Cell], ...] = (
-        (ctx.l10n.words("You"), Strong(member.name)),
+        (ctx.l10n.words("Name"), Strong(member.name)),
         *belonging,
         *list_seat_fields(ctx.tx, member, ctx.l10n),
         (ctx.l10n.words("Groups"), groups or "—"),

@@ -159,6 +159,10 @@ def test_a_former_member_learns_why_a_page_is_closed(site: Website) -> None:
     assert "You are not a confirmed member" in page.text
 
 
+def test_a_members_settings_label_their_name(site: Website) -> None:
+    assert "Name Ana Reyes" in site.member("Ana Reyes").says("me").text
+
+
 def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     page = site.visitor().get("/groups/training")
     assert "Have organisations train together" in page.text
