@@ -167,5 +167,5 @@ def test_beside_the_running_bot_an_operator_reads_which_prompts_are_to_come(stag
 
     said = stage.server.cli("report", "--weeks", "104")
 
-    assert re.search(rf"UTC\)  {lead.name}  update \d+: update-due asks", said), said
+    assert re.search(rf"UTC\)  {lead.name}  update \d+: update-due, sent", said), said
     assert '"rule":"registration-due"' in stage.server.cli("report", "--weeks", "104", "--json")
