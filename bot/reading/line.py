@@ -27,6 +27,8 @@ _NUMBER_SIGN = re.compile(
     r"(?:\bn(?:r?o|[úu]m)\.|(?:(?<=\bvote )|(?<=\bfor )|(?<=\bon ))no|\bn\.?[°º]|#)\s*$", re.IGNORECASE
 )
 """“vote no 12” can mean the number or a no, so that the answer asks."""
+_LONGEST_SHORT_LINE = 3
+"""In words."""
 _MOST_NAMES = 4
 """Most words in a person's name, and most names to look up for one line."""
 
@@ -69,6 +71,21 @@ class Line:
         request = self.ctx.request
         is_message = request.written is not None or request.unasked
         return request.is_addressed or not (request.conversation.personal or is_message)
+
+    @cached_property
+    def looks_like_command(self) -> bool:
+        """Whether it follows `/wg`, and is short or begins as commands do: “task add Buy glue”."""
+        if not (self.is_addressed and self.words):
+            return False
+        size = len(self.text.split())
+        if size <= _LONGEST_SHORT_LINE:
+            return size == 1 or not self.text.rstrip().endswith("?")  # “contact for Training?” is a question
+        is_opening = self.plain[0] is None or self.opens_sentence(self.texts[0])
+        return self.text[:1].islower() and not (is_opening or self.is_question)
+
+    def opens_sentence(self, word: str) -> bool:
+        """Whether sentences begin with this word and commands do not: “we”, “the”, “when”."""
+        return word in self.vocabulary.words("small", "it", "personal", "asking", "negating", "acknowledging")
 
     def has(self, *kinds: str) -> bool:
         """Whether it has a word of these classes of the vocabulary."""

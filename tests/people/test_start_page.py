@@ -24,7 +24,7 @@ def test_the_first_words_of_somebody_new_are_answered_with_the_start_and_later_o
     office: Office,
 ) -> None:
     assert "Which organisation do you work for?" in office.says("newcomer", "xyzzy")
-    assert "I do not know “" in office.says("newcomer", "xyzzy")
+    assert "I do not know the command “xyzzy”" in office.says("newcomer", "xyzzy")
 
 
 def test_somebody_new_can_enter_a_code_or_choose_another_language(office: Office) -> None:

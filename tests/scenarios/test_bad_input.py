@@ -25,7 +25,7 @@ def test_an_unknown_command_is_answered_with_the_help(stage: Town, platform: str
 
     answer = person.says("blorp zzqx")
 
-    assert "I do not know “blorp”" in answer
+    assert "I do not know the command “blorp zzqx”" in answer
     assert "Help" in person.offered()
     assert "groups" in person.presses("Help", "blorp")
 
@@ -120,9 +120,9 @@ NONSENSE = {
     "attend 99 in": "I cannot find a coming meeting 99",
     "link AAAAA-AAAAA": "This code does not work: it is unknown, used or too old",
     "update training: {long}": "Too long: 10000 characters of 3000",
-    "{long}": "I do not know “xxxx",
+    "{long}": "I do not know the command “xxxx",
     "🎉": "I am here if you need me",
-    "\u202egniniart nioj": "I do not know “",
+    "\u202egniniart nioj": "I do not know the command “",
     "“”": "thing to do",
 }
 

@@ -7,6 +7,7 @@ from itertools import product
 import pytest
 
 from bot.domain.expecting import expect
+from bot.home.aliases import Alias
 from bot.home.grammar import NOUNS, Route, Verb, write_line
 from bot.views import Text, Typed
 from tests import command_reference
@@ -38,7 +39,8 @@ def test_every_noun_takes_every_verb_in_both_orders(
         for words in product(l10n.names("noun", noun)[:2], l10n.names("noun verb", verb)):
             for line in (" ".join(words), " ".join(reversed(words))):
                 typed = slash(team, name, line)
-                if typed.has_acted or typed.command not in list_expected(noun, verb):
+                is_alias = line in l10n.names("alias", Alias.UNDO_VOTE)  # it lists the sender's ballots
+                if typed.has_acted or not (is_alias or typed.command in list_expected(noun, verb)):
                     wrong.append(f"{line}: {typed.command}")
 
     assert wrong == []

@@ -44,6 +44,8 @@ _SURE = 0.45
 """The least probability of a guess that is answered at once, or that offers to end something."""
 _CERTAIN = 0.7
 """The least probability of a guess that is proposed."""
+TRUSTED = 0.85
+"""The least probability of any guess for a line that looks like a command. Nine in ten must be right."""
 _MOST_GUESSES = 3
 _MOST_OTHERS = 2
 _LONGEST_WISH = 6
@@ -136,6 +138,20 @@ class Guess:
     @property
     def certain(self) -> str:
         return self._find_first(_CERTAIN)
+
+    @property
+    def is_withheld(self) -> bool:
+        """Whether the line looks like a command, and the guess is not good enough for that."""
+        line = self._line
+        if not line.looks_like_command:
+            return False
+        # Unknown words can score highly by their letters alone: “leaderboard” is not about leads.
+        return not (self._find_first(TRUSTED) and any(map(line.vocabulary.is_word, line.texts)))
+
+    @property
+    def has_offer(self) -> bool:
+        """Whether the reader can use the best guess."""
+        return bool(self._choose_offers(self.certain))
 
     @property
     def _odd_words(self) -> list[str]:
@@ -309,7 +325,8 @@ class Guess:
 
     def offer_commands(self) -> tuple[Button, ...]:
         """The buttons for what a text may ask for instead."""
-        offers = self._choose_offers(self.sure) if self.asks_for_command else ()
+        is_shown = self.asks_for_command and not self.is_withheld
+        offers = self._choose_offers(self.sure) if is_shown else ()
         return self._build_buttons(offers)[:_MOST_OTHERS]
 
     def offer_instead_of(self, command: Command) -> tuple[Button, ...]:
@@ -349,6 +366,8 @@ class Guess:
 
     def _list_offers(self, least: float) -> list[Offer]:
         """If the reader cannot use the offers of a likely intention, the others become more likely."""
+        if self._line.looks_like_command:
+            return [] if self.is_withheld else self._choose_offers(self.certain)
         chosen = {name: self._choose_offers(name) for name in self._chances}
         barred = (name for name in chosen if list_offers(name, self._ctx.commands) and not chosen[name])
         left = 1 - sum(self._chances[name] for name in barred)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.fitting import Attempt
+from bot.domain.policy import can_be_allowed
 from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
 from bot.meetings.reading import find_marked_note
@@ -21,6 +22,7 @@ from bot.service.parser.conversations import read_awaited_reply, read_in_convers
 from bot.service.parser.message import Message
 from bot.service.parser.sentences import SHORTEST_STATEMENT, keep_whole_text, read_sentence
 from bot.service.parser.short_answers import read_text_answer
+from bot.service.parser.unknown_commands import refuse_unknown_command
 
 _LONGEST_REQUEST = 9
 """In words. A longer line is the command's text, and not a request for something else."""
@@ -141,6 +143,10 @@ def _sounds_like_other_request(message: Message, match: Attempt) -> bool:
 
 
 def _read_as_other_request(message: Message, match: Attempt, literal: Intent) -> Understood:
+    if message.guess.is_withheld:
+        has_rights = all(can_be_allowed(message.ctx.actor, action) for action in match.command.actions)
+        is_usable = has_rights and match.command.is_offered(message.ctx.tx)
+        return replace(literal, is_certain=False) if is_usable else refuse_unknown_command(message)
     likelier = read_sentence(message, may_be_command=False)
     if isinstance(likelier, Reply):
         return likelier

@@ -5,6 +5,7 @@ Such a line never changes anything at once. It shows something, opens a form, or
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 from bot.commands.command import Takes
@@ -25,6 +26,7 @@ from bot.service.parser.pairs import Pair, count_naming_words, find_pair, find_v
 from bot.views import Style
 
 _LONGEST_QUOTE = 90
+_MENTION = re.compile(r"^(?:[a-z]+ )?<?@")
 
 
 def read_noun_and_verb(line: Line) -> Understood | None:
@@ -100,6 +102,8 @@ def _follow_route(pair: Pair, line: Line) -> Understood | None:
         is_short = len(pair.rest.tokens) < 2 and "?" not in pair.rest.source
         return _read_as_help(pair.noun) if is_short and (pair.is_noun_first or line.is_addressed) else None
     routes = list_usable(line.ctx, first) or [first]  # its refusal says who may
+    if pair.noun == "group" and pair.verb is Verb.NEW and _MENTION.search(pair.rest.source):
+        return None  # “group add @Ana” adds no group
     if pair.verb is Verb.NEW and not routes[0].things:
         return read_new_thing(line.ctx.commands[routes[0].command], pair.rest, line)
 

@@ -9,13 +9,14 @@ from functools import cache
 from bot.commands.command import Takes
 from bot.commands.registry import Registry
 from bot.domain.spelling import fold_text, read_number
+from bot.home.aliases import Alias
 from bot.home.grammar import NOUNS, Verb
 from bot.reading.commands import strip_courtesy
 from bot.reading.forms import FLAG
 from bot.reading.line import Line
-from bot.requests import Args
+from bot.requests import Args, split_command
 
-OTHER_VERBS = (Verb.LIST, Verb.SHOW, Verb.NEW, Verb.CLOSE)
+OTHER_VERBS = (Verb.LIST, Verb.SHOW, Verb.NEW, Verb.EDIT, Verb.CLOSE, Verb.DELETE)
 """The catalogues have more words for these, under “other verb”."""
 _TAKE_TEXT = ("update", "poll", "vote", "report")
 _LONGEST_NOUN = 3
@@ -64,11 +65,11 @@ def find_verb(word: str, registry: Registry) -> Verb | None:
 
 def _find_noun_first(words: Args, line: Line) -> Pair | None:
     registry = line.fitter.registry
-    noun, at = _find_noun(words, 0, registry)
+    noun, at = find_noun(words, 0, registry)
     if not noun or at == len(words.tokens) or words.tokens[at - 1].endswith(":") or words.is_quoted(at):
         return None
     word = words.tokens[at]
-    rest = _cut(words, at + 1)
+    rest = cut_words(words, at + 1)
     if read_number(word) and noun != "vote":  # “vote 3 list” is a ballot
         verb = find_verb(rest.source, registry) if rest.source != "?" else None
         return Pair(noun, verb, Args.from_text(word, words.source), is_noun_first=True) if verb else None
@@ -97,8 +98,8 @@ def _find_verb_first(words: Args, registry: Registry) -> Pair | None:
     if not words.tokens or words.is_quoted(0) or words.tokens[0].endswith(":"):
         return None
     verb = find_verb(words.tokens[0], registry)
-    noun, end = _find_noun(words, 1, registry)
-    return Pair(noun, verb, _cut(words, end), is_noun_first=False) if verb and noun else None
+    noun, end = find_noun(words, 1, registry)
+    return Pair(noun, verb, cut_words(words, end), is_noun_first=False) if verb and noun else None
 
 
 def _find_change_of_poll(words: Args, registry: Registry) -> Pair | None:
@@ -106,13 +107,13 @@ def _find_change_of_poll(words: Args, registry: Registry) -> Pair | None:
     if len(words.tokens) != 3 or not words.tokens[1].isalpha():
         return None
     verb = find_verb(words.tokens[0], registry)
-    noun, end = _find_noun(words, 2, registry)
+    noun, end = find_noun(words, 2, registry)
     if noun != "poll" or verb is None or verb not in (Verb.EDIT, Verb.DELETE):
         return None
-    return Pair(noun, verb, _cut(words, end), is_noun_first=False)
+    return Pair(noun, verb, cut_words(words, end), is_noun_first=False)
 
 
-def _find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:
+def find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:
     """The noun at `start` and the place after it; an empty noun if there is none."""
     nouns = collect_words("noun", tuple(NOUNS), registry)
     for end in range(start + 1, min(start + _LONGEST_NOUN, len(words.tokens)) + 1):
@@ -121,7 +122,17 @@ def _find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:
     return "", start
 
 
-def _cut(words: Args, start: int) -> Args:
+def is_own_word(words: Args, registry: Registry) -> bool:
+    """Whether the words begin with a command, a noun or an alias."""
+    if not words.tokens:
+        return False
+    command, _ = registry.resolve(*split_command(words.source))
+    is_alias = fold_text(words.tokens[0]) in collect_words("alias", tuple(Alias), registry)
+    return command is not None or is_alias or bool(find_noun(words, 0, registry)[0])
+
+
+def cut_words(words: Args, start: int) -> Args:
+    """The words from `start` on, without a colon before them."""
     rest = words.join(range(start, len(words.tokens)))
     return Args.from_text(rest.lstrip(": \u00a0\u202f"), words.source)
 

@@ -22,6 +22,7 @@ from bot.service.parser.alternatives import POSTING, may_be_secret_ballot, offer
 from bot.service.parser.conversations import offer_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message
 from bot.service.parser.short_answers import read_spoken_label, read_text_answer, read_thanks
+from bot.service.parser.unknown_commands import read_misspelt_command, refuse_unknown_command
 from bot.votes.reading import ballots
 from bot.votes.reading.replies import read_comment
 
@@ -50,6 +51,7 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> Understoo
         or read_comment(message.text, message.ctx)
         or read_under_update(message.text, message.ctx)
         or (_read_faulty_command(message) if may_be_command else None)
+        or (_refuse_doubtful_command(message) if may_be_command else None)
         or _guess(message)
     )
 
@@ -218,7 +220,26 @@ def _guess_ballot(message: Message) -> Understood | None:
     guess = message.guess
     if guess.numbers_are_dates:
         return None
-    return ballots.guess_vote(message.line, guess.certain, may_be_news=guess.may_be_news)
+    ballot = ballots.guess_vote(message.line, guess.certain, may_be_news=guess.may_be_news)
+    ends_with_number = message.text.rstrip()[-1:].isdecimal()  # “reopen 1” need not be about vote 1
+    is_doubtful = isinstance(ballot, Intent) and ends_with_number and not message.line.votes
+    return None if is_doubtful and guess.is_withheld else ballot
+
+
+def _refuse_doubtful_command(message: Message) -> Understood | None:
+    """After `/wg`, a wrong guess costs more trust than none. Returns None if the guess may be shown."""
+    guess = message.guess
+    if not message.line.looks_like_command:
+        return None
+    if meaning := read_spoken_label(message.line) or guess.find_unknown_name():
+        return meaning
+    if suggestion := read_misspelt_command(message):
+        return suggestion
+    if not guess.is_withheld:
+        explanation = explain_impossible(guess.certain, message.text, message.ctx)
+        if explanation or guess.has_offer:
+            return explanation
+    return refuse_unknown_command(message)
 
 
 def _guess(message: Message) -> Understood:

@@ -23,6 +23,7 @@ from bot.reading.forms import read_unknown_flag
 from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
 from bot.requests import Args
+from bot.service.parser.aliases import read_alias
 from bot.service.parser.alternatives import offer_to_post_or_search
 from bot.service.parser.command_lines import read_command_line
 from bot.service.parser.message import Message, prepare_message
@@ -30,6 +31,8 @@ from bot.service.parser.nouns_and_verbs import read_noun_and_verb
 from bot.service.parser.numbered_polls import read_numbered_poll
 from bot.service.parser.sentences import read_sentence
 from bot.service.parser.short_answers import read_courtesy, read_short_answer, read_text_answer
+from bot.service.parser.subcommands import read_subcommand
+from bot.service.parser.unknown_commands import refuse_forbidden_guess
 from bot.votes.reading.polls import preview_doubtful_poll, read_poll_line
 from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_reply
@@ -54,6 +57,8 @@ def _read_message(message: Message) -> Understood:
     if as_reply is None and (slash_command := _read_slash_command(message)):
         return slash_command
     meaning = as_reply or _read_special_line(message) or _read_ordinary_line(message)
+    if instead := read_subcommand(meaning, message) or refuse_forbidden_guess(meaning, message):
+        return instead
     if isinstance(meaning, Intent) and meaning.is_certain:
         if not _has_stray_question_mark(meaning, message.line):
             return meaning
@@ -65,7 +70,8 @@ def _read_slash_command(message: Message) -> Understood | None:
     """The grammar of docs/commands.md, where it goes beyond a command's own name and parameters."""
     line = message.line
     return (
-        read_numbered_poll(line)  # “poll extend 3 by 2 days”
+        read_alias(line)  # “undo”, “standup every Monday”
+        or read_numbered_poll(line)  # “poll extend 3 by 2 days”
         or read_noun_and_verb(line)  # “poll close 3”
         or read_poll_line(line)  # “poll "Lunch?" "Pizza" "Curry" anonymous”
         or read_schedule_line(line)  # “ask for news every Friday 10:00”

@@ -1,0 +1,71 @@
+"""Answers to names from other bots, where no single command does the same."""
+
+from __future__ import annotations
+
+from bot.commands.context import Context
+from bot.commands.rich_text import shape_words
+from bot.domain.profiles import Kind
+from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.facts.to_do import list_own_votes
+from bot.facts.votes import find_own_ballot
+from bot.home.aliases import Alias
+from bot.home.grammar import Verb
+from bot.requests import Args, Reply
+from bot.views import Actions, Element, Typed
+from bot.votes.cards.questions import say_question
+
+_MOST_BALLOTS = 5
+
+
+def explain_undo(ctx: Context) -> Reply:
+    l10n = ctx.l10n
+
+    def write(noun: str, verb: Verb) -> Typed:
+        return Typed(f"{l10n.name('noun', noun)} {l10n.name('noun verb', verb)}")
+
+    card = l10n.card(
+        l10n.words("You have posted no update or poll in the last hour"),
+        l10n.text("Withdraw an older update: {command}", command=write("update", Verb.DELETE)),
+        l10n.text("Delete an older poll: {command}", command=write("poll", Verb.DELETE)),
+        l10n.text("Change your vote: {command}", command=Typed(l10n.name("alias", Alias.UNDO_VOTE))),
+    )
+    return Reply(card, refused=True)
+
+
+def list_own_ballots(ctx: Context) -> Reply:
+    """The open votes in which the reader has voted. Their choices may be secret, so it shows none."""
+    l10n = ctx.l10n
+    voted = [
+        vote
+        for vote, unit, rank in list_own_votes(ctx.tx, ctx.member)
+        if vote.rule.kind is not Kind.CONSENSUS and find_own_ballot(ctx.tx, vote, unit, rank)
+    ]
+    body: list[Element] = []
+    for vote in voted[:_MOST_BALLOTS]:
+        change = ctx.button("Change my choice in vote {number}", "change", str(vote.id), number=vote.id)
+        body += [l10n.paragraph(*say_question(vote.rule, l10n)), Actions((change,))]
+    body += l10n.count_more(len(voted) - _MOST_BALLOTS)
+    if voted:
+        title = l10n.words("You cannot withdraw your vote, but you can change it until the deadline")
+    else:
+        title = l10n.words("You have not voted in any open vote")
+    may_cancel = ctx.commands["void"].is_open_to(ctx.actor)
+    cancel = ctx.button("Cancel a vote", "void") if may_cancel else None
+    return ctx.show(title, *body, ctx.button("See votes", "votes"), cancel)
+
+
+def explain_standup(ctx: Context, words: str) -> Reply:
+    """The answer to somebody who leads no group. Their words may be an update."""
+    l10n = ctx.l10n
+    text = shape_words(ctx, words)
+    if " " in words and len(text) <= LONGEST_ARGUMENT:  # one word is rather a verb: “standup skip”
+        write = ctx.button("Post as update", "preview-update", *Args.from_names({"text": text}).to_button())
+    else:
+        write = ctx.button("Write an update", "update")
+    card = l10n.card(
+        l10n.words("A stand-up is called an update request here"),
+        l10n.text("The lead of a group sets it up. You can post an update at any time."),
+        write,
+        ctx.button("Read updates", "updates"),
+    )
+    return Reply(card, refused=True)

@@ -1,0 +1,164 @@
+"""Reads a name from another bot, by the table in `bot/home/aliases.py`. It never acts at once."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from datetime import timedelta
+from functools import partial
+
+from bot.commands.command import Takes
+from bot.domain.groups.news_schedules import split_schedule
+from bot.domain.meetings.meetings import Attendance
+from bot.domain.policy import Action
+from bot.domain.spelling import fold_text, read_number
+from bot.facts.calls import list_call_group_ids
+from bot.home.aliases import DESTINATIONS, Alias
+from bot.home.cards.aliases import explain_standup, explain_undo, list_own_ballots
+from bot.home.cards.impossible import explain_impossible
+from bot.home.grammar import NOUNS, Verb, list_usable
+from bot.reading.forms import read_as_form
+from bot.reading.intents import Intent, Understood
+from bot.reading.line import Line
+from bot.requests import Args
+from bot.service.parser.message import prepare_message
+from bot.service.parser.new_things import read_new_thing
+from bot.service.parser.pairs import collect_words, cut_words, is_own_word
+from bot.service.parser.sentences import read_sentence
+
+UNDONE_WITHIN = timedelta(hours=1)
+_LONGEST_ALIAS = 6
+_LONGEST_NAME = 4
+"""Both in words."""
+
+
+def read_alias(line: Line) -> Understood | None:
+    """None for other lines, and if the words after the alias make it a sentence."""
+    ctx = line.ctx
+    found = _find_alias(line)
+    if found is None or ctx.request.is_edit or _answers_question(line):
+        return None
+    alias, rest = found
+    destination = DESTINATIONS[alias]
+    if rest.tokens and not (destination.takes_words and _is_typed_as_command(line)):
+        return None
+    if alias in _READERS:
+        return _READERS[alias](rest, line)
+    command = ctx.commands[destination.command]
+    return read_new_thing(command, rest, line) if rest.tokens else Intent(command.name, rest, command.reads)
+
+
+def _find_alias(line: Line) -> tuple[Alias, Args] | None:
+    """The longest alias with which the line begins, and the words after it."""
+    aliases = collect_words("alias", tuple(Alias), line.fitter.registry)
+    words = Args.from_text(line.text)
+    if not words.tokens or words.is_quoted(0):
+        return None
+    for end in range(min(_LONGEST_ALIAS, len(words.tokens)), 0, -1):
+        if alias := aliases.get(fold_text(words.join(range(end)))):
+            return Alias(alias), cut_words(words, end)
+    return None
+
+
+def _answers_question(line: Line) -> bool:
+    """Whether it is the label of a button that Plenary has just shown, such as *Undo*."""
+    labels = {fold_text(button.label) for button in line.ctx.question.buttons}
+    return not line.is_addressed and fold_text(line.text) in labels
+
+
+def _is_typed_as_command(line: Line) -> bool:
+    """In a private chat, “Standup is cancelled today” is a sentence."""
+    return line.is_addressed or (line.text[:1].islower() and not line.ctx.question.awaits_text)
+
+
+def _read_members(rest: Args, line: Line) -> Intent | None:
+    if not rest.tokens:
+        return Intent("people", rest, is_certain=True)
+    is_group = line.fitter.names[Takes.GROUP].measure(rest.tokens) == len(rest.tokens)
+    return Intent("show", Args.from_text(f"{rest.source} everything"), is_certain=True) if is_group else None
+
+
+def _read_undo_vote(_: Args, line: Line) -> Understood:
+    return list_own_ballots(line.ctx) if line.ctx.is_allowed(Action.SEE) else Intent("votes", Args())
+
+
+def _read_next_meeting(_: Args, line: Line) -> Understood:
+    return read_sentence(prepare_message("next meeting", line.ctx, line.fitter.registry))
+
+
+def _read_new_webhook(rest: Args, _: Line) -> Intent:
+    return Intent("webhook", rest)
+
+
+def _read_undo(_: Args, line: Line) -> Understood:
+    ctx = line.ctx
+    since = ctx.now - UNDONE_WITHIN
+    updates = ctx.tx.updates.list_by_author(ctx.member.id, 1)
+    polls = ctx.tx.quick_polls.list_asked(ctx.member.id, since)
+    posts = [(update.posted_at, "withdraw", update.id) for update in updates if update.posted_at > since]
+    posts += [(poll.opened_at, "deletepoll", poll.id) for poll in polls if poll.withdrawn_at is None]
+    if not posts:
+        return explain_undo(ctx)
+    _posted_at, command, number = max(posts)
+    return Intent(command, Args.from_text(str(number)))
+
+
+def _read_standup(rest: Args, line: Line) -> Understood:
+    """A rhythm is proposed. Any other words open the form, because they need not be the question."""
+    command = line.ctx.commands[DESTINATIONS[Alias.STANDUP].command]
+    if not command.is_open_to(line.ctx.actor):
+        return explain_standup(line.ctx, rest.source)
+    named = line.fitter.names[Takes.GROUP].measure(rest.tokens)
+    values = {"group": rest.join(range(named))} if named else {}
+    text = cut_words(rest, named).source
+    if split_schedule(text, line.vocabulary) or line.ctx.means("schedule", "stop", text):
+        return Intent(command.name, Args.from_names({**values, "text": text}))
+    return read_as_form(command.name, values, line.text if text else "")
+
+
+def _read_checkin(rest: Args, line: Line) -> Understood | None:
+    ctx = line.ctx
+    if ctx.commands[DESTINATIONS[Alias.STANDUP].command].is_open_to(ctx.actor):
+        named = line.fitter.names[Takes.GROUP].measure(rest.tokens)
+        has_rhythm = split_schedule(cut_words(rest, named).source, line.vocabulary) is not None
+        calls = ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member))
+        if has_rhythm or not (calls or ctx.tx.meetings.next()):
+            return _read_standup(rest, line)
+    is_answer = not rest.tokens or ctx.find_spelled("attendance", Attendance, rest.source)
+    return Intent("attend", rest) if is_answer else None
+
+
+def _read_new_group(rest: Args, line: Line) -> Understood | None:
+    """“create Gardening” names a group, but “create a reminder” and “create poll” do not."""
+    if not rest.tokens or len(rest.tokens) > _LONGEST_NAME:
+        return None
+    is_quoted = rest.is_quoted(0)
+    first = rest.tokens[0]
+    is_common = first.islower() and (line.vocabulary.is_word(fold_text(first)) or len(rest.tokens) > 2)
+    if not is_quoted and (is_common or line.has_quotes or is_own_word(rest, line.fitter.registry)):
+        return None
+    routes = list_usable(line.ctx, NOUNS["group"][Verb.NEW])
+    if not routes:
+        return explain_impossible("propose", line.text, line.ctx)
+    return read_as_form(routes[0].command, {"name": first if is_quoted else rest.source}, line.text)
+
+
+def _read_tool_step(step: str, rest: Args, _: Line) -> Intent:
+    """Without a number it shows the list, which has a button for each."""
+    number = read_number(rest.source)
+    return Intent("tools", Args.from_text(f"{step} {number}") if number else Args())
+
+
+_READERS: Mapping[Alias, Callable[[Args, Line], Understood | None]] = {
+    Alias.UNDO: _read_undo,
+    Alias.MEMBERS: _read_members,
+    Alias.STANDUP: _read_standup,
+    Alias.CHECKIN: _read_checkin,
+    Alias.UNDO_VOTE: _read_undo_vote,
+    Alias.NEXT_MEETING: _read_next_meeting,
+    Alias.CREATE: _read_new_group,
+    Alias.DELETE_TOKEN: partial(_read_tool_step, "stop token"),
+    Alias.ADD_WEBHOOK: _read_new_webhook,
+    Alias.DELETE_WEBHOOK: partial(_read_tool_step, "stop webhook"),
+    Alias.TEST_WEBHOOK: partial(_read_tool_step, "try webhook"),
+}
+"""Each gets the words after its alias. The other aliases lead straight to their command."""

@@ -1,0 +1,130 @@
+"""Reads `COMMAND WORD …` after `/wg`, where a word that is meant as a verb would become a text or a name."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.commands.command import Takes
+from bot.commands.fitting import FREE, Attempt
+from bot.domain.spelling import fold_text, read_number
+from bot.home.grammar import NOUNS, Verb
+from bot.reading.intents import Intent, Understood
+from bot.reading.line import Line
+from bot.requests import Args
+from bot.service.parser.alternatives import offer_literal_command
+from bot.service.parser.message import Message
+from bot.service.parser.new_things import read_new_thing
+from bot.service.parser.pairs import OTHER_VERBS, collect_words, cut_words, find_verb, is_own_word
+from bot.service.parser.unknown_commands import refuse_unknown_command
+
+_LONGEST_INSTRUCTION = 3
+"""In words, after the command's name."""
+
+
+def read_subcommand(meaning: Understood, message: Message) -> Understood | None:
+    """Keeps `announce list` and `update pin 1` from being published. None if `meaning` may stand."""
+    line = message.line
+    attempt = line.attempt
+    if not (isinstance(meaning, Intent) and line.is_addressed and attempt) or line.ctx.request.is_edit:
+        return None
+    if meaning.command != attempt.command.name:  # “unsubscribe training” need not mean leaving it
+        return replace(meaning, is_certain=False) if attempt.command.reads and meaning.is_certain else None
+    if not _begins_with_bare_word(attempt.args):
+        return None
+    if meaning.args.tokens == attempt.args.tokens and _is_no_thing(attempt, line):
+        return refuse_unknown_command(message)
+    return _read_text(meaning, attempt, message) if _begins_text(attempt) else None
+
+
+def _begins_with_bare_word(args: Args) -> bool:
+    if not args.tokens or args.follows_colon or args.is_quoted(0):
+        return False
+    first = args.tokens[0]
+    return first.startswith("@") or (first.islower() and first.replace("-", "").isalpha())
+
+
+def _is_no_thing(attempt: Attempt, line: Line) -> bool:
+    """Whether a word is where the command needs a number or a group: “meeting join”, “show my votes”."""
+    first = next(iter(attempt.command.params), None)
+    if first is None or first not in attempt.wrong:
+        return False
+    word = fold_text(attempt.args.tokens[0])
+    if first.takes is Takes.GROUP:  # its refusal lists the groups, which helps with a wrong name
+        return not attempt.takes_text and word in line.vocabulary.words("personal")
+    is_number = line.vocabulary.write_digits([word])[0].isdecimal()
+    return first.takes in (Takes.NUMBER, Takes.MEETING) and not is_number
+
+
+def _begins_text(attempt: Attempt) -> bool:
+    """Whether the first word begins a text that the command would store."""
+    if attempt.command.takes_question:
+        return not attempt.given or attempt.given[0].takes is not Takes.GROUP or not attempt.fits
+    first = next(iter(attempt.given), None)
+    if attempt.command.reads or first is None or first.takes not in FREE or first.options:
+        return False
+    return attempt.values[first.name].startswith(attempt.args.tokens[0])
+
+
+def _read_text(meaning: Intent, attempt: Attempt, message: Message) -> Understood | None:
+    line = message.line
+    args = attempt.args
+    if _has_needless_verb(attempt, line):
+        shorter = read_new_thing(attempt.command, cut_words(args, 1), line)
+        return offer_literal_command(shorter, message, attempt)
+    if "?" in args.source:
+        return None
+    if _is_instruction(attempt, line):
+        literal = offer_literal_command(meaning, message, attempt)
+        return refuse_unknown_command(message, *literal.others[:1])
+    return replace(meaning, is_certain=False) if meaning.is_certain and _is_doubtful(attempt, line) else None
+
+
+def _has_needless_verb(attempt: Attempt, line: Line) -> bool:
+    """“item add Customs delays” has one, and “announce new trucks are here” has none."""
+    args = attempt.args
+    if attempt.command.name in NOUNS or len(args.tokens) < 2:
+        return False
+    verb = find_verb(args.tokens[0], line.fitter.registry)
+    is_adding = verb is Verb.NEW or _find_any_verb(args.tokens[0], line) is Verb.EDIT
+    return is_adding and _is_set_off(cut_words(args, 1))
+
+
+def _is_instruction(attempt: Attempt, line: Line) -> bool:
+    """Whether the words are too few or too formal for a text: “announce list”, “poll export 1”."""
+    args = attempt.args
+    size = len(args.tokens)
+    if size > _LONGEST_INSTRUCTION or (size == 1 and attempt.command.name == "update"):
+        return False
+    if attempt.command.takes_question:
+        has_options = line.has_quotes or line.has("or") or any(mark in args.source for mark in ",;|")
+        return not has_options
+    has_number = size > 1 and bool(read_number(args.tokens[1]))
+    is_known = _find_any_verb(args.tokens[0], line) is not None or is_own_word(args, line.fitter.registry)
+    return (has_number and (size == 2 or is_known)) or (size == 1 and is_known)
+
+
+def _is_doubtful(attempt: Attempt, line: Line) -> bool:
+    """Whether a text needs a preview, because it may be an instruction."""
+    args = attempt.args
+    registry = line.fitter.registry
+    if len(args.tokens) == 1 or find_verb(args.tokens[0], registry):
+        return True
+    if attempt.command.name != "update":  # which is also a verb: “update poll 3 …”, “update my status”
+        return False
+    word = fold_text(args.tokens[0])
+    rest = cut_words(args, 1)
+    if line.opens_sentence(word):
+        return word in line.vocabulary.words("personal") and is_own_word(rest, registry)
+    may_be_verb = len(args.tokens) == 2 or (_is_set_off(rest) and line.vocabulary.is_word(word))
+    return may_be_verb or is_own_word(args, registry)
+
+
+def _find_any_verb(word: str, line: Line) -> Verb | None:
+    registry = line.fitter.registry
+    other = collect_words("other verb", OTHER_VERBS, registry).get(fold_text(word))
+    return find_verb(word, registry) or (Verb(other) if other else None)
+
+
+def _is_set_off(text: Args) -> bool:
+    """Whether a new text begins with these words."""
+    return text.follows_colon or text.is_quoted(0) or text.source[:1].isupper()
