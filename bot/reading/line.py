@@ -80,6 +80,8 @@ class Line:
         size = len(self.text.split())
         if size <= _LONGEST_SHORT_LINE:
             return size == 1 or not self.text.rstrip().endswith("?")  # “contact for Training?” is a question
+        if self.attempt and any(map(self.opens_sentence, self.texts[1:2])):
+            return False  # “show me the mandate of Training”
         is_opening = self.plain[0] is None or self.opens_sentence(self.texts[0])
         return self.text[:1].islower() and not (is_opening or self.is_question)
 

@@ -50,9 +50,14 @@ def _is_no_thing(attempt: Attempt, line: Line) -> bool:
         return False
     word = fold_text(attempt.args.tokens[0])
     if first.takes is Takes.GROUP:  # its refusal lists the groups, which helps with a wrong name
-        return not attempt.takes_text and word in line.vocabulary.words("personal")
+        return not (attempt.takes_text or line.groups) and word in line.vocabulary.words("personal")
     is_number = line.vocabulary.write_digits([word])[0].isdecimal()
-    return first.takes in (Takes.NUMBER, Takes.MEETING) and not is_number
+    if first.takes not in (Takes.NUMBER, Takes.MEETING) or is_number:
+        return False
+    # “attend online” leaves out the meeting, and gives the next value.
+    following = attempt.command.params[1:2] if first.takes is Takes.MEETING else ()
+    options = (option for param in following if param.options for option in param.options(line.ctx))
+    return word not in {fold_text(name) for option in options for name in option}
 
 
 def _begins_text(attempt: Attempt) -> bool:
