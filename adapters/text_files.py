@@ -14,12 +14,14 @@ from bot.domain.tables import ListRefused
 _OLD_OFFICE = b"\xd0\xcf\x11\xe0"
 _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _BEGINNINGS = {
-    b"<": phrase("a web page or XML file"),
-    b"%PDF": phrase("a PDF file"),
-    b"{\\rtf": phrase("formatted text (.rtf)"),
+    b"<": phrase("this is a web page or an XML file"),
+    b"%PDF": phrase("this is a PDF file"),
+    b"{\\rtf": phrase("this is a rich text file (.rtf)"),
 }
 """First bytes of files that people confuse with tables, and the names of their formats."""
-_AS_UTF_8 = phrase("save it as UTF-8; in a spreadsheet: File, Save as, {kind}", kind="`CSV UTF-8`")
+_AS_UTF_8 = phrase(
+    "save the file as UTF-8 (in a spreadsheet app, choose File > Save As > {kind})", kind="`CSV UTF-8`"
+)
 _FOREIGN = re.compile(rb"[\xc0-\xff]{3}|[\x80-\xff]{5}|\xc3[\x80-\xbf]")
 """Bytes that no Western text contains in a row, but Cyrillic, Greek, Asian and damaged UTF-8 texts do."""
 
@@ -54,21 +56,21 @@ def read_table_text(source: bytes) -> Saved:
     if source.startswith(spreadsheets.ZIP):
         return Saved(*spreadsheets.read_spreadsheet(source))
     if source.startswith(b"{") and b'"doc_id"' in source:
-        remedy = phrase("in Google Sheets: File, Download, {kind}", kind="`CSV`")
-        raise _refuse_file(0, phrase("only a link to a Google spreadsheet"), remedy)
+        remedy = phrase("in Google Sheets, choose File > Download > {kind}", kind="`CSV`")
+        raise _refuse_file(0, phrase("this is only a link to a Google spreadsheet"), remedy)
     if other := _name_format(source):
         raise _refuse_file(0, other, spreadsheets.SAVE_AS)
     saved = _guess_encoding(source)
     before, nothing, _ = saved.text.partition("\0")
     if nothing:
-        raise _refuse_file(before.count("\n") + 1, phrase("not a text file"), _AS_UTF_8)
+        raise _refuse_file(before.count("\n") + 1, phrase("this is not a text file"), _AS_UTF_8)
     return saved
 
 
 def _name_format(source: bytes) -> Phrase | None:
     """Names the format if the file is neither text nor a spreadsheet that Plenary reads."""
     if source.startswith(_OLD_OFFICE):
-        return spreadsheets.LOCKED if _ENCRYPTED in source else phrase("an old Excel file (.xls)")
+        return spreadsheets.LOCKED if _ENCRYPTED in source else phrase("this is an old Excel file (.xls)")
     begun = source[:99].removeprefix(codecs.BOM_UTF8).lstrip()
     return next((what for mark, what in _BEGINNINGS.items() if begun.startswith(mark)), None)
 
@@ -78,7 +80,7 @@ def _guess_encoding(source: bytes) -> Saved:
         return Saved(decode_text(source))
     except UnicodeDecodeError as error:
         if _FOREIGN.search(source) or error.encoding != "utf-8":
-            raise _refuse_file(line_of(error), phrase("not UTF-8"), _AS_UTF_8) from None
+            raise _refuse_file(line_of(error), phrase("the encoding is not UTF-8"), _AS_UTF_8) from None
     # Only Excel's “CSV (Macintosh)” still ends lines with a carriage return.
     guess = "Mac-Roman" if b"\r" in source and b"\n" not in source else "Windows-1252"
     return Saved(source.decode(guess, "replace"), f"not UTF-8: read as {guess}")

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Protocol
 
 from bot import views
@@ -58,6 +58,14 @@ class Label:
 
 
 @dataclass(frozen=True, slots=True)
+class Rewording:
+    """Today's English label of a button, and one that it had in a released version, in any language."""
+
+    label: str
+    former: str
+
+
+@dataclass(frozen=True, slots=True)
 class Localizer:
     language: views.Language
     catalogue: Catalogue
@@ -78,6 +86,7 @@ class Localizer:
     list_labels: Callable[[], Sequence[Label]] = tuple
     list_released_labels: Callable[[], Sequence[Label]] = tuple
     """the labels of released versions in all languages, which people may still type"""
+    list_rewordings: Callable[[], Sequence[Rewording]] = tuple
     for_people: Localizer | None = None
     """the same language for a community of people, in which no sentence speaks of organisations"""
     for_minutes: Localizer | None = None
@@ -161,6 +170,10 @@ class Localizer:
     def names(self, context: str, message: str) -> tuple[str, ...]:
         """Every name that members may type. Translators separate them by "|"; the first one is shown."""
         return _alternatives(self.catalogue.pgettext(context, message))
+
+    def list_wordings(self, label: str) -> tuple[str, ...]:
+        """A button's translated label, and the labels that it had before. People may type any of them."""
+        return (label, *_index_rewordings(self.catalogue, self.list_rewordings).get(label, ()))
 
     def phrase(self, phrase: Phrase) -> views.Spans:
         """A sentence that the domain chose."""
@@ -296,6 +309,17 @@ def _pieces(template: str) -> tuple[str, ...]:
 @lru_cache(_KEPT)
 def _alternatives(words: str) -> tuple[str, ...]:
     return tuple([word.strip() for word in words.split("|")])
+
+
+@cache
+def _index_rewordings(
+    catalogue: Catalogue, list_rewordings: Callable[[], Sequence[Rewording]]
+) -> Mapping[str, Sequence[str]]:
+    """The former labels by today's translated label."""
+    index: dict[str, list[str]] = {}
+    for rewording in list_rewordings():
+        index.setdefault(catalogue.gettext(rewording.label), []).append(rewording.former)
+    return index
 
 
 Localizers = Callable[[views.Language], Localizer]

@@ -69,7 +69,7 @@ def test_every_element_span_and_input_can_be_kept() -> None:
 
 
 def test_a_kept_answer_has_only_fields_that_the_first_release_reads() -> None:
-    menu = Actions((Button("Training", "show"),), "See a group", "Training")
+    menu = Actions((Button("Training", "show"),), "View a group", "Training")
     (part,) = json.loads(encode_reply(Reply(Card("Groups", (menu,), "en"))))["view"]["body"]
     assert part.keys() == {"is", "buttons"}
 

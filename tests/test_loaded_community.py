@@ -64,7 +64,7 @@ def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Off
     office.do(leave_out)
 
     for page in ("home", "home everything", "desk"):
-        assert "I could not do this" not in office.says("clerk", page), page
+        assert "Something went wrong" not in office.says("clerk", page), page
 
 
 def test_a_broken_part_takes_no_page_with_it(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -77,4 +77,4 @@ def test_a_broken_part_takes_no_page_with_it(office: Office, monkeypatch: pytest
     monkeypatch.setattr("bot.home.cards.start.render_profile", fail)
 
     for page in ("home", "home everything", "desk"):
-        assert "I could not do this" not in office.says("clerk", page), page
+        assert "Something went wrong" not in office.says("clerk", page), page

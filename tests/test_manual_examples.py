@@ -36,7 +36,7 @@ GUIDES = (
     "secretariat",
     "deployment",
 )
-MISUNDERSTOOD = re.compile(r"What would you like to do|post this|There is nothing to choose", re.IGNORECASE)
+MISUNDERSTOOD = re.compile(r"What would you like to do|post this|No options are available", re.IGNORECASE)
 
 
 def list_examples() -> Iterator[tuple[str, str, str]]:

@@ -15,21 +15,25 @@ from bot.service.all_commands import all_commands
 from tests import texts
 
 AVOIDED = {
-    "en": r"please|kindly|herewith|thereof|whoever|lest|void\w*|motions?|ballots?|roll|recus\w+|certif\w+"
-    r"|cast|prompt(s|ed)?|nudge\w*|snooze\w*|desk|standing|stands for|due since|takes no ballots"
+    "en": r"please|kindly|herewith|thereof|whoever|lest|void\w*|motions?|roll|certif\w+"
+    r"|cast a ballot|prompt(s|ed)?|nudge\w*|snooze\w*|desk|standing|stands for|due since|takes no ballots"
     r"|there is no [\w ]+ {\w+}|\w+\(s\)",
-    "fr": r"veuillez|scrutins?|consultations?|bulletins?|motions?|nul(le)?s?|récus\w+|certifi\w+|plénière"
+    "fr": r"veuillez|scrutins?|consultations?|motions?|nul(le)?s?|certifi\w+|plénière"
     r"|relances?|sourdine|mises? à jour|agendas?|assiduité|bureau|délégué\w*|\w+\(\w{1,4}\)|\w+·\w+",
     "es": r"por favor|escrutinios?|censos?|padr[oó]n|plenari[ao]s?|pleno|líder(es)?|escaños?"
     r"|actualizaci(ón|ones)|agendas?|escritorio|registrarse|loguear\w*|recus\w+|certific\w+|anónim\w+|nul[ao]s?|anulad[ao]s?"
-    r"|mociones|moción|papeletas?|avalad[ao]s?|validad[ao]s?|\w+\(\w{1,4}\)|\w+[oa]/[oa]s?|\w*@s?",
+    r"|mociones|moción|avalad[ao]s?|validad[ao]s?|\w+\(\w{1,4}\)|\w+[oa]/[oa]s?|\w*@s?",
 }
 """Words for which there are better ones for people who do not know our procedures."""
 COUNTS = frozenset({"count_stages", "result_sheet", "results", "rule_words"})
 """Cards of `bot/votes/cards/` with rules, counts and the record. Only these may use the words above."""
-BALLOT = re.compile(r"\b(ballot|bulletin)s?\b", re.IGNORECASE)
-ENTERED_BALLOT = re.compile(r"(enter|replace).*ballot|ballot.*(enter|replace)", re.IGNORECASE)
-"""Texts about a ballot that a secretary enters. They need that word, because “vote” means the question."""
+REPLACED = {
+    "en": r"mails?|news|quick polls?|stand-ins?|tak(e|es|en) (it )?back|sen[dt] (it )?round|stay(s|ed)? out"
+    r"|forgotten|wakes?",
+    "fr": r"(e-)?mails?",
+    "es": r"sondeos?(?! indicativo)",
+}
+"""Words that have a more usual term. Minutes keep them."""
 ELIDED = re.compile(
     r"\b(?:de|que|ne) {(?:body|candidate|group|holder|meeting|names?|options?|organisation|people|person"
     r"|tenant|unit|workspace)}"
@@ -58,13 +62,28 @@ def test_texts_use_the_words_of_their_readers(language: str) -> None:
     examples = {command.example for command in all_commands(()).commands.values()}
     catalogue = texts.read(language)
     said = {
-        BALLOT.sub("", form) if ENTERED_BALLOT.search(message[0]) else form
+        form
         for context, message, files in texts.found().list_entries()
         if not examples.issuperset(message) and not COUNTS & {Path(file).stem for file in files}
         for form in (message if language == texts.SOURCE else _forms(catalogue, context, message))
     }
 
     assert {text for text in said if avoided.search(text)} == set()
+
+
+@pytest.mark.parametrize("language", languages())
+def test_texts_use_the_usual_terms(language: str) -> None:
+    replaced = re.compile(rf"(?<![\w{{-])({REPLACED[language]})(?![\w}}-])", re.IGNORECASE)
+    examples = {command.example for command in all_commands(()).commands.values()}
+    catalogue = texts.read(language)
+    said = (
+        form
+        for message in texts.found().texts
+        if not examples.issuperset(message)
+        for form in (message if language == texts.SOURCE else _forms(catalogue, None, message))
+    )
+
+    assert [text for text in said if replaced.search(text)] == []
 
 
 def test_french_names_follow_no_word_that_would_lose_its_e() -> None:

@@ -70,7 +70,7 @@ def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
 def build_words_line(field: Line, l10n: Localizer) -> Line:
     """The input below the pickers. It has the value if they cannot show it."""
     value = field.value.partition(DIFFERS)[2] if _split_value(field) else field.value
-    label = l10n.words("Or type a name") if field.holds == "person" else l10n.words("Or in words")
+    label = l10n.words("Or type a name") if field.holds == "person" else l10n.words("Or type a date or time")
     return replace(field, label=label, value=value, optional=True, holds="")
 
 

@@ -24,7 +24,7 @@ def list_places(field: Ranking, l10n: Localizer) -> tuple[tuple[str, str], ...]:
     """The choices in the list for one option, as (value, label) pairs."""
     numbers = ((str(place), str(place)) for place in range(1, len(field.options) + 1))
     opinion = ((NO_OPINION, l10n.words("no opinion")),) if field.no_opinion else ()
-    return ((NO_PLACE, l10n.words("no place")), *numbers, *opinion)
+    return ((NO_PLACE, l10n.words("not ranked")), *numbers, *opinion)
 
 
 def get_given_places(field: Ranking) -> Mapping[str, str]:
@@ -35,7 +35,7 @@ def get_given_places(field: Ranking) -> Mapping[str, str]:
 
 
 def write_numbers_hint(field: Ranking, l10n: Localizer) -> str:
-    zero = l10n.words("Enter 0 where you have no opinion.") if field.no_opinion else ""
+    zero = l10n.words("Enter 0 for any option that you have no opinion on.") if field.no_opinion else ""
     return " ".join(part for part in (field.hint, zero) if part.strip())
 
 
@@ -61,10 +61,12 @@ def refer_elsewhere(form: Form, l10n: Localizer, platform: str) -> Card:
     too_long = l10n.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
     to_type = Typed(command[:LONGEST_COMMAND])
     if not form.has_pages:
-        return l10n.card(form.title, too_long, l10n.text("Type {command} and your answer.", command=to_type))
+        return l10n.card(
+            form.title, too_long, l10n.text("Type {command} followed by your answer.", command=to_type)
+        )
     return l10n.card(
         form.title,
         too_long,
-        l10n.text("Type {command} and your answer, or use the web.", command=to_type),
+        l10n.text("Type {command} followed by your answer, or open the form on the web.", command=to_type),
         l10n.button("Open on the web", "web", style=Style.PRIMARY),
     )

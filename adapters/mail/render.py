@@ -62,10 +62,10 @@ class Writer:
         rare = [button for button in card.buttons if _is_rare(button) and button.command not in _IN_FOOTER]
         links = [(button.label, self._write_link(button)) for button in rare]
         if not envelope.is_private:
-            links.append((l10n.words("Fewer mails"), self._fewer_link))
+            links.append((l10n.words("Receive fewer emails"), self._fewer_link))
             links.append((l10n.words("All messages"), f"{self.url}/messages"))
         if self.proof:
-            links.append((l10n.words("Stop all mails"), self.stop_link))
+            links.append((l10n.words("Stop all emails"), self.stop_link))
         reasons = [self._write_plain(reason.spans, reason.language) for reason in envelope.reasons]
         colon = l10n.words(": ")
         foot = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))

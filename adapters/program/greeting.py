@@ -43,7 +43,7 @@ def _say_next_step(tx: Transaction, chats: list[str], url: str) -> str:
         return f"Next: send “help” to Plenary in {where}."
     if chats:
         return (
-            f"Next: the secretary types the start code line in {where}. "
+            f"Next: the secretary types the line with the setup code in {where}. "
             "If you do not have a code, stop Plenary and run “plenary start-code”."
         )
     if tx.people.list_with_role("secretary"):

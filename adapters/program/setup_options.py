@@ -81,7 +81,7 @@ def add_commands(app: typer.Typer) -> None:
 
     @app.command("start-code")
     def start_code() -> None:
-        """Print a new start code for the secretary, replacing the previous one. Stop Plenary first."""
+        """Print a new setup code for the secretary, replacing the previous one. Stop Plenary first."""
         from adapters.program import setup_command  # noqa: PLC0415 - it loads the bot
 
         typer.echo(setup_command.renew_start_code())

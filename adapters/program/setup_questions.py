@@ -41,7 +41,7 @@ QUESTIONS = {
     ),
     "secretary": Question(
         "PLENARY_SECRETARIES",
-        "Email address of the first secretary. With Slack or Teams, they can use a start code instead.",
+        "Email address of the first secretary. With Slack or Teams, they can use a setup code instead.",
         unless=(*SLACK, *TEAMS),
     ),
     "smtp-url": Question(

@@ -89,7 +89,7 @@ def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData)
 
 def build_opener_card(form: Form, place: Place, command: str = "", args: tuple[str, ...] = ()) -> Card:
     """A card that replaces a form if no modal can be opened. A press on its button may open one."""
-    label = place.localizers(form.language).words("Open the form")
+    label = place.localizers(form.language).words("Open form")
     button = Button(label, command, args, Style.PRIMARY)
     return Card(form.title, (*form.intro, Actions((button,))), form.language, is_step=True)
 

@@ -24,8 +24,8 @@ def render_pickers(field: Line, l10n: Localizer) -> list[tuple[Line, Json]]:
     if field.holds == "moment" and not pickers[0].value:  # it is exact in every time zone
         return [(only, {"type": "datetimepicker"})]
     if field.holds == "hours":
-        first = replace(pickers[0], label=l10n.words("{label}, from", label=field.label))
-        pickers = [first, replace(pickers[1], label=l10n.words("{label}, to", label=field.label))]
+        first = replace(pickers[0], label=l10n.words("{label} (start)", label=field.label))
+        pickers = [first, replace(pickers[1], label=l10n.words("{label} (end)", label=field.label))]
     return [(Line(picker.name, picker.label, optional=True), _render_picker(picker)) for picker in pickers]
 
 
@@ -39,7 +39,7 @@ def _render_picker(picker: Picker) -> Json:
 def write_missing_errors(fields: tuple[object, ...], l10n: Localizer) -> dict[str, str]:
     """Errors for required inputs without a value. Slack could only require one of picker and words."""
     lines = (field for field in fields if isinstance(field, Line) and field.holds and not field.optional)
-    return {line.name: l10n.words("This is needed.") for line in lines}
+    return {line.name: l10n.words("This field is required.") for line in lines}
 
 
 def read_picked(state: object) -> str | None:

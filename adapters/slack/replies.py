@@ -304,14 +304,16 @@ class Replies:
         if request.written:  # nobody can invite us here, but both people see the answer to a slash command
             return Reply(reply.view, public=True)
         l10n = self._localizers(reply.view.language)
-        title = l10n.words("I cannot write in a conversation between two people")
-        remedy = l10n.text("Ask in a channel where I am: {command}", command=to_type("poll"))
+        title = l10n.words("I cannot post in a direct message between two people")
+        remedy = l10n.text(
+            "Ask your question in a channel that I have been added to: {command}", command=to_type("poll")
+        )
         return Reply(Card(title, (remedy,), l10n.language))
 
     def _build_invite_card(self, card: Card) -> Card:
         l10n = self._localizers(card.language)
         invite = l10n.text(
-            "Type {command} here. Until then I cannot write in this channel.",
+            "I cannot post in this channel until you type {command} here.",
             command=Code("/invite @Plenary"),
         )
         return Card(l10n.words("Invite me to this channel"), (invite, *card.body), card.language)

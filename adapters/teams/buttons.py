@@ -94,7 +94,7 @@ def render_menu(actions: Actions, number: int, l10n: Localizer, *, dialog: bool)
     name = f"{MENU}{number}"
     values, data = _describe_menu(actions.buttons)
     choices = [(value, button.label) for value, button in zip(values, actions.buttons, strict=True)]
-    needed = {"isRequired": True, "errorMessage": l10n.words("This is needed.")}
+    needed = {"isRequired": True, "errorMessage": l10n.words("This field is required.")}
     menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")
     send = _render_sending({"title": l10n.words("Send")}, {**data, MENU: name}, dialog=dialog)
     columns = [

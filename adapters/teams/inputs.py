@@ -119,7 +119,7 @@ class _Inputs:
         if field.hint:
             block["placeholder"] = field.hint
         if not field.optional:
-            block |= {"isRequired": True, "errorMessage": self._l10n.words("This is needed.")}
+            block |= {"isRequired": True, "errorMessage": self._l10n.words("This field is required.")}
         return block
 
     def _render_hint(self, words: str) -> list[Block]:

@@ -120,8 +120,8 @@ async def ask_in_time(
         return asking.result()
     handlers.finish_later(arrival, step, asking, ask)
     l10n = handlers.get_l10n(arrival)
-    note = l10n.text("You can close this. I will confirm it in the chat.")
-    return Reply(l10n.card(l10n.words("One moment: I am saving this"), note))
+    note = l10n.text("You can close this window. You will receive a confirmation in the chat.")
+    return Reply(l10n.card(l10n.words("Saving, one moment…"), note))
 
 
 def write_dialog(arrival: Arrival, view: View, handlers: Handlers, step: str = "") -> dict[str, Any]:

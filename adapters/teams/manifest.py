@@ -19,16 +19,17 @@ from bot.phrases import Localizer, gettext_noop
 FILES = ("manifest.json", "color.png", "outline.png")
 TEXTS = {
     "name.full": gettext_noop("Plenary: working groups, updates and votes"),
-    "description.short": gettext_noop("Working groups, updates and votes of your community"),
+    "description.short": gettext_noop("Working groups, updates and votes for your community"),
     "description.full": gettext_noop(
-        "Join the working groups of your community, post updates and vote, together with members who use "
-        "Slack or only a browser. One list of voters, one deadline, one result. Write help to begin."
+        "Join your community’s working groups, post updates and vote, together with members who use Slack "
+        "or just a browser. Everyone shares the same voter list, deadline and result. "
+        "Type help to get started."
     ),
 }
 """The app's name and descriptions, by their keys in the manifest."""
 MENU = (
     gettext_noop("Post as update"),
-    gettext_noop("Share this message as news of your group"),
+    gettext_noop("Share this message as an update in your group"),
     gettext_noop("Join a group"),
 )
 """The texts of the menus that are no command's summary."""

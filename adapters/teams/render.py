@@ -123,7 +123,9 @@ class _CardRenderer:
         if isinstance(view, Form):
             body += self._render_form(view)
         if shortened:
-            body += self._render_text(self._l10n.text("Too long for Teams: the end is missing.", Style.MUTED))
+            body += self._render_text(
+                self._l10n.text("This message is too long for Teams, so the end was cut off.", Style.MUTED)
+            )
         if self._reader.crowded:
             body = buttons.mark_refreshed(body, self._reader)
         if self._reader.step:

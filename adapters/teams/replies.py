@@ -31,9 +31,9 @@ MOST = 10_000  # answers that wait to be sent, and answers whose id we remember
 RECEIPTS_AT_ONCE = 3
 """Teams allows a tenant 30 calls per second. If a hall's receipts all went at once, most would be refused."""
 
-ANSWERED = gettext_noop("I answered you privately.")
-CANNOT_WRITE = gettext_noop("I cannot write to you privately yet. Add me to your chats, then ask again.")
-CANNOT_SHOW = gettext_noop("I got this. To see my answers, add me to your chats.")
+ANSWERED = gettext_noop("I have replied to you privately.")
+CANNOT_WRITE = gettext_noop("I cannot message you privately yet. Add me to your chats, then ask again.")
+CANNOT_SHOW = gettext_noop("I have received your request. To see my replies, add me to your chats.")
 
 log = logging.getLogger("plenary.teams")
 
@@ -158,7 +158,7 @@ class Replies:
     def point_to_answer(self, reply: Reply) -> Card:
         """What to say next to a pressed button, if the answer is in the same conversation."""
         l10n = self._localizers(reply.view.language)
-        return l10n.card(l10n.words("See my new message."))
+        return l10n.card(l10n.words("I have replied in a new message."))
 
     async def settle(self, arrival: Arrival, step: str, reply: Reply) -> bool:
         """Edits the message of a step; returns whether it now shows the reply.

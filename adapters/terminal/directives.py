@@ -35,15 +35,18 @@ class Directive(StrEnum):
 
 
 HELP = {
-    f"{COMMAND} help": phrase("List Plenary’s commands. You can also write a sentence."),
+    f"{COMMAND} help": phrase("List Plenary’s commands. You can also type what you want as a sentence."),
     "2": phrase("Press the button with this number."),
-    f"{Directive.AS} Aïssa": phrase("Switch to another person. Without a name, list the people."),
+    f"{Directive.AS} Aïssa": phrase("Switch to another user. Leave out the name to list all users."),
     f"{Directive.IN} {PRIVATE}": phrase("Switch to a channel or to your private chat."),
-    f"{Directive.WAIT} 2 weeks": phrase("Move the clock. Without a time, wait for your next message."),
+    f"{Directive.WAIT} 2 weeks": phrase(
+        "Move the clock forward. If you do not enter a duration, the clock jumps to when your "
+        "next message is due."
+    ),
     f"{Directive.SHOW}": phrase("Show the latest messages and their buttons again."),
-    f"{Directive.CANCEL}": phrase("Leave a form."),
+    f"{Directive.CANCEL}": phrase("Exit the current form."),
     f"{Directive.HELP}": phrase("Show this help."),
-    f"{Directive.QUIT}": phrase("End the chat. Nothing is kept."),
+    f"{Directive.QUIT}": phrase("End the chat. Nothing will be saved."),
 }
 """An example of each kind of line, and what it does."""
 
@@ -82,14 +85,14 @@ def find_conversation(words: str, person: Persona) -> ConversationKey:
             return conversation
     names = ", ".join(conversations)
     raise Refusal(
-        "I do not know that conversation.", remedy=phrase("Choose one of these: {names}", names=names)
+        "That conversation was not found.", remedy=phrase("Choose one of these: {names}", names=names)
     )
 
 
 def read_end_of_wait(words: str, now: datetime, zone: str) -> datetime:
     end = read_instant(words, now, zone)
     if end - now > YEAR:
-        raise Refusal("The clock moves at most one year at a time.")
+        raise Refusal("You can move the clock forward by up to one year at a time.")
     return end
 
 

@@ -20,7 +20,7 @@ NOTHING = "-"
 """The answer that empties an input."""
 GAP = "."
 """Stands for an empty line within a text, because a real one ends it."""
-_HOW_TO_LEAVE = phrase("To leave the form, type {line}", line=Directive.CANCEL)
+_HOW_TO_LEAVE = phrase("To exit the form, type {line}", line=Directive.CANCEL)
 Answers = dict[str, str]
 
 
@@ -56,7 +56,7 @@ class FormFiller:
         while True:
             for question in questions:
                 await self._ask(question)
-            more = {self.l10n.words("More options"): folded, self.l10n.words("Change answers"): usual}
+            more = {self.l10n.words("More options"): folded, self.l10n.words("Edit answers"): usual}
             choices: dict[str, Answers | Button | list[Input] | None] = {
                 self.form.submit: self.answers,
                 **{button.label: button for button in self.form.others},
@@ -104,16 +104,23 @@ class FormFiller:
         match question:
             case Paragraph():
                 hints.append(
-                    l10n.words("End your text with an empty line. Put a line with . between paragraphs.")
+                    l10n.words(
+                        "Enter an empty line to finish. "
+                        "To start a new paragraph, enter a line with only a full stop (.)."
+                    )
                 )
             case Several():
-                hints.append(l10n.words("Type one or more numbers: 1 3"))
+                hints.append(l10n.words("Type one or more numbers, for example: 1 3"))
             case Ranking():
-                hints.append(l10n.words("Type the numbers in your order, with = for equal places: 2 1=3"))
+                hints.append(
+                    l10n.words(
+                        "Type the numbers in order of preference, with = for a tie. For example: 2 1=3"
+                    )
+                )
         if current := self._describe_answer(question):
-            hints.append(l10n.words("An empty line keeps: {answer}", answer=current))
+            hints.append(l10n.words("Press Enter to keep the current answer: {answer}", answer=current))
         if current and question.optional:
-            hints.append(l10n.words("Type - to remove it."))
+            hints.append(l10n.words("Type - to clear the answer."))
         return hints
 
     def _describe_answer(self, question: Input) -> str:
@@ -137,7 +144,7 @@ class FormFiller:
         is_kept = not typed.strip()
         is_removed = typed.strip() == NOTHING
         if not question.optional and (is_removed or (is_kept and not self._describe_answer(question))):
-            raise Refusal("This question needs an answer.", remedy=_HOW_TO_LEAVE)
+            raise Refusal("An answer is required.", remedy=_HOW_TO_LEAVE)
         if is_kept:
             return {}
         if is_removed:

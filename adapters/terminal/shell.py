@@ -98,7 +98,7 @@ class Shell:
             await self._follow(directive, words)
         elif line.startswith(":") and line[1:2].isalpha():
             remedy = phrase("To see what you can do, type {line}", line=Directive.HELP)
-            raise Refusal("I do not know this command.", remedy=remedy)
+            raise Refusal("I do not recognise this command.", remedy=remedy)
         elif line.casefold() in ENDINGS:
             raise EOFError
         elif number := self._find_button_number(line):
@@ -119,7 +119,7 @@ class Shell:
         number = read_number(word)
         if not number or number > len(self._transcript.buttons):
             remedy = phrase("To see the latest buttons again, type {line}", line=Directive.SHOW)
-            raise Refusal("No button has this number.", remedy=remedy)
+            raise Refusal("There is no button with this number.", remedy=remedy)
         button, message = self._transcript.buttons[number - 1]
         if isinstance(button, Button):
             client = self._make_client(message.conversation)
@@ -166,7 +166,7 @@ class Shell:
 
     async def read_answer(self) -> str:
         """A command is never taken as an answer, because a script may not expect the form."""
-        unsent = Refusal("The form was not sent.")
+        unsent = Refusal("The form was not submitted.")
         try:
             line = await self._read(ANSWER_PROMPT)
         except EOFError:
@@ -217,7 +217,7 @@ class Shell:
         def is_enough() -> bool:
             return interrupt.is_set() or (not words and bool(self._list_unread()))
 
-        label = self._l10n.words("Moving the clock")
+        label = self._l10n.words("Moving the clock forward")
         with self._screen.watch_interrupt() as interrupt, self._progress.measure(label, end):
             await self._stage.move(end, is_enough)
         self._transcript.show_messages(self._list_unread(), are_dated=True, are_unedited=True)
@@ -226,7 +226,7 @@ class Shell:
 
     def _greet(self) -> None:
         welcome = self._l10n.words(
-            "You are {name} of {organisation}, in an invented community. Nothing is sent or kept.",
+            "You are {name} from {organisation}, in a fictional community. Nothing is sent or saved.",
             name=NEWCOMER.name,
             organisation=NEWCOMER.organisation,
         )

@@ -65,4 +65,4 @@ def cut_title(title: str, most: int) -> str:
 
 def mark_repeated(card: Card, l10n: Localizer) -> Card:
     """Says in the title that the message was sent before, because notifications only show the title."""
-    return replace(card, title=f"{l10n.words('The same message again')}: {card.title}")
+    return replace(card, title=f"{l10n.words('Resent')}: {card.title}")

@@ -16,7 +16,7 @@ from adapters.text.po_files import Translation, read_plural_rule, read_translati
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
-from bot.phrases import Label, Localizer, Localizers
+from bot.phrases import Label, Localizer, Localizers, Rewording
 from bot.views import Language
 
 SOURCE = "en"
@@ -59,6 +59,7 @@ def load_localizers() -> Localizers:
             partial(times.name_place, language=language),
             partial(_read_labels, "labels.tsv"),
             partial(_read_labels, "released_labels.tsv"),
+            _read_rewordings,
         )
         reworded = translations + _read_people_wording(language)
         people_minutes = replace(l10n, catalogue=Texts(plural_rule, _select_minutes(reworded)))
@@ -91,12 +92,20 @@ def _read_vocabulary(language: Language) -> Vocabulary:
 
 @cache
 def _read_labels(file_name: str) -> list[Label]:
-    table = (files("bot") / "locales" / file_name).read_text("utf-8")
-    rows = (row.split("\t") for row in table.splitlines())
     return [
         Label(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
-        for text, command, *values in rows
+        for text, command, *values in _read_rows(file_name)
     ]
+
+
+@cache
+def _read_rewordings() -> list[Rewording]:
+    return [Rewording(label, former) for label, former in _read_rows("reworded_labels.tsv")]
+
+
+def _read_rows(file_name: str) -> list[list[str]]:
+    table = (files("bot") / "locales" / file_name).read_text("utf-8")
+    return [row.split("\t") for row in table.splitlines()]
 
 
 def _read_people_wording(language: Language) -> list[Translation]:

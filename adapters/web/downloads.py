@@ -16,8 +16,8 @@ LONGEST_NAME = 150
 
 def say_missing_font(l10n: Localizer) -> str:
     return l10n.words(
-        "This PDF shows boxes for some characters, because the server has no font for them. "
-        "You can read them on the page or in the Word file."
+        "Some characters appear as boxes in this PDF because the server has no font for them. "
+        "You can read them on the web page or in the Word file."
     )
 
 

@@ -54,7 +54,7 @@ def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> Fault:
         return Fault({}, (views.Text((views.Strong(refused.title),), refused.language), *refused.body))
     empty = [field.name for field in form.inputs if not field.optional and is_empty(field)]
     if empty and reply.about in ("", *empty):
-        return Fault(dict.fromkeys(empty, l10n.words("This is missing.")), ())
+        return Fault(dict.fromkeys(empty, l10n.words("This field is required.")), ())
     if not isinstance(refused, views.Card):
         return Fault({}, ())
     cause = views.Text((views.Strong(refused.title),), refused.language)

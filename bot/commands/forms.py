@@ -70,7 +70,7 @@ def _name_clock(ctx: Context, field: Input) -> Input:
     param = next((param for param in ctx.command.params if param.name == field.name), None)
     if param is None or not isinstance(field, Line) or not _is_own_hour(param, field.value):
         return field
-    clock = ctx.l10n.words("Your time: {zone}.", zone=ctx.l10n.place(ctx.member.zone))
+    clock = ctx.l10n.words("Your time zone: {zone}.", zone=ctx.l10n.place(ctx.member.zone))
     return replace(field, hint=f"{clock} {field.hint}".strip())
 
 
@@ -103,7 +103,7 @@ def build_form(
         name_form(command, ctx.l10n),
         command.name,
         tuple(_build_input(ctx, param, prefilled.get(param.name, "")) for param in params),
-        ctx.l10n.words("Go on") if goes_on else name_act(command, ctx.l10n),
+        ctx.l10n.words("Continue") if goes_on else name_act(command, ctx.l10n),
         ctx.language,
         args=(*hidden, *([(stamps.FIELD, vote)] if vote != prefilled["vote"] else ())),
         intro=intro,
@@ -196,7 +196,7 @@ def _list_options(ctx: Context, param: Param) -> tuple[tuple[str, str], ...]:
 
 
 def ask_for_one_group(ctx: Context, command: Command, slugs: Collection[str]) -> Refusal:
-    refusal = Refusal("I can do this for one at a time.", remedy="Which do you mean?")
+    refusal = Refusal("You can only do this for one group at a time.", remedy="Which one do you mean?")
     l10n = ctx.l10n
     for group in (group for group in ctx.tx.groups.all() if group.slug in slugs):
         label = f"{l10n.name('verb', command.name).capitalize()} {group.name_in(l10n.language)}"

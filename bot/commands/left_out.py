@@ -54,9 +54,11 @@ def _may_miss_file(ctx: Context, reply: Reply) -> bool:
 def _say_files_are_hidden(ctx: Context) -> Text:
     if ctx.stores_files and ctx.command.takes_files:
         return ctx.muted(
-            "I cannot see documents attached in a channel or group chat. Add them after posting."
+            "Plenary cannot access documents attached in a channel or group chat. Add them after posting."
         )
-    return ctx.muted("I cannot see files attached in a channel or group chat. To share one, add its link.")
+    return ctx.muted(
+        "Plenary cannot access files attached in a channel or group chat. To share a file, add a link to it."
+    )
 
 
 def carry_left_out(ctx: Context) -> dict[str, str]:
@@ -84,7 +86,10 @@ def _write_notes(ctx: Context, remains: Remains, *, is_refused: bool) -> Iterato
     if remains.lost_files and ctx.stores_files:
         yield say_left_out(ctx, remains.lost_files)
     elif remains.lost_files:
-        yield ctx.l10n.text("I store no files, so I left out {files}.", files=", ".join(remains.lost_files))
+        yield ctx.l10n.text(
+            "Files are not stored here, so {files} could not be included.",
+            files=", ".join(remains.lost_files),
+        )
     if remains.lost_texts:
         yield say_left_out(ctx, remains.lost_texts)
 
@@ -92,20 +97,24 @@ def _write_notes(ctx: Context, remains: Remains, *, is_refused: bool) -> Iterato
 def _say_linked(ctx: Context, files: str) -> Text:
     """If Plenary stores other files, it says why these stay links."""
     l10n = ctx.l10n
-    linked = l10n.say("I keep only a link to {files}. Others may need access to open it.", files=files)
+    linked = l10n.say(
+        "Only a link to {files} is saved. Other people may need permission to open it.", files=files
+    )
     if not ctx.stores_files:
         return l10n.paragraph(*linked, style=Style.MUTED)
     if not ctx.command.takes_files:
-        reason = l10n.say("Files are only stored with updates, reports, outputs and papers.")
+        reason = l10n.say("Files can only be attached to updates, reports, outputs and papers.")
     elif ctx.request.written and ctx.request.written.downloads and not ctx.request.file_ids:
         reason = l10n.say("Only confirmed members can share files.")
     else:
-        reason = l10n.say("I have no permission to download it.")
+        reason = l10n.say("Plenary does not have permission to download the file.")
     return l10n.paragraph(*join_sentences(linked, reason), style=Style.MUTED)
 
 
 def say_left_out(ctx: Context, parts: Iterable[str]) -> Text:
-    return ctx.l10n.text("I cannot keep everything here, so I left out {parts}.", parts=", ".join(parts))
+    return ctx.l10n.text(
+        "Some content cannot be saved here and was left out: {parts}.", parts=", ".join(parts)
+    )
 
 
 def _find_remains(ctx: Context, values: Iterable[str]) -> Remains:

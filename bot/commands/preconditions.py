@@ -128,4 +128,4 @@ def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusa
 
 def _build_empty_refusal(ctx: Context, kind: type[Refusal]) -> Refusal:
     title = ctx.l10n.words(ctx.command.title or ctx.command.summary)
-    return kind(gettext_noop("There is nothing to choose for “{label}” right now"), label=title)
+    return kind(gettext_noop("No options are available for “{label}” right now"), label=title)

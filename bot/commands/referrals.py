@@ -12,7 +12,7 @@ from bot.domain.text_limits import LONGEST_ARGUMENT
 def offer_secretariat(refusal: Refusal, words: str) -> Refusal:
     """Adds the button that passes the words on. Without any, or with too many, it opens a form."""
     args = (words,) if 0 < len(words) <= LONGEST_ARGUMENT else ()
-    return refusal.offer("Write to the secretariat", "contact", *args)
+    return refusal.offer("Contact the secretariat", "contact", *args)
 
 
 def refer_to_secretariat(ctx: Context, refusal: Refusal) -> Refusal:
@@ -20,6 +20,6 @@ def refer_to_secretariat(ctx: Context, refusal: Refusal) -> Refusal:
     names = ", ".join(member.name for member in ctx.tx.people.list_with_role("secretary"))
     if not (names and ctx.is_allowed(Action.TAKE_PART)):
         return refusal
-    refusal.remedy = phrase("In the secretariat: {names}.", names=names)
+    refusal.remedy = phrase("Secretariat contacts: {names}.", names=names)
     values = " · ".join(filter(None, ctx.words.values()))
     return offer_secretariat(refusal, f"{name_form(ctx.command, ctx.l10n)}: {values}" if values else "")

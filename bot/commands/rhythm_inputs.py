@@ -16,11 +16,11 @@ _RHYTHMS = {
     Rhythm.WEEKLY.value: gettext_noop("Every week"),
     Rhythm.FORTNIGHTLY.value: gettext_noop("Every two weeks"),
     Rhythm.FOUR_WEEKLY.value: gettext_noop("Every four weeks"),
-    f"{Rhythm.MONTHLY}::1": gettext_noop("Every month, in its first week"),
-    f"{Rhythm.MONTHLY}::2": gettext_noop("Every month, in its second week"),
-    f"{Rhythm.MONTHLY}::3": gettext_noop("Every month, in its third week"),
-    f"{Rhythm.MONTHLY}::4": gettext_noop("Every month, in its fourth week"),
-    Rhythm.MONTHLY_LAST.value: gettext_noop("Every month, in its last week"),
+    f"{Rhythm.MONTHLY}::1": gettext_noop("Monthly, in the first week"),
+    f"{Rhythm.MONTHLY}::2": gettext_noop("Monthly, in the second week"),
+    f"{Rhythm.MONTHLY}::3": gettext_noop("Monthly, in the third week"),
+    f"{Rhythm.MONTHLY}::4": gettext_noop("Monthly, in the fourth week"),
+    Rhythm.MONTHLY_LAST.value: gettext_noop("Monthly, in the last week"),
 }
 """By the values that `read_repetition` reads."""
 
@@ -34,7 +34,7 @@ def _list_weekdays(ctx: Context) -> list[tuple[str, str]]:
     return [(str(number), name.capitalize()) for number, name in enumerate(names)]
 
 
-HOW_OFTEN = Param("repeat", Takes.WORD, "How often?", optional=True, options=list_rhythms)
+HOW_OFTEN = Param("repeat", Takes.WORD, "Frequency", optional=True, options=list_rhythms)
 WEEKDAY = Param("weekday", Takes.WORD, "Day", optional=True, options=_list_weekdays)
 
 

@@ -158,6 +158,4 @@ def offer_as_update(request: Request, written: Written) -> Request:
 
 
 def refuse_edit() -> Refusal:
-    return Refusal(
-        "Editing this message has changed nothing.", remedy="If you want a change, send a new message."
-    )
+    return Refusal("Editing your message had no effect.", remedy="To make a change, send a new message.")

@@ -61,7 +61,7 @@ class Background:
 
 
 def check_paper(title: str, link: str) -> Paper:
-    too_long = phrase("The title is too long: {length} characters of {limit}.")
+    too_long = phrase("The title is too long ({length} characters, maximum {limit}).")
     return Paper(check_link(link), check_length(" ".join(title.split()), LONGEST_TITLE, too_long))
 
 
@@ -69,7 +69,9 @@ def check_papers(papers: Iterable[Paper]) -> tuple[Paper, ...]:
     """The papers, each address once and with its latest title."""
     unique = tuple({paper.url: paper for paper in papers}.values())
     if len(unique) > MOST_PAPERS:
-        raise Refusal("Too many links: {length} of {limit}.", length=len(unique), limit=MOST_PAPERS)
+        raise Refusal(
+            "There are too many links ({length}, maximum {limit}).", length=len(unique), limit=MOST_PAPERS
+        )
     return unique
 
 
@@ -82,9 +84,9 @@ def _read_paper(line: str) -> Paper:
     links = [word for word in line.split() if "://" in word]
     if len(links) != 1:
         raise Refusal(
-            "“{line}” needs exactly one link.",
+            "“{line}” must contain exactly one link.",
             line=line.strip()[:80],
-            remedy="Write one paper per line: its title, then its whole address.",
+            remedy="Enter one paper per line, with the title followed by the full link.",
         )
     return check_paper(line.replace(links[0], "").strip(" :–-"), links[0])
 

@@ -215,9 +215,7 @@ def read_hour(words: str, vocabulary: Vocabulary) -> time:
     try:
         return time.fromisoformat(read_hours(f"{words} - 0:00", vocabulary).partition("-")[0])
     except ValueError:
-        raise Refusal(
-            "“{words}” is not an hour of the day.", words=words, remedy="For example: 19:30"
-        ) from None
+        raise Refusal("“{words}” is not a valid time.", words=words, remedy="For example: 19:30") from None
 
 
 def read_hours(words: str, vocabulary: Vocabulary) -> str:

@@ -71,16 +71,18 @@ def read_instant(words: str, now: datetime, zone: str, hour: time | None = None)
     moment = _span(words, now, zone, hour) or _date(words, zone, hour or END_OF_DAY)
     if moment is None:
         raise Refusal(
-            "I cannot read “{words}” as a time.",
+            "“{words}” is not a valid date or time.",
             words=words,
-            remedy="Write “in 5d”, “in 72h” or a date like 2027-05-14 17:00 Europe/Rome.",
+            remedy="Enter “in 5d”, “in 72h” or a date such as 2027-05-14 17:00 Europe/Rome.",
         )
     return _refuse_past(moment, now)
 
 
 def _refuse_past(at: datetime, now: datetime) -> datetime:
     if at <= now:
-        raise Refusal("This time is in the past. I read {at}.", at=at, remedy="Choose a later time.")
+        raise Refusal(
+            "That time is in the past. The requested time was {at}.", at=at, remedy="Choose a later time."
+        )
     return at
 
 
@@ -131,9 +133,9 @@ def read_length(words: str) -> timedelta:
     duration = int(match[1]) * _UNITS[match[2][0].casefold()] if match and is_short else timedelta(0)
     if not timedelta(0) < duration <= LONGEST:
         raise Refusal(
-            "I do not understand “{words}” as a length of time.",
+            "“{words}” is not a valid duration.",
             words=words,
-            remedy="Write “4h” or “90 min”; it may be up to a day.",
+            remedy="Enter a duration of up to one day, such as “4h” or “90 min”.",
         )
     return duration
 

@@ -52,9 +52,9 @@ def split_items(text: str) -> tuple[str, ...]:
     headings = [*filter(_HEADING.fullmatch, items)]
     if 0 < len(headings) < len(items):
         raise Refusal(
-            "“{line}” looks like a heading, not like an option.",
+            "“{line}” looks like a heading rather than an option.",
             line=headings[0],
-            remedy="Remove this line, or add its words to the question or to the options.",
+            remedy="Remove this line, or make it part of the question or the options.",
         )
     while not are_days(items) and (bare := drop_marks(items)):
         items = bare

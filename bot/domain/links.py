@@ -18,9 +18,9 @@ def check_link(text: str, remedy: Phrase | None = None) -> str:
     link = f"{scheme.casefold()}{mark}{rest}"  # phones write the first letter as a capital
     if link and not is_public(link):
         raise Refusal(
-            "“{link}” is not a link that members could open.",
+            "“{link}” is not a link that members can open.",
             link=text.strip()[:80],
-            remedy=remedy or phrase("Write the whole address, as a browser shows it."),
+            remedy=remedy or phrase("Enter the full link, as it appears in your browser."),
         )
     return link
 

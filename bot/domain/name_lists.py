@@ -18,5 +18,5 @@ def split_names(text: str) -> list[str]:
     if not names:
         raise Refusal("Enter at least one name.")
     if len(names) > MOST_NAMES:
-        raise Refusal("Enter at most {limit} names at once.", limit=MOST_NAMES)
+        raise Refusal("You can enter up to {limit} names at a time.", limit=MOST_NAMES)
     return names

@@ -68,8 +68,11 @@ def read_rows(text: str) -> list[Row]:
                 rows.append((line, cells))
             line = above + table.line_num + 1
     except csv.Error:
-        remedy = phrase("look for a quotation mark that is not closed or not doubled")
-        raise ListRefused([Problem(line, phrase("not CSV"), remedy)]) from None
+        remedy = phrase(
+            "check for a missing closing quotation mark, or for a quotation mark inside a "
+            "cell that is not doubled"
+        )
+        raise ListRefused([Problem(line, phrase("the text is not valid CSV"), remedy)]) from None
     return rows
 
 

@@ -21,7 +21,7 @@ def check_title(text: str, limit: int, missing: Refusal) -> str:
     title = " ".join(text.split())
     if not title:
         raise missing
-    return check_length(title, limit, phrase("The title is too long: {length} characters of {limit}."))
+    return check_length(title, limit, phrase("The title is too long ({length} characters, maximum {limit})."))
 
 
 LONGEST_ARGUMENT = 900
@@ -51,7 +51,7 @@ class Wording:
 def check_text(text: str, limit: int = LIMIT) -> str:
     """The text to store. Refuses one that is empty or too long."""
     if not text.strip():
-        raise Refusal("Write something first.")
+        raise Refusal("Enter some text first.")
     stripped = text.strip()
     if len(stripped) > limit:
         raise build_length_refusal(len(stripped), limit)
@@ -59,7 +59,11 @@ def check_text(text: str, limit: int = LIMIT) -> str:
 
 
 def build_length_refusal(length: int, limit: int) -> Refusal:
-    return Refusal("Too long: {length} characters of {limit}. Make it shorter.", length=length, limit=limit)
+    return Refusal(
+        "The text is too long ({length} characters, maximum {limit}). Shorten it and try again.",
+        length=length,
+        limit=limit,
+    )
 
 
 def cut_text(text: str) -> str:
@@ -76,5 +80,7 @@ def check_words(text: str, limit: int = LIMIT) -> str:
     """Like `check_text`, but also refuses a text without a letter or digit, such as “-”."""
     checked = check_text(text, limit)
     if not any(map(str.isalnum, checked)):
-        raise Refusal("This text has no words.", remedy="Write the whole text as it should read.")
+        raise Refusal(
+            "This text does not contain any words.", remedy="Enter the full text as you want it to appear."
+        )
     return checked

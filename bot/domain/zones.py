@@ -145,9 +145,9 @@ def read_zone(words: str) -> str:
     zone = several[0] if len(several) == 1 else _zone("_".join(words.split()))
     if zone is None or len(several) > 1:
         raise Refusal(
-            "I do not know the time zone “{zone}”.",
+            "The time zone “{zone}” was not recognised.",
             zone=words,
-            remedy="Write it as area and city, for example Europe/Rome or America/Panama.",
+            remedy="Enter a region and city, for example Europe/Rome or America/Panama.",
         )
     return zone
 

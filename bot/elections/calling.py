@@ -39,7 +39,7 @@ def read_profile(ctx: Context) -> Profile:
         if not wanted or profile.is_called(wanted):
             return profile
     raise Refusal(
-        "The community’s file has no such rules for electing seats.",
+        "No matching election rules were found in the community’s configuration file.",
         remedy=phrase("Choose one of: {names}.", names=", ".join(p.slug for p in profiles) or "—"),
     )
 
@@ -52,8 +52,8 @@ def require_meeting(ctx: Context) -> None:
     """Refuses if all rules for elections need a meeting, and none is planned."""
     profiles = [profile for profile in ctx.tx.community.profiles if profile.election]
     if profiles and all(map(_needs_meeting, profiles)) and not ctx.tx.meetings.upcoming():
-        refusal = Refusal("No meeting is planned, and this vote needs one.")
-        raise refusal.offer("Plan a meeting", "plan-meeting")
+        refusal = Refusal("This vote requires a meeting, but none is scheduled.")
+        raise refusal.offer("Schedule a meeting", "plan-meeting")
 
 
 def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> Meeting | None:
@@ -63,9 +63,10 @@ def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> 
     meeting = next((m for m in ctx.tx.meetings.upcoming() if m.ends_at > closes_at), None)
     if meeting is None:
         raise Refusal(
-            "No later meeting is planned, and this vote needs one. It closes {at}.",
+            "This vote requires a meeting, but none is scheduled after nominations close. "
+            "The nomination deadline is {at}.",
             at=closes_at,
-            remedy="Close nominations earlier, or set the meeting first.",
+            remedy="Close nominations earlier, or schedule the meeting first.",
         )
     return meeting
 
@@ -91,15 +92,18 @@ def start_election(
 ) -> Reply:
     def ask(l10n: Localizer) -> Spans:
         if office:
-            return l10n.say("Whom do you elect as {office}?", office=office)
+            return l10n.say("Who should be elected as {office}?", office=office)
         body = group.name_in(l10n.language)
         names = summarise_seats(ctx.tx, seats, l10n)
         if len(seats) == 1:
-            return l10n.say("Who takes this seat of {body}: {seat}?", body=body, seat=names)
+            return l10n.say("Who should fill the seat “{seat}” on {body}?", body=body, seat=names)
         if len(seats) > MOST_NAMED:
-            return l10n.say("Who takes these {number} seats of {body}?", number=len(seats), body=body)
+            return l10n.say("Who should fill these {number} seats on {body}?", number=len(seats), body=body)
         return l10n.say(
-            "Who takes these {number} seats of {body}: {seats}?", number=len(seats), body=body, seats=names
+            "Who should fill these {number} seats on {body} ({seats})?",
+            number=len(seats),
+            body=body,
+            seats=names,
         )
 
     election = ctx.tx.elections.call(
@@ -126,10 +130,11 @@ def start_election(
     )
     return ctx.show(
         name_election(ctx.tx, election, ctx.l10n),
-        ctx.l10n.text("The election is called. Everybody can stand or nominate.")
+        ctx.l10n.text("The election has been called. Anyone can stand or nominate someone.")
         if office
         else ctx.l10n.text(
-            "The election is called. Any confirmed person may nominate until {at}.", at=closes_at
+            "The election has been called. Any confirmed member can nominate a candidate until {at}.",
+            at=closes_at,
         ),
         *candidates.render_sheet(ctx.tx, election, ctx.member, ctx.l10n),
     )

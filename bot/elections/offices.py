@@ -35,11 +35,11 @@ def find_office(tx: Transaction, name: str) -> list[SeatEntry]:
 
 def provide_seats(tx: Transaction, words: str, people: int) -> list[SeatEntry]:
     """The seats for which `people` are elected. An office that is new or too small gets more."""
-    name = check_title(words, LONGEST_OFFICE, Refusal("For which office?"))
+    name = check_title(words, LONGEST_OFFICE, Refusal("Which office is the election for?"))
     tx.groups.lock(tx.groups.plenary.id)
     entries = find_office(tx, name)
     if list_contested_seats(tx) & {entry.slug for entry in entries}:
-        refusal = Refusal("An election for {office} is under way.", office=name)
+        refusal = Refusal("An election for {office} is already in progress.", office=name)
         raise refusal.offer("Elections", "election")
     if not all(entry.office for entry in entries):
         return _choose_from_file(tx, name, entries, people)
@@ -73,11 +73,11 @@ def _choose_seats(tx: Transaction, name: str, entries: Sequence[SeatEntry], peop
         return [by_slug[seat.slug] for seat in due]
     if people < len(held):
         raise Refusal(
-            "{number} people hold the office {office}.",
+            "{number} people currently hold the office of {office}.",
             number=len(held),
             office=name,
-            remedy="Elect as many, or first end the term of one of them.",
-        ).offer("Make it vacant", "vacate")
+            remedy="To elect fewer people than currently hold the office, first mark a position as vacant.",
+        ).offer("Mark as vacant", "vacate")
     return [*held, *vacant][:people]
 
 
@@ -89,9 +89,13 @@ def _choose_from_file(
     free = [entry for entry in entries if is_elected(entry) and entry.slug in up and not entry.office]
     if people > len(free):
         raise Refusal(
-            "The community’s file lets you elect {number} for {office} now.",
+            "The number of people you can elect as {office} is currently limited to {number} by the "
+            "community’s configuration file.",
             number=len(free),
             office=name,
-            remedy="It must be vacant, or its term must end about then, and no other election may fill it.",
+            remedy=(
+                "A seat can only be filled if it is vacant or its term is about to end, and no other "
+                "election for it is in progress."
+            ),
         )
     return _choose_seats(tx, name, free, people)

@@ -147,7 +147,7 @@ def _build_confirmation(
 
     def ask(l10n: Localizer) -> Spans:
         return l10n.say(
-            "Shall {candidate}, who is unopposed, take a seat of {body}? ({seats})",
+            "{candidate} is unopposed. Should they be elected to a seat on {body} ({seats})?",
             candidate=facts.name_candidate(tx, candidate),
             body=tx.groups.get(election.group_id),
             seats=name_seats(tx, election.seats, l10n),
@@ -167,9 +167,9 @@ def _read_profile(tx: Transaction, election: Election) -> Profile:
     profile = tx.community.profile(election.profile)
     if profile is None:
         raise Refusal(
-            "The rules “{profile}” are not in the community’s file any more.",
+            "The “{profile}” voting rules are no longer in the community’s configuration file.",
             profile=election.profile,
-            remedy="Cancel the election and call it again under other rules.",
+            remedy="Cancel the election and call a new one with different rules.",
         )
     return profile
 

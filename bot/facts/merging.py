@@ -25,15 +25,18 @@ def find_merging_obstacle(tx: Transaction, one: Member, other: Member) -> Refusa
     """Why two members cannot become one. Nobody may belong to two organisations, or vote twice."""
     if have_two_organisations(one, other) and not tx.community.is_of_people:
         return Refusal(
-            "{one} and {other} are confirmed for two organisations.",
+            "{one} and {other} belong to different organisations.",
             one=one.name,
             other=other.name,
-            remedy="If they are one person, say first which organisation they have left.",
+            remedy=(
+                "If both profiles belong to the same person, first record which organisation "
+                "that person has left."
+            ),
         )
     if find_personal_vote(tx, one) and (vote := find_personal_vote(tx, other)):
         return Refusal(
-            "Both can vote for themselves in vote {number}.",
+            "These two profiles cannot be merged yet, because each has its own ballot in vote {number}.",
             number=vote.id,
-            remedy=phrase("Wait until it is closed: {at}.", at=vote.closes_at),
+            remedy=phrase("Try again after the vote closes on {at}.", at=vote.closes_at),
         )
     return None

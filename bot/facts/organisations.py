@@ -27,10 +27,10 @@ def list_mandates_held(tx: Transaction, member_id: int) -> Sequence[Delegation]:
 def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
     """Where an organisation votes."""
     if organisation.votes:
-        return l10n.words("votes in groups and at the meeting")
+        return l10n.words("can vote in groups and at meetings")
     if tx.community.has_group_vote(organisation):
-        return l10n.words("votes in groups only")
-    return l10n.words("has no vote")
+        return l10n.words("can vote in groups only")
+    return l10n.words("cannot vote")
 
 
 def describe_class(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:

@@ -47,8 +47,8 @@ def describe_affiliation(tx: Transaction, member: Member, l10n: Localizer) -> Sp
     if voted_for is None:
         return l10n.say("You work for {organisation}.", organisation=name)
     if voted_for.votes:
-        return l10n.say("You vote for {organisation}.", organisation=name)
-    return l10n.say("You vote for {organisation}, in groups only.", organisation=name)
+        return l10n.say("You vote on behalf of {organisation}.", organisation=name)
+    return l10n.say("You vote on behalf of {organisation}, but only in group votes.", organisation=name)
 
 
 def has_a_vote(tx: Transaction, member: Member, organisation: Organisation) -> bool:

@@ -179,9 +179,9 @@ def list_disclosed_votes(tx: Transaction, engagements: Iterable[Engagement]) -> 
 
 def describe_last_act(engagement: Engagement, l10n: Localizer) -> Spans:
     if not engagement.acts:
-        return l10n.say("It has no recent update, vote or meeting.")
+        return l10n.say("No recent updates, votes or meeting attendance.")
     last = engagement.acts[-1]
-    return l10n.say("Its latest activity: {deed}, {at}.", deed=l10n.name("deed", last.deed), at=last.at)
+    return l10n.say("Latest activity: {deed}, {at}.", deed=l10n.name("deed", last.deed), at=last.at)
 
 
 def explain_standing(tx: Transaction, engagement: Engagement, l10n: Localizer) -> tuple[Text, ...]:
@@ -189,7 +189,7 @@ def explain_standing(tx: Transaction, engagement: Engagement, l10n: Localizer) -
     if override := find_override(engagement, tx.now):
         return (
             l10n.text(
-                "{person} has decided this until {at}: {reason}",
+                "{person} set this status, which applies until {at}. Reason: {reason}",
                 person=Strong(tx.people.member(expect(override.member_id)).name),
                 at=override.until or tx.now,
                 reason=override.reason,
@@ -197,5 +197,11 @@ def explain_standing(tx: Transaction, engagement: Engagement, l10n: Localizer) -
         )
     if find_standing(tx, engagement) is Standing.ACTIVE:
         at = find_lapse_time(engagement, tx.community.standing)
-        return (l10n.text("Its latest activity counts until {at}.", Style.MUTED, at=at),)
+        return (
+            l10n.text(
+                "Based on its latest activity, the organisation counts as active until {at}.",
+                Style.MUTED,
+                at=at,
+            ),
+        )
     return (l10n.paragraph(*describe_last_act(engagement, l10n)),)

@@ -32,8 +32,8 @@ class Task:
         if self.need is Need.REPORTS:
             return l10n.say("Reports due {at}", at=self.until)
         if self.until <= now:
-            return l10n.say("It was due {at}", at=self.until)
-        return l10n.say("Until {at}", at=self.until)
+            return l10n.say("Overdue since {at}", at=self.until)
+        return l10n.say("Due {at}", at=self.until)
 
     def highlight(self) -> Task:
         """The same task with its first button filled."""

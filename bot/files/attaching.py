@@ -61,7 +61,7 @@ def attach_files(tx: Transaction, subject: str, file_ids: Iterable[int], most: i
 
 def _refuse_extra_file(tx: Transaction, file: StoredFile) -> None:
     if tx.files.list_subjects(file.id):  # its content must stay for those
-        raise Refusal("Too many files: {name} does not fit.", name=file.name)
+        raise Refusal("{name} could not be added because there are too many files.", name=file.name)
     tx.files.refuse(file.id, FileProblem.TOO_MANY)
 
 

@@ -16,25 +16,32 @@ from bot.views import Button, Link, Picture, Spans, Style, Text, join_sentences
 CLIP = "📎 "
 
 _REASONS = {
-    FileProblem.TOO_LARGE: gettext_noop("Not kept: {name}, because it is larger than {limit}."),
+    FileProblem.TOO_LARGE: gettext_noop("{name} was not saved because it is larger than {limit}."),
     FileProblem.TOO_MANY: gettext_noop(
-        "Not kept: {name}, because the limit is {most} files, or one for an output."
+        "{name} was not saved because you can attach no more than {most} files (only one for an output)."
     ),
-    FileProblem.EMPTY: gettext_noop("Not kept: {name}, because it is empty."),
-    FileProblem.VIDEO: gettext_noop("Not kept: {name}, because Plenary stores no videos."),
-    FileProblem.HEIC: gettext_noop("Not kept: {name}, because it is a HEIC photo and not a JPEG."),
-    FileProblem.MACROS: gettext_noop("Not kept: {name}, because it contains macros."),
+    FileProblem.EMPTY: gettext_noop("{name} was not saved because it is empty."),
+    FileProblem.VIDEO: gettext_noop("{name} was not saved because Plenary does not store videos."),
+    FileProblem.HEIC: gettext_noop("{name} was not saved because it is a HEIC photo. Use JPEG instead."),
+    FileProblem.MACROS: gettext_noop("{name} was not saved because it contains macros."),
     FileProblem.OTHER_TYPE: gettext_noop(
-        "Not kept: {name}, because Plenary only stores pictures, PDF, Office, OpenDocument, CSV and text."
+        "{name} was not saved because Plenary only stores images and PDF, Office, "
+        "OpenDocument, CSV and text files."
     ),
-    FileProblem.MISLABELLED: gettext_noop("Not kept: {name}, because its content does not match its name."),
-    FileProblem.DAMAGED: gettext_noop("Not kept: {name}, because it is damaged or protected by a password."),
-    FileProblem.TOO_MANY_PIXELS: gettext_noop("Not kept: {name}, because it has too many pixels."),
-    FileProblem.QUOTA: gettext_noop("Not kept: {name}, because the storage for files is full."),
-    FileProblem.DISK_FULL: gettext_noop("Not kept: {name}, because the server’s disk is almost full."),
-    FileProblem.DOWNLOAD_FAILED: gettext_noop("Not kept: {name}, because the download failed."),
-    FileProblem.EXPIRED: gettext_noop("Not kept: {name}, because it was not posted in time."),
-    FileProblem.VOTE_OPENED: gettext_noop("Not kept: {name}, because the vote opened before it arrived."),
+    FileProblem.MISLABELLED: gettext_noop(
+        "{name} was not saved because its content does not match its file extension."
+    ),
+    FileProblem.DAMAGED: gettext_noop("{name} was not saved because it is damaged or password-protected."),
+    FileProblem.TOO_MANY_PIXELS: gettext_noop("{name} was not saved because its resolution is too high."),
+    FileProblem.QUOTA: gettext_noop("{name} was not saved because the file storage is full."),
+    FileProblem.DISK_FULL: gettext_noop("{name} was not saved because the server’s disk is almost full."),
+    FileProblem.DOWNLOAD_FAILED: gettext_noop("{name} was not saved because the download failed."),
+    FileProblem.EXPIRED: gettext_noop(
+        "{name} was not saved because the upload expired before it was posted."
+    ),
+    FileProblem.VOTE_OPENED: gettext_noop(
+        "{name} was not saved because the vote opened before the file arrived."
+    ),
 }
 
 
@@ -75,7 +82,9 @@ def _render_file(file: StoredFile, l10n: Localizer, url: str) -> Text | None:
             return l10n.paragraph(CLIP, Link(name, file.link), f" · {urlsplit(file.link).hostname}")
         case FileState.REMOVED if file.removal_reason:
             reason = file.removal_reason
-            return l10n.text("The secretariat has removed a file: {reason}", Style.MUTED, reason=reason)
+            return l10n.text(
+                "The secretariat has removed a file. Reason: {reason}", Style.MUTED, reason=reason
+            )
         case _:
             return None
 
@@ -89,10 +98,14 @@ def render_outcome(files: Sequence[StoredFile], l10n: Localizer, *, is_posted: b
 
 def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:
     if kept := [file for file in files if file.is_kept]:
-        yield l10n.count("Kept: {names}.", "Kept: {names}.", len(kept), names=join_names(kept, l10n))
+        yield l10n.count(
+            "File saved: {names}.", "Files saved: {names}.", len(kept), names=join_names(kept, l10n)
+        )
     if waiting := [file for file in files if file.is_waiting]:
         names = join_names(waiting, l10n)
-        yield l10n.say("Still downloading: {names}. You will get a message if that fails.", names=names)
+        yield l10n.say(
+            "Still downloading: {names}. You will receive a message if the download fails.", names=names
+        )
 
 
 def _describe_unposted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:
@@ -114,8 +127,8 @@ def say_not_kept(files: Sequence[StoredFile], l10n: Localizer) -> Spans:
     reasons = [say_problem(name_file(file, l10n), file.problem, l10n) for file in links_last if file.problem]
     links = sum(bool(file.problem and file.link) for file in files)
     stay = l10n.count(
-        "It stays a link. Others may need access to open it.",
-        "They stay links. Others may need access to open them.",
+        "The file is shared as a link instead. Other people may need permission to open it.",
+        "The files are shared as links instead. Other people may need permission to open them.",
         links,
     )
     return join_sentences(*reasons, stay if links else ())

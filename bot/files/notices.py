@@ -24,7 +24,7 @@ class FileNotStored(Notification):
         if file is None or file.problem is None or not subjects:
             return None
         l10n = ctx.l10n
-        title = l10n.words("{name} could not be stored", name=name_file(file, l10n))
+        title = l10n.words("{name} could not be saved", name=name_file(file, l10n))
         again = None if file.problem is FileProblem.VOTE_OPENED else offer_upload(subjects[0], l10n)
         return l10n.card(title, l10n.paragraph(*say_not_kept([file], l10n)), again)
 

@@ -29,7 +29,7 @@ class AnnouncementCorrected(Notification):
 
     name = "announcement-corrected"
     topic = gettext_noop("Announcement")
-    reason = gettext_noop("You got this announcement by email before it changed.")
+    reason = gettext_noop("You received this announcement by email before it was changed.")
     timing = Timing.ALONE_IN_WORKING_HOURS
     redraw = Redraw.REMOVED_WORDS_ONLY
 
@@ -44,7 +44,7 @@ class AnnouncementCorrected(Notification):
             return _render_withdrawal(ctx, update)
         card = render_announcement(ctx.tx, update, l10n, ctx.url)
         title = l10n.words("Correction: {title}", title=card.title)
-        return replace(card, title=title).add_notes(l10n.text("This replaces the text that you got earlier."))
+        return replace(card, title=title).add_notes(l10n.text("This replaces the text you received earlier."))
 
 
 def _render_withdrawal(ctx: RenderContext, update: Update) -> Card:

@@ -76,7 +76,7 @@ def _find_call_of_day(ctx: Context) -> Call | None:
     if len(calls) < 2:
         return next(iter(calls), None)
     refusal = Refusal(
-        "“{words}” can mean several calls.", words=ctx.text("call"), remedy="Which do you mean?"
+        "“{words}” matches more than one call.", words=ctx.text("call"), remedy="Which one do you mean?"
     )
     for written, name in describe_calls(ctx, calls):
         values = Args.from_names({**ctx.words, "call": written})
@@ -88,7 +88,7 @@ def find_call(ctx: Context) -> Call:
     """It may be a later call of a series, which has no number yet. A question's button means the same one."""
     call = read_call(ctx.tx, ctx.exact.get("call", ctx.text("call"))) or _find_call_of_day(ctx)
     if call is None:
-        refusal = Refusal("I cannot find call {word}.", word=ctx.text("call")).offer("See calls", "calls")
+        refusal = Refusal("Call {word} was not found.", word=ctx.text("call")).offer("See calls", "calls")
         vote = ctx.tx.votes.get(ctx.number("call"))
         if vote and vote.state is VoteState.OPEN and ctx.command.name == "cancel call":  # a consensus call
             refusal.offer(phrase("Cancel vote {number}", number=vote.id), "void", str(vote.id))
@@ -100,7 +100,7 @@ def find_call(ctx: Context) -> Call:
 def find_coming_call(ctx: Context) -> Call:
     call = find_call(ctx)
     if not call.is_ahead(ctx.now):
-        raise Refusal("This call is over or cancelled.").offer("See calls", "calls")
+        raise Refusal("This call has ended or been cancelled.").offer("See calls", "calls")
     return call
 
 
@@ -175,9 +175,9 @@ def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_cha
     return ctx.show(
         write_title(ctx.tx, call, wording, ctx.l10n),
         cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
-        ctx.muted("Before, it was {was}.", was=was) if was != call.starts_at else None,
+        ctx.muted("Previously scheduled for {was}.", was=was) if was != call.starts_at else None,
         *describe_changes(outdated, call, ctx.l10n),
-        None if call.link or call.place else ctx.muted("It has no link yet."),
+        None if call.link or call.place else ctx.muted("This call does not have a link yet."),
         Actions(buttons),
         describe_pattern(series, ctx.l10n) if series else None,
         *(list_series_changes(ctx, call) if series else ()),
@@ -188,8 +188,8 @@ def list_changes(ctx: Context, call: Call) -> list[Button]:
     if not ctx.may_run(call.group_id):
         return []
     return [
-        ctx.button("Change the call", "move call", str(call.id), form=True),
-        ctx.button("Cancel the call", "cancel call", str(call.id)),
+        ctx.button("Edit call", "move call", str(call.id), form=True),
+        ctx.button("Cancel call", "cancel call", str(call.id)),
     ]
 
 
@@ -198,15 +198,15 @@ def list_series_changes(ctx: Context, first: Call) -> list[Button]:
     if not ctx.may_run(first.group_id):
         return []
     return [
-        ctx.button("Change the series", "move calls", str(first.id), form=True),
-        ctx.button("Cancel the series", "cancel calls", str(first.id)),
+        ctx.button("Edit series", "move calls", str(first.id), form=True),
+        ctx.button("Cancel series", "cancel calls", str(first.id)),
     ]
 
 
 def offer_call_for_everybody(ctx: Context) -> Button | None:
     plenary = ctx.tx.groups.plenary
     return (
-        ctx.button("Plan a call for all", "call", plenary.slug, form=True)
+        ctx.button("Schedule a call for everyone", "call", plenary.slug, form=True)
         if ctx.may_run(plenary.id)
         else None
     )

@@ -39,20 +39,26 @@ def _list_rhythms(ctx: Context, first: date | None = None) -> list[tuple[str, st
     return [(rhythm.value, label_rhythm(rhythm, first, ctx.l10n)) for rhythm in fitting]
 
 
-DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="By your own clock", moves=True)
+DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="In your time zone", moves=True)
 LINK = Param("link", Takes.LINK, "Link to join", optional=True)
 PLACE = Param(
     "place",
     Takes.LINE,
-    "Place",
+    "Location",
     optional=True,
     after="place",
-    hint="Leave it empty if you meet only online.",
+    hint="Leave this blank if you are only meeting online.",
     is_topic_word=True,
 )
 TOPIC = Param("topic", Takes.LINE, "Topic", optional=True)
 LASTS = Param(
-    "lasts", Takes.LINE, "How long", optional=True, after="lasts", hint="“4h” or “90 min”", typed_only=True
+    "lasts",
+    Takes.LINE,
+    "Duration",
+    optional=True,
+    after="lasts",
+    hint="For example, “4h” or “90 min”",
+    typed_only=True,
 )
 REPEAT = Param("repeat", Takes.RHYTHM, "Repeat", optional=True, after="repeats", options=_list_rhythms)
 
@@ -91,23 +97,26 @@ def _read_repetition(ctx: Context) -> Repetition | None:
         return None
     repetition = read_repetition(words, ctx.l10n.vocabulary)
     if repetition.has_end:
-        refusal = Refusal("A series has no last day.", remedy="Leave it out, and cancel the rest later.")
+        refusal = Refusal(
+            "A recurring call cannot have an end date.",
+            remedy="Leave out the end date. You can cancel the remaining calls later.",
+        )
         raise _offer_form(ctx, refusal)
     if not repetition.rhythms:
         refusal = Refusal(
-            "I cannot repeat a call “{words}”.",
+            "“{words}” is not a supported frequency for calls.",
             words=words,
             remedy="Choose every week, every two or four weeks, or a day such as the first Monday of the "
             "month.",
         )
         raise _offer_form(ctx, refusal)
     if not repetition.is_clear:
-        raise _offer_rhythms(ctx, Refusal("What does “{words}” mean?", words=words), repetition)
+        raise _offer_rhythms(ctx, Refusal("What do you mean by “{words}”?", words=words), repetition)
     return repetition
 
 
 def _offer_form(ctx: Context, refusal: Refusal) -> Refusal:
-    return refusal.offer("Choose a rhythm", ctx.command.name, *_fill_form(ctx))
+    return refusal.offer("Choose frequency", ctx.command.name, *_fill_form(ctx))
 
 
 def _fill_form(ctx: Context) -> tuple[str, ...]:
@@ -141,7 +150,9 @@ def _ask_whether_repeated(ctx: Context, topic: str) -> None:
     vocabulary = ctx.l10n.vocabulary
     words = " ".join(topic[place.start : place.stop] for place in find_rhythms(topic, vocabulary))
     if words or vocabulary.blank_phrases("rhythm every", split_texts(topic))[:1] == [None]:
-        refusal = Refusal("Does the call repeat? Its topic says “{words}”.", words=words or topic)
+        refusal = Refusal(
+            "Is this a recurring call? Its topic contains the words “{words}”.", words=words or topic
+        )
         _offer_value(ctx, refusal, ctx.l10n.words("Once"), ONCE)
         repetition = read_repetition(words, vocabulary)
         raise _offer_rhythms(ctx, refusal, repetition) if repetition.rhythms else _offer_form(ctx, refusal)
@@ -176,7 +187,7 @@ def _read_time(ctx: Context, before: Call | None) -> CallTime:
     with name_parameter("date"):
         period = read_period(ctx, "date", before.starts_at if before else None, zone)
         if period.length == timedelta(0):
-            raise Refusal("The call would end when it begins.", remedy="Choose a later time.")
+            raise Refusal("The start and end times of the call are the same.", remedy="Choose a later time.")
         starts_at = _read_later_start(ctx, period.start, before) if before else _read_start(ctx, period.start)
     usual = before.zone if before and before.starts_at == starts_at else zone
     return CallTime(starts_at, period.length or lasts, _find_named_zone(period.start, zone) or usual)
@@ -192,12 +203,14 @@ def _read_start(ctx: Context, words: str) -> datetime:
         if ctx.request.args.line:
             _ask_about_monthly_day(ctx)
             _ask_about_last_words(ctx)
-        remedy = None if ctx.request.args.fields else phrase("Put a topic in quotation marks.")
-        refusal = Refusal("I cannot read “{words}” as a time.", words=words, remedy=remedy)
-        raise refusal.offer("Plan a call", "call", *_fill_form(ctx))
+        remedy = (
+            None if ctx.request.args.fields else phrase("If you include a topic, put it in quotation marks.")
+        )
+        refusal = Refusal("“{words}” is not a valid date or time.", words=words, remedy=remedy)
+        raise refusal.offer("Schedule a call", "call", *_fill_form(ctx))
     if not _HAS_HOUR.search(words):
         raise Refusal(
-            "At what time does the call begin?", remedy="For example Friday 15:00, by your own clock"
+            "What time does the call start?", remedy="For example, Friday 15:00 (in your time zone)"
         )
     return read_instant(words, ctx.now, ctx.member.zone)
 
@@ -218,7 +231,7 @@ def _ask_about_monthly_day(ctx: Context) -> None:
     day = repetition.find_first_day(to_local(ctx.now, ctx.member.zone).date() + _DAY)
     if _is_time(ctx, f"{day} {hour}"):
         dated = replace(ctx, words={**ctx.words, "date": f"{day} {hour}"})
-        refusal = _offer_rhythms(dated, Refusal("What does “{words}” mean?", words=words), repetition)
+        refusal = _offer_rhythms(dated, Refusal("What do you mean by “{words}”?", words=words), repetition)
         _offer_value(dated, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), ONCE)
         raise refusal
 
@@ -237,12 +250,16 @@ def _ask_about_last_words(ctx: Context) -> None:
     split = replace(ctx, words={**ctx.words, "date": " ".join(words[:length]), "topic": topic})
     if not ctx.text("repeat"):
         _ask_whether_repeated(split, topic)
-    refusal = Refusal("Is “{words}” the topic?", words=topic, remedy="Put a topic in quotation marks.")
-    refusal.offer("Use it as the topic", ctx.command.name, *Args.from_names(split.words).to_button())
+    refusal = Refusal(
+        "Is “{words}” the topic of the call?",
+        words=topic,
+        remedy="If you include a topic, put it in quotation marks.",
+    )
+    refusal.offer("Use as topic", ctx.command.name, *Args.from_names(split.words).to_button())
     if ctx.optional_group() == ctx.tx.groups.plenary and not ctx.text("place"):
         located = {**split.words, "topic": "", "place": topic}
-        refusal.offer("Use it as the place", ctx.command.name, *Args.from_names(located).to_button())
-    raise refusal.offer("Plan a call", "call", *_fill_form(split))
+        refusal.offer("Use as location", ctx.command.name, *Args.from_names(located).to_button())
+    raise refusal.offer("Schedule a call", "call", *_fill_form(split))
 
 
 def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:

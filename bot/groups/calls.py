@@ -162,10 +162,10 @@ class CallFollowUp(cards.CallNotification, Reminder):
         card = l10n.card(
             question.title,
             *question.body,
-            l10n.text("The next one could be {at}.", at=call.repeated_at) if can_repeat else None,
+            l10n.text("Suggested time for the next call: {at}.", at=call.repeated_at) if can_repeat else None,
             l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
-            l10n.button("Again in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
-            l10n.button("Give an action", "action", form=True),
+            l10n.button("Repeat in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
+            l10n.button("Assign action item", "action", form=True),
         )
         answer = TextAnswer("preview-update", "text", (("group", group.slug),))
         return replace(card, asks=Asks(text=answer))
@@ -174,12 +174,12 @@ class CallFollowUp(cards.CallNotification, Reminder):
         call = ctx.tx.calls.get(self.call_id)
         if call is None:
             return None
-        return mark_overtaken(_ask_what_came(ctx, call), ctx.l10n.say("You need not answer any more."))
+        return mark_overtaken(_ask_what_came(ctx, call), ctx.l10n.say("You no longer need to reply."))
 
 
 def _ask_what_came(ctx: RenderContext, call: Call) -> Card:
     l10n = ctx.l10n
-    title = l10n.words("What came of the {group} call?", group=ctx.tx.groups.get(call.group_id))
+    title = l10n.words("What came out of the {group} call?", group=ctx.tx.groups.get(call.group_id))
     return l10n.card(title, l10n.paragraph(*ask_for_two_lines(ctx.tx, ctx.reader, l10n)))
 
 

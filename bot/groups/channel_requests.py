@@ -38,7 +38,7 @@ class ChannelRequest:
 class ChannelNotification(Notification):
     """The base class of messages about a request for a channel."""
 
-    topic = gettext_noop("Request for a channel")
+    topic = gettext_noop("Request to link channel")
 
     group_id: int
     request: ChannelRequest
@@ -74,19 +74,20 @@ class ChannelRequested(ChannelNotification):
             return None
         before = tx.groups.get(channel.follows) if channel.follows else None
         return l10n.card(
-            l10n.words("Show {group} in {channel}?", group=group, channel=self._name_channel(channel, l10n)),
+            l10n.words("Link {group} to {channel}?", group=group, channel=self._name_channel(channel, l10n)),
             l10n.text(
-                "{person} asks for this. Everybody there could read the group’s news, calls and votes.",
+                "{person} has asked to link the group to the channel. "
+                "Everyone in the channel would be able to read the group’s updates, calls and votes.",
                 person=asker.name,
             ),
-            l10n.text("{group} would no longer appear there.", group=before) if before else None,
-            l10n.button("Show it there", "allow-channel", group.slug, str(channel.id), style=Style.PRIMARY),
+            l10n.text("{group} would no longer be linked to the channel.", group=before) if before else None,
+            l10n.button("Link to channel", "allow-channel", group.slug, str(channel.id), style=Style.PRIMARY),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         return ChannelAllowed(self.group_id, self.request).render(ctx) or l10n.card(
-            l10n.words("Request for a channel"), l10n.text("There is no open request for this channel.")
+            l10n.words("Request to link channel"), l10n.text("There is no pending request for this channel.")
         )
 
     def find_asker(self, tx: Transaction, deadline: datetime) -> Member | None:
@@ -126,9 +127,9 @@ class ChannelAllowed(ChannelNotification):
             return None
         name = self._name_channel(channel, l10n)
         return l10n.card(
-            l10n.words("{group} now appears in {channel}", group=group, channel=name),
-            l10n.text("The channel gets the group’s news, calls and votes."),
-            l10n.button("Stop showing it", "unfollow", group.slug, str(channel.id)),
+            l10n.words("{group} is now linked to {channel}", group=group, channel=name),
+            l10n.text("The channel will receive the group’s updates, calls and votes."),
+            l10n.button("Unlink from channel", "unfollow", group.slug, str(channel.id)),
         )
 
 

@@ -50,7 +50,7 @@ class UpdateSuggested(Notification):
     """Tells the author of a chat message that somebody suggests it as an update."""
 
     name = "update-suggested"
-    topic = gettext_noop("Request for news")
+    topic = gettext_noop("Update request")
     timing = Timing.IN_WORKING_HOURS
 
     draft_id: int
@@ -67,9 +67,11 @@ class UpdateSuggested(Notification):
             return None
         groups = [group for group in own if group.id == self.group_id] or own
         person = tx.people.member(self.asker_id).name
-        note = l10n.text("{person} suggests your message as an update.", Style.MUTED, person=person)
+        note = l10n.text("{person} suggests posting your message as an update.", Style.MUTED, person=person)
         decline = l10n.button("Do not post", "drop-preview", str(draft.id))
-        is_copy = l10n.text("I post a copy. Editing the message will not change it.", Style.MUTED)
+        is_copy = l10n.text(
+            "A copy will be posted. Editing the original message will not change the copy.", Style.MUTED
+        )
         files = render_outcome(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
         return render_preview(draft, groups, l10n, *files, note, is_copy, decline)
 
@@ -81,7 +83,9 @@ class UpdateSuggested(Notification):
         if update is None:
             return l10n.card(l10n.words("Not posted"))
         if update.withdrawn_at is not None:
-            return l10n.card(l10n.words("No longer posted"), *render_content(tx, update, l10n, ctx.url))
+            return l10n.card(
+                l10n.words("This post is no longer available"), *render_content(tx, update, l10n, ctx.url)
+            )
         return l10n.card(l10n.words("Posted to {group}", group=tx.groups.get(update.group_id)))
 
     def dump(self) -> tuple[int, str]:
@@ -109,12 +113,14 @@ class UpdateDeleted(Notification):
             return None
         group = tx.groups.get(update.group_id)
         if update.withdrawn_at is None:
-            return l10n.card(l10n.words("Your update in {group} is back", group=group))
+            return l10n.card(l10n.words("Your update in {group} has been restored", group=group))
         has_files = bool(tx.files.list_attached(Key.UPDATE.of(update.id)))
         return l10n.card(
-            l10n.words("Your update in {group} is withdrawn", group=group),
-            l10n.text("You have deleted the message that it came from."),
-            l10n.text("Its files will be deleted after one day.", Style.MUTED) if has_files else None,
+            l10n.words("Your update in {group} has been withdrawn", group=group),
+            l10n.text("You deleted the original message."),
+            l10n.text("The update’s attachments will be deleted after one day.", Style.MUTED)
+            if has_files
+            else None,
             offer_update(tx, reader, group, l10n),
         )
 

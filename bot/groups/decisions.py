@@ -22,17 +22,17 @@ DECIDING = frozenset({GroupKind.PLENARY, GroupKind.ADVISORY})
 DECISION = Param(
     "decision",
     Takes.LINE,
-    "Under which decision",
+    "Decision reference",
     after="under",
-    hint="The number of a vote, or what the minutes call it",
+    hint="The vote number, or the name of the decision in the minutes",
 )
 _VOTE = re.compile(r"(.+?)\s*#?(\d{1,9})")
 
 
 def read_long_text(ctx: Context, name: str) -> str:
-    too_long = phrase("The text is too long: {length} characters of {limit}.")
+    too_long = phrase("The text is too long ({length} characters, and the limit is {limit}).")
     return check_length(
-        ctx.text(name), LONGEST, too_long, phrase("Make it shorter, and link to a paper for the rest.")
+        ctx.text(name), LONGEST, too_long, phrase("Shorten the text, and link to a document for the details.")
     )
 
 
@@ -52,7 +52,7 @@ def find_named_vote(ctx: Context, words: str) -> Vote | None:
         return None
     vote = ctx.tx.votes.get(int(match[2]))
     if vote is None:
-        raise Refusal("I cannot find vote {word}.", word=match[2])
+        raise Refusal("Vote {word} was not found.", word=match[2])
     return vote
 
 
@@ -60,17 +60,20 @@ def _refuse_undecided(ctx: Context, group: Group, vote: Vote) -> None:
     body = ctx.tx.groups.get(vote.group_id)
     if body.id != group.id and body.kind not in DECIDING:
         refusal = Refusal(
-            "Vote {number} was held in {body}, which does not decide about {group}.",
+            "Vote {number} was held in {body}, which cannot make decisions about {group}.",
             number=vote.id,
             body=body,
             group=group,
-            remedy=phrase("The group itself does, the advisory group or {body}.", body=ctx.tx.groups.plenary),
+            remedy=phrase(
+                "Only the group itself, the advisory group or {body} can make this decision.",
+                body=ctx.tx.groups.plenary,
+            ),
         )
     elif vote.rule.straw or vote.result not in (Result.PASSED, Result.AGREED) or not is_final(vote):
         refusal = Refusal(
-            "Vote {number} has decided nothing yet, or not this.",
+            "Vote {number} cannot be used as the basis for this decision.",
             number=vote.id,
-            remedy="Name a vote that has passed and is final.",
+            remedy="Enter the number of a vote that has passed and is final.",
         )
     else:
         return

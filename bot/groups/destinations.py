@@ -33,7 +33,7 @@ def list_destinations(ctx: Context, group: Group | None) -> list[Group]:
     if group is None:
         groups = list_postable(ctx) or [*filter(can_be_joined, ctx.tx.groups.all())]
         if not groups:
-            raise Refusal("There is no group that you can join yet.").offer("See groups", "groups")
+            raise Refusal("There are no groups for you to join yet.").offer("See groups", "groups")
         return groups
     if not must_join(ctx, group):
         require_group(ctx, group)
@@ -43,12 +43,12 @@ def list_destinations(ctx: Context, group: Group | None) -> list[Group]:
 def require_group(ctx: Context, group: Group) -> None:
     """Refuses a group in which the reader cannot post."""
     if group.kind is GroupKind.PLENARY:
-        raise Refusal("Updates belong to a group.").offer("See groups", "groups")
+        raise Refusal("Updates must be posted in a group.").offer("See groups", "groups")
     if group.state in OVER:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if group.id not in list_own_groups(ctx):
         raise build_outsider_refusal(
-            gettext_noop("You are not in {group}, so you cannot write its updates."), group
+            gettext_noop("You cannot post updates to {group} because you are not a member."), group
         )
 
 

@@ -23,10 +23,16 @@ def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
     if len(usable) <= 1:
         return None
     if len(title) + len(link) > LONGEST_ARGUMENT:  # a button could not carry them
-        raise Refusal("A version has one file.", remedy="Send your message again with only that file.")
+        raise Refusal(
+            "Each version can have only one file.",
+            remedy="Send your message again with only the file you want to publish.",
+        )
     card = ctx.l10n.card(
         ctx.l10n.words("Which file should {group} publish?", group=ctx.group()),
-        ctx.l10n.text("A version has one file, and cannot be withdrawn. I will not keep the others."),
+        ctx.l10n.text(
+            "A published version can only have one file and cannot be withdrawn. "
+            "The other files will not be saved."
+        ),
         *(_offer_file(ctx, file, title, link) for file in usable),
     )
     return Reply(card, is_question=True)
@@ -40,7 +46,9 @@ def _list_usable(ctx: Context) -> list[StoredFile]:
         return usable
     chosen = [file for file in usable if file.id == read_number(choice)]
     if not chosen:
-        raise Refusal("I no longer have this file.", remedy="Send it again.").offer("Outputs", "outputs")
+        raise Refusal("This file is no longer available.", remedy="Send the file again.").offer(
+            "Outputs", "outputs"
+        )
     return chosen
 
 
@@ -75,4 +83,4 @@ def _say_not_kept(ctx: Context, file: StoredFile) -> Spans:
     name = name_file(file, ctx.l10n)
     if file.problem:
         return say_problem(name, file.problem, ctx.l10n)
-    return ctx.l10n.say("Not kept: {name}, because a version has one file.", name=name)
+    return ctx.l10n.say("{name} was not saved because a version can only have one file.", name=name)

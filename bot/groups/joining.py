@@ -40,9 +40,9 @@ def require_confirmed(person: Member) -> int:
     """The id of the person's organisation. Refuses somebody who is not confirmed."""
     if person.organisation_id is None:
         raise Refusal(
-            "{person} is not confirmed for an organisation yet.",
+            "{person} has not yet been confirmed as a member of an organisation.",
             person=person.name,
-            remedy="Their organisation’s delegate confirms them, or the secretariat.",
+            remedy="This person must be confirmed by their organisation’s delegate or by the secretariat.",
         )
     return person.organisation_id
 
@@ -74,4 +74,4 @@ def build_outsider_refusal(sentence: str, group: Group) -> Refusal:
     """Tells somebody that they are not in a group, and offers the way in if there is one."""
     if not can_be_joined(group):
         return Refusal(sentence, group=group).offer("See groups", "groups")
-    return Refusal(sentence, group=group, remedy="Join it first.").offer("Join", "join", group.slug)
+    return Refusal(sentence, group=group, remedy="Join the group first.").offer("Join", "join", group.slug)

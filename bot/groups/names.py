@@ -66,33 +66,42 @@ def _squeeze(name: str) -> str:
 def check_names(tx: Transaction, names: Names, own: Group | None = None) -> Names:
     """Refuses a name that cannot be typed or belongs to another group. `own` may keep those that it has."""
     if not names:
-        raise Refusal("A group needs a name.")
+        raise Refusal("Enter a name for the group.")
     for _, name in (pair for pair in names if own is None or pair not in own.names):
         _check_name(name)
         other = find_namesake(tx, name)
         if other and other != own:
             raise Refusal(
-                "“{name}” is a name of another group already: {group}.",
+                "The name “{name}” is already used by another group ({group}).",
                 name=name,
                 group=other,
-                remedy="Give it names of its own in every language.",
-            ).offer("Show the group", "show", other.slug)
+                remedy="Give the group a unique name in every language.",
+            ).offer("View group", "show", other.slug)
     return names
 
 
 def _check_name(name: str) -> None:
     if not fold_text(name) or not name.isprintable():
-        raise Refusal("“{name}” cannot be typed as a name.", name=name[:LONGEST_NAME])
+        raise Refusal(
+            "The name “{name}” cannot be used because people would not be able to type it.",
+            name=name[:LONGEST_NAME],
+        )
     if len(name) > LONGEST_NAME or len(name.split()) > MOST_WORDS:
         raise Refusal(
-            "A name has at most {words} words and {limit} characters.", words=MOST_WORDS, limit=LONGEST_NAME
+            "A name can have up to {words} words and {limit} characters.",
+            words=MOST_WORDS,
+            limit=LONGEST_NAME,
         )
 
 
 @name_parameter("purpose")
 def check_purpose(purpose: Names) -> Names:
     for _, text in purpose:
-        check_length(text, LONGEST_PURPOSE, phrase("The text is too long: {length} characters of {limit}."))
+        check_length(
+            text,
+            LONGEST_PURPOSE,
+            phrase("The text is too long ({length} characters, and the limit is {limit})."),
+        )
     return purpose
 
 

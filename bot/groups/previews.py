@@ -77,10 +77,13 @@ def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
         offer_confirmation(ctx.tx, ctx.member, l10n),
     )
     card = l10n.card(
-        l10n.words("You can post this once you are confirmed"),
+        l10n.words("You can post this update once your membership has been confirmed"),
         l10n.prose(draft.text),
         text,
-        ctx.muted("I keep your latest text, and offer it to you then."),
+        ctx.muted(
+            "Your latest text has been saved. "
+            "Once your membership is confirmed, you will be asked whether you want to post it."
+        ),
         button,
     )
     return Reply(card, is_question=True)
@@ -123,9 +126,11 @@ def _render_draft(ctx: Context, draft: UpdateDraft, group: Group | None, more: I
         ctx.l10n,
         _count_readers(ctx, groups[0]) if len(groups) == 1 and draft.is_question else None,
         _name_next_group(ctx, draft, group),
-        ctx.muted("I post a copy. Editing the message will not change it.") if is_copy else None,
+        ctx.muted("A copy will be posted. Editing the original message will not change the copy.")
+        if is_copy
+        else None,
         *more,
-        ctx.button("Another group", "post-update", str(draft.id)) if has_others else None,
+        ctx.button("Choose another group", "post-update", str(draft.id)) if has_others else None,
         is_joining=must_join(ctx, groups[0]),
     )
 
@@ -136,8 +141,8 @@ def _count_readers(ctx: Context, group: Group) -> Text | None:
     if not others:
         return None
     return ctx.l10n.count_text(
-        "{count} person reads it. You get their replies.",
-        "{count} people read it. You get their replies.",
+        "{count} person will see your question, and you will receive their replies.",
+        "{count} people will see your question, and you will receive their replies.",
         others,
         Style.MUTED,
     )
@@ -145,7 +150,11 @@ def _count_readers(ctx: Context, group: Group) -> Text | None:
 
 def _name_next_group(ctx: Context, draft: UpdateDraft, group: Group | None) -> Text | None:
     further = list_further_groups(ctx, draft.text, group)
-    return ctx.muted("Then you can post it to {group} too.", group=further[0]) if further else None
+    return (
+        ctx.muted("Afterwards, you can also post this update to {group}.", group=further[0])
+        if further
+        else None
+    )
 
 
 def list_further_groups(ctx: Context, text: str, group: Group | None) -> list[Group]:

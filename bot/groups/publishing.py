@@ -131,7 +131,7 @@ def keep_draft(
     ctx.tx.groups.lock(group.id)
     if lost := [saved for saved in _list_lost(ctx, group, meeting, content, known) if saved.is_draft]:
         title = ctx.l10n.words("Replace the draft of {group}’s report?", group=group)
-        _confirm_loss(ctx, group, lost, content, title, ctx.l10n.words("Replace the draft"))
+        _confirm_loss(ctx, group, lost, content, title, ctx.l10n.words("Replace draft"))
     ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
     ctx.tx.report_drafts.add_files(group.id, meeting.id, list_offered_ids(ctx))
 
@@ -147,13 +147,13 @@ def _confirm_sending(ctx: Context, group: Group, lost: Sequence[SavedReport], co
     l10n = ctx.l10n
     if not all(saved.is_draft for saved in lost):
         title = l10n.words("Replace {group}’s report?", group=group)
-        yes = l10n.words("Replace the report")
+        yes = l10n.words("Replace report")
     elif not content.is_nothing:
-        title = l10n.words("Send this instead of {group}’s draft?", group=group)
-        yes = l10n.words("Send the report")
+        title = l10n.words("Send this report instead of {group}’s saved draft?", group=group)
+        yes = l10n.words("Send report")
     else:
-        title = l10n.words("Delete {group}’s draft and report nothing?", group=group)
-        yes = l10n.words("Delete the draft")
+        title = l10n.words("Delete {group}’s draft and send “Nothing to report”?", group=group)
+        yes = l10n.words("Delete draft")
     _confirm_loss(ctx, group, lost, content, title, yes)
 
 
@@ -163,15 +163,17 @@ def _confirm_loss(
     """Shows the old texts and the new one. A yes only counts for the texts that the question has shown."""
     digest = hash_text(repr([saved.content for saved in lost]))[:8]
     if ctx.is_sure and ctx.request.args.by_name.get(_REPLACED, digest) != digest:
-        refusal = Refusal("Somebody has changed the report since I asked.", remedy="Nothing is sent yet.")
-        raise refusal.offer("Finish the report", "report", group.slug)
+        refusal = Refusal(
+            "Someone has changed the report in the meantime.", remedy="Nothing has been sent yet."
+        )
+        raise refusal.offer("Finish report", "report", group.slug)
     ctx.exact[_REPLACED] = digest
     ctx.confirm(
         title,
         *(part for saved in lost for part in render_saved(ctx.tx, saved, ctx.l10n)),
-        ctx.l10n.text("It would become:"),
+        ctx.l10n.text("After this change:"),
         *render_content(content, ctx.l10n),
-        ctx.button("Finish the report", "report", group.slug, form=True),
+        ctx.button("Finish report", "report", group.slug, form=True),
         yes=yes,
         erases=True,
     )
@@ -197,7 +199,7 @@ def send_report(
     ctx.propose(
         ctx.l10n.words("Send {group}’s report?", group=group),
         *render_content(content, ctx.l10n),
-        yes=ctx.l10n.words("Send the report"),
+        yes=ctx.l10n.words("Send report"),
     )
     drafted = () if content.is_nothing else tx.report_drafts.list_file_ids(group.id, meeting.id)
     file_ids = (*drafted, *list_offered_ids(ctx))
@@ -228,7 +230,7 @@ def _refuse_hidden_words(ctx: Context, group: Group, content: ReportContent) -> 
     copied = list_copied(ctx.tx, group.id, SavedReport(content, ctx.member.id, ctx.now, is_draft=False))
     if any(update.hidden for update in copied):
         with name_parameter("text"):
-            raise Refusal("“In short” repeats an update that is hidden or withdrawn. Take those words out.")
+            raise Refusal("The summary contains text from a hidden or withdrawn update. Remove that text.")
 
 
 def _find_reporting_organisation(ctx: Context, group: Group) -> int:
@@ -237,7 +239,7 @@ def _find_reporting_organisation(ctx: Context, group: Group) -> int:
     members = (held.organisation_id for held in ctx.tx.memberships.of_group(group.id))
     home = (lead.organisation_id if lead else None) or ctx.member.organisation_id or next(members, None)
     if home is None:
-        raise Refusal("Nobody is in {group} yet.", group=group)
+        raise Refusal("{group} has no members yet.", group=group)
     return home
 
 

@@ -98,7 +98,7 @@ class UpdateUnposted(Notification):
     """Asks the writer of a draft again whether to post it: the next day, or once they are confirmed."""
 
     name = "unposted"
-    topic = gettext_noop("Request for news")
+    topic = gettext_noop("Update request")
     timing = Timing.IN_WORKING_HOURS
 
     draft_id: int
@@ -122,7 +122,7 @@ class UpdateUnposted(Notification):
         else:
             groups = list_awaiting_news(tx, reader) if tx.now < ctx.deadline else ()
             decline = cards.offer_no_news(groups, l10n)
-        note = l10n.text("This is not posted yet.", Style.MUTED)
+        note = l10n.text("This update has not been posted yet.", Style.MUTED)
         if not groups:
             return None
         files = render_outcome(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
@@ -130,7 +130,9 @@ class UpdateUnposted(Notification):
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
-        return l10n.card(l10n.words("This question is settled"), offer_update(ctx.tx, ctx.reader, None, l10n))
+        return l10n.card(
+            l10n.words("No further action is needed"), offer_update(ctx.tx, ctx.reader, None, l10n)
+        )
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:

@@ -135,13 +135,15 @@ def _read_minutes(edits: Edits, row: Row, item: Item, words: str) -> None:
 
 def _require_item(item: Item | None, title: str) -> Item:
     if item is None:
-        raise Refusal("It is not on the agenda any more: {title}", title=title)
+        raise Refusal("This item is no longer on the agenda: {title}", title=title)
     return item
 
 
 def _refuse_clash(theirs: str) -> Refusal:
     return Refusal(
-        "Somebody has changed this to “{words}”.", words=theirs, remedy="Save again to replace it with yours."
+        "Someone else has changed this field to “{words}”.",
+        words=theirs,
+        remedy="Save again to overwrite their change with yours.",
     )
 
 

@@ -52,7 +52,7 @@ class MeetingStartReminder(Reminder):
     """Tells the people who are coming when the meeting begins, usually on the day before."""
 
     name = EVE
-    topic = gettext_noop("The meeting begins soon")
+    topic = gettext_noop("The meeting starts soon")
     label = topic
     whom = "participants"
     asks_nothing = True
@@ -93,7 +93,7 @@ class MeetingStartReminder(Reminder):
             return mark_overtaken(card, fate)
         if not _is_coming(ctx, meeting):
             change = l10n.button("Change", "attend", str(meeting.id), form=True)
-            return mark_overtaken(card, l10n.say("You are not coming."), change)
+            return mark_overtaken(card, l10n.say("You are not attending."), change)
         return mark_overtaken(card, fate, *card.buttons)
 
     def explain(self, ctx: RenderContext) -> Text:
@@ -130,9 +130,9 @@ class SessionStartReminder(Reminder):
     """Sends the link to the people who join online, shortly before each session."""
 
     name = "session"
-    topic = gettext_noop("The link, shortly before each session")
+    topic = gettext_noop("Meeting link, sent shortly before each session")
     label = topic
-    reason = gettext_noop("You get this because you join online.")
+    reason = gettext_noop("You are receiving this message because you are attending online.")
     timing = Timing.PUNCTUAL
     whom = "participants"
     asks_nothing = True
@@ -196,9 +196,9 @@ class MeetingOutcome(Reminder):
     """Tells everybody after a meeting what it has decided."""
 
     name = "outcome"
-    topic = gettext_noop("What was decided")
+    topic = gettext_noop("Meeting outcomes")
     label = topic
-    reason = gettext_noop("Everybody gets this after a meeting.")
+    reason = gettext_noop("You are receiving this message because it is sent to everyone after each meeting.")
     audience = Audience(is_optional=True)
     whom = "everybody"
     has_start = True
@@ -249,7 +249,7 @@ class MinutesPublished(Reminder):
 
     name = "minutes"
     topic = gettext_noop("Minutes")
-    reason = gettext_noop("Everybody gets this after a meeting.")
+    reason = gettext_noop("You are receiving this message because it is sent to everyone after each meeting.")
     audience = Audience(is_optional=True)
     whom = "participants"
     has_start = True

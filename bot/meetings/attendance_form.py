@@ -81,7 +81,7 @@ class AttendanceForm:
         entries = list_entries(ctx.tx, self.meeting, self.session)
         parts = _split_parts(entries)
         if not parts:
-            raise Refusal("Nobody is on the list yet.").offer("People", "people")
+            raise Refusal("No one is on the attendance list yet.").offer("People", "people")
         shown = min(read_part(ctx), len(parts) - 1)
         args = {name: text for name, text in self.carried.items() if name != CALLED}
         args[PART] = str(shown)
@@ -121,10 +121,12 @@ class AttendanceForm:
         shown = [*(entry.key for entry in removable), *(_write_key(one) for one in guests if one.has_come)]
         others = []
         if awaited and not ticks_awaited:
-            others.append(self.build_button(l10n.words("Tick all signed up"), number, tick="yes"))
+            others.append(self.build_button(l10n.words("Tick everyone who signed up"), number, tick="yes"))
         is_anybody_online = any(entry.presence is Presence.ONLINE for entry in present)
         if is_anybody_online or (present and can_join_online(self.ctx.tx, self.meeting)):
-            others.append(self.build_button(l10n.words("Room or online"), number, move="yes"))
+            others.append(
+                self.build_button(l10n.words("Switch between in person and online"), number, move="yes")
+            )
         return replace(
             form,
             inputs=inputs,
@@ -149,11 +151,11 @@ class AttendanceForm:
     def _introduce(self, voters: Sequence[Entry], *, is_prefilled: bool) -> Iterator[Text]:
         l10n = self.ctx.l10n
         if is_prefilled:
-            yield l10n.text("Those who have signed up are ticked. Untick anybody who has not come.")
+            yield l10n.text("Everyone who signed up is ticked. Untick anyone who is absent.")
         if voters:
             names = [entry.name for entry in voters[:MOST_NAMED]]
             yield self.ctx.muted(
-                "Present because they have voted: {names}.", names=l10n.join_some(names, len(voters))
+                "Counted as present because they voted: {names}.", names=l10n.join_some(names, len(voters))
             )
 
     def _build_boxes(self, entries: Sequence[Entry], ticked: Sequence[Entry]) -> Iterator[Input]:
@@ -161,10 +163,10 @@ class AttendanceForm:
         l10n = self.ctx.l10n
         people = [entry for entry in entries if entry.person_id]
         organisations = [entry for entry in entries if not entry.person_id]
-        hint = l10n.words("If you mark somebody as there, I also sign them up.")
+        hint = l10n.words("Marking someone as present also signs them up.")
         if people:
             yield self._build_several(PEOPLE, l10n.words("People"), _sort_entries(people), ticked, hint)
-            hint = l10n.words("Tick an organisation only if somebody else has come for it.")
+            hint = l10n.words("Only tick an organisation if the person representing it is not on the list.")
         if organisations:
             yield self._build_several(
                 CALLED, l10n.words("Organisations"), _sort_entries(organisations), ticked, hint
@@ -173,9 +175,9 @@ class AttendanceForm:
     def _build_present(self, entries: Sequence[Entry]) -> Iterator[Input]:
         l10n = self.ctx.l10n
         if self.can_leave:
-            hint = l10n.words("Untick anybody who has left. The minutes still list them as present.")
+            hint = l10n.words("Untick anyone who has left. The minutes will still list them as present.")
         else:
-            hint = l10n.words("Untick anybody who was not there.")
+            hint = l10n.words("Untick anyone who did not attend.")
         if entries:
             yield self._build_several(_PRESENT, l10n.words("Already present"), entries, entries, hint)
 
@@ -190,7 +192,7 @@ class AttendanceForm:
         l10n = self.ctx.l10n
         options = tuple((_write_key(guest), guest.name) for guest in guests)
         ticked = (one for one in guests if one.has_come or (ticks_awaited and one.presence is None))
-        hint = l10n.words("The minutes list the ticked guests, so keep those who leave early.")
+        hint = l10n.words("Ticked guests are listed in the minutes, so do not untick guests who leave early.")
         if guests:
             yield Several(
                 _GUESTS, l10n.words("Guests"), options, tuple(map(_write_key, ticked)), hint, optional=True
@@ -199,7 +201,12 @@ class AttendanceForm:
     def _build_how(self, chosen: str) -> Choice:
         l10n = self.ctx.l10n
         options = tuple((one.value, l10n.name("presence", one.value)) for one in Presence)
-        return Choice(HOW, l10n.words("How"), (*options, (AS_SIGNED_UP, l10n.words("as signed up"))), chosen)
+        return Choice(
+            HOW,
+            l10n.words("Attending"),
+            (*options, (AS_SIGNED_UP, l10n.words("as they signed up"))),
+            chosen,
+        )
 
 
 def is_submitted(ctx: Context) -> bool:
@@ -216,7 +223,9 @@ def read_ticks(ctx: Context, meeting: Meeting, entries: Sequence[Entry], *fields
     by_key = {entry.key: entry for entry in entries}
     ticked = _read_keys(ctx, *fields)
     if not by_key.keys() >= set(ticked):
-        raise Refusal("The list of members has changed, so nothing was saved.", remedy="Open the form again.")
+        raise Refusal(
+            "The list of members has changed, so nothing was saved.", remedy="Open the attendance form again."
+        )
     shown = _read_keys(ctx, _SHOWN)
     kept = set(_read_keys(ctx, _PRESENT, _GUESTS))
     unticked = [by_key[key] for key in shown if key in by_key and key not in kept]

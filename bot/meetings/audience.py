@@ -42,5 +42,5 @@ def find_unmoved_meeting(ctx: RenderContext, meeting_id: int) -> Meeting | None:
 def explain_coming(ctx: RenderContext, meeting_id: int) -> Text:
     meeting = read_meeting(ctx.tx, meeting_id)
     if ctx.reader.id in list_attendees(ctx.tx, meeting, ctx.reader.organisation_id or 0):
-        return ctx.l10n.text("You get this because you have signed up.")
-    return ctx.l10n.text("Everybody gets this unless they have said that they are not coming.")
+        return ctx.l10n.text("You are receiving this message because you signed up for the meeting.")
+    return ctx.l10n.text("Everyone receives this message unless they have said that they are not attending.")

@@ -28,8 +28,8 @@ class CalendarInvitation(Notification):
     """Always a mail, also for people in a chat. It is left out if another mail has taken its event along."""
 
     name = "calendar-invitation"
-    topic = gettext_noop("A mail for your calendar")
-    reason = gettext_noop("This mail keeps your calendar up to date.")
+    topic = gettext_noop("Calendar invitation")
+    reason = gettext_noop("This email keeps your calendar up to date.")
     audience = Audience(right=Action.HELP)  # somebody who has left gets the cancellations
 
     uid: str

@@ -55,7 +55,9 @@ class MeetingChanged(ChangeNotice, MeetingChangeMessage):
     """Tells the people who know of a meeting that it has changed or is cancelled."""
 
     name = "meeting-changed"
-    reason = gettext_noop("You get this because you have heard of this meeting or take part in it.")
+    reason = gettext_noop(
+        "You are receiving this message because you were notified of this meeting or are attending it."
+    )
 
     def read_change(self, _tx: Transaction) -> tuple[int, Facts]:
         return self.subject_id, self.heard

@@ -35,11 +35,11 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     if item and ctx.in_chat:
         buttons += (
             ctx.button("Add a note", "discussion", str(item.id), form=True),
-            ctx.button("Give an action", "item-action", str(item.id), form=True),
+            ctx.button("Assign action item", "item-action", str(item.id), form=True),
             *build_question_buttons(ctx.tx, ctx.actor, item, ctx.l10n),
         )
     return ctx.done(
-        "Now in the room",
+        "Current agenda item",
         *render_progress(ctx.tx, meeting, ctx.l10n),
         *(_render_unopposed(ctx, meeting, item) if item else ()),
         Actions(tuple(buttons)),
@@ -63,7 +63,7 @@ def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
         if may_see(ctx.tx, ctx.actor, vote) and may_open(ctx.actor, vote):
             reason = ctx.l10n.words("Replaced by decision {number}.", number=decision.reference)
             yield ctx.l10n.text(
-                "Nobody has voted in vote {number}: {question}",
+                "No one has taken part in vote {number}: {question}",
                 number=vote.id,
                 question=say_question(vote.rule, ctx.l10n),
             )
@@ -88,7 +88,7 @@ def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply
     body = [part for part in card.body if part not in rows]
     if item.id == noted_id:
         number = [other.id for other in list_agenda_items(ctx.tx, meeting)].index(item.id) + 1
-        title = ctx.l10n.words("Noted under {number}. {title}", number=number, title=name)
+        title = ctx.l10n.words("Saved under agenda item {number}: {title}", number=number, title=name)
     else:
         body.append(ctx.l10n.text("Now: {title}", title=Strong(name)))
     # It is no step any more, because the chair presses several of its buttons.

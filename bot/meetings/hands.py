@@ -33,15 +33,18 @@ _NUMBERS = (
     Param(
         "hands_for",
         Takes.WORD,
-        "Hands for",
+        "Votes for (show of hands)",
         optional=True,
-        hint="Leave the numbers empty if you did not count.",
+        hint="Leave the numbers empty if no hands were counted.",
     ),
-    Param("hands_against", Takes.WORD, "Hands against", optional=True),
+    Param("hands_against", Takes.WORD, "Votes against (show of hands)", optional=True),
     Param("abstentions", Takes.WORD, "Abstentions", optional=True),
 )
 _BOX = replace(
-    TWO_THIRDS, after="", rare=False, options=lambda ctx: [(_TICKED, ctx.l10n.words("Needs two thirds"))]
+    TWO_THIRDS,
+    after="",
+    rare=False,
+    options=lambda ctx: [(_TICKED, ctx.l10n.words("Two-thirds majority required"))],
 )
 HANDS = (*_NUMBERS, _BOX)
 """They have no keywords and follow the text, so only a form can fill them: “for 3 days” stays text."""
@@ -95,7 +98,10 @@ def read_hands(ctx: Context) -> RaisedHands | None:
     hands = RaisedHands(yes, no, abstain, bool(ctx.text(_BOX.name)))
     if not hands.total:
         with name_parameter(_NUMBERS[0].name):
-            raise Refusal("All three numbers are 0.", remedy="Leave the numbers empty if you did not count.")
+            raise Refusal(
+                "The three vote counts cannot all be 0.",
+                remedy="Leave the numbers empty if no hands were counted.",
+            )
     return hands
 
 
@@ -103,10 +109,15 @@ def _read_number(ctx: Context, param: Param) -> int:
     word = ctx.text(param.name).strip()
     with name_parameter(param.name):
         if not word:
-            raise Refusal("Counted hands need all three numbers.", remedy="Enter 0 if nobody raised a hand.")
+            raise Refusal(
+                "A show of hands needs all three numbers: for, against and abstentions.",
+                remedy="Enter 0 if nobody raised a hand.",
+            )
         if not word.isdecimal() or len(word) > _LONGEST_NUMBER:
             raise Refusal(
-                "“{word}” is not a number of hands.", word=word, remedy="Enter a whole number, such as 4."
+                "“{word}” is not a valid number of votes.",
+                word=word,
+                remedy="Enter a whole number, such as 4.",
             )
     return int(word)
 
@@ -136,7 +147,7 @@ def _check_total(
 ) -> None:
     if headcount and hands.total > headcount.present:
         raise Refusal(
-            "There are more hands ({hands}) than voters present ({present}).",
+            "You entered more votes ({hands}) than there are voters present ({present}).",
             hands=hands.total,
             present=headcount.present,
             remedy=remedy,
@@ -144,10 +155,10 @@ def _check_total(
     voters = _count_roll(ctx.tx, meeting, Roll.EVERYBODY, None)
     if headcount is None and hands.total > voters:
         raise Refusal(
-            "There are more hands ({hands}) than members who can vote ({voters}).",
+            "You entered more votes ({hands}) than there are members who can vote ({voters}).",
             hands=hands.total,
             voters=voters,
-            remedy="Check the numbers.",
+            remedy="Check the vote counts that you entered.",
         )
 
 
@@ -157,13 +168,13 @@ def warn_of_quorum(ctx: Context, decision: Entry) -> None:
     count = decision.count
     headcount = decision.headcount
     if headcount and headcount.lacks_quorum:
-        title = l10n.words("Record this without a quorum?")
+        title = l10n.words("Record this decision without a quorum?")
         reason = join_sentences(
             say_headcount(ctx.tx, headcount, l10n),
-            l10n.say("If somebody is missing, correct the attendance first."),
+            l10n.say("If someone is missing from the attendance list, correct the list first."),
         )
     elif count and count.result is Result.NO_QUORUM:
-        title = l10n.words("Record this with too few hands?")
+        title = l10n.words("Record this result even though too few people voted?")
         reason = say_needed(count.needed, l10n)
     else:
         return

@@ -42,7 +42,7 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
     else:
         item = ctx.tx.agenda.get(number)
     if item is None:
-        raise Refusal("I cannot find item {number}.", number=words).offer("Agenda", "agenda")
+        raise Refusal("Agenda item {number} was not found.", number=words).offer("Agenda", "agenda")
     return read_as_listed(ctx.tx, item)
 
 

@@ -21,7 +21,10 @@ REPEAT = Param(
     "Repeat at every meeting",
     optional=True,
     after="--repeat",
-    hint="Other meetings get this title and duration. Later changes apply to one meeting only.",
+    hint=(
+        "Other meetings will get an agenda item with the same title and duration. "
+        "If you edit the item later, only that meeting’s agenda will change."
+    ),
 )
 
 
@@ -34,12 +37,12 @@ def start_series(ctx: Context, item: Item) -> Item:
         return item
     if not can_repeat(tx, item):
         raise Refusal(
-            "This item cannot repeat: {title}",
+            "This item cannot be set to repeat: {title}",
             title=name_item(tx, item, ctx.l10n),
-            remedy="Only an accepted item that somebody has typed can repeat.",
+            remedy="Only agenda items that were added manually and have been accepted can repeat.",
         )
     if any(fold_text(series.title) == fold_text(item.title) for series in tx.agenda.list_series()):
-        raise Refusal("An item with this title already repeats: {title}", title=item.title)
+        raise Refusal("A repeating item with this title already exists: {title}", title=item.title)
     # A series that starts again keeps its id, so that it does not return where somebody has removed it.
     series = ItemSeries(item.series_id or item.id, item.title, item.kind, item.minutes)
     tx.agenda.add_series(series)

@@ -61,17 +61,19 @@ def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
             return _offer_ways_on(ctx, question, _name_shortage(gathering, l10n), needed)
     units = list_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
     if not units:
-        return _offer_ways_on(ctx, question, l10n.words("Nobody is marked as there"))
+        return _offer_ways_on(ctx, question, l10n.words("No one is marked as present"))
     names = l10n.join_some([unit.name for unit in units[:MOST_NAMED]], len(units))
     return Proposal(
-        l10n.count_words("Ask {count} voter?", "Ask {count} voters?", len(units)),
+        l10n.count_words(
+            "Send the question to {count} voter?", "Send the question to {count} voters?", len(units)
+        ),
         (
             *_quote_question(question, l10n),
-            l10n.text("I will ask {names}.", names=names),
+            l10n.text("The question will be sent to {names}.", names=names),
             render_draft_reach(ctx, _imagine_draft(ctx, question), units, is_short=True),
             _offer_roll_call(ctx, question, Style.NORMAL),
         ),
-        l10n.words("Open the vote"),
+        l10n.words("Open voting"),
     )
 
 
@@ -95,19 +97,25 @@ def _imagine_draft(ctx: Context, question: RoomQuestion) -> Vote:
 
 def _name_shortage(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.here:
-        return l10n.words("Nobody is marked as there")
+        return l10n.words("No one is marked as present")
     return l10n.count_words(
-        "Only {count} of {all} members is marked as there",
-        "Only {count} of {all} members are marked as there",
+        "Only {count} of {all} members is marked as present",
+        "Only {count} of {all} members are marked as present",
         gathering.here,
         all=gathering.eligible,
     )
 
 
 def _render_needed(ctx: Context, meeting: Meeting, gathering: Gathering) -> Text:
-    needed = ctx.l10n.say("The meeting needs {number} to decide.", number=gathering.needed)
+    needed = ctx.l10n.say(
+        "The meeting needs a quorum of {number} to make decisions.", number=gathering.needed
+    )
     count = len(list_plenary_units(ctx.tx, Roll.SIGNED_UP, meeting.id))
-    signed_up = ctx.l10n.count("{count} has signed up.", "{count} have signed up.", count) if count else ()
+    signed_up = (
+        ctx.l10n.count("{count} member has signed up.", "{count} members have signed up.", count)
+        if count
+        else ()
+    )
     return ctx.l10n.paragraph(*join_sentences(needed, signed_up))
 
 
@@ -116,9 +124,9 @@ def _quote_question(question: RoomQuestion, l10n: Localizer) -> Iterator[Text]:
     if options := question.values.get("options"):
         yield l10n.paragraph(" · ".join(options.splitlines()))
     if is_secret(question.profile):
-        yield l10n.text("It is secret.")
+        yield l10n.text("This is a secret vote.")
     if question.values.get(TWO_THIRDS.name):
-        yield l10n.text("It needs two thirds.")
+        yield l10n.text("A two-thirds majority is required.")
 
 
 def _offer_ways_on(ctx: Context, question: RoomQuestion, title: str, *reasons: Text) -> Reply:
@@ -136,10 +144,10 @@ def _offer_ways_on(ctx: Context, question: RoomQuestion, title: str, *reasons: T
 
 def _offer_roll_call(ctx: Context, question: RoomQuestion, style: Style) -> Button | Text:
     if not ctx.is_allowed(Action.ADMINISTER):
-        return ctx.muted("People can check in, or a secretary can mark who is there.")
+        return ctx.muted("People can check in, or a secretary can take attendance.")
     carried = {_CARRIED + name: value for name, value in question.button_values.items() if value}
     args = Args.from_names({"meeting": str(question.meeting.id), "called": "form", **carried})
-    return ctx.button("Mark who is there", "attendance", *args.to_button(), style=style)
+    return ctx.button("Take attendance", "attendance", *args.to_button(), style=style)
 
 
 def _offer_all_members(ctx: Context, question: RoomQuestion) -> Button | None:

@@ -39,9 +39,9 @@ class SignUpReminder(Reminder):
     """Asks the members who have not said whether they are coming to a meeting."""
 
     name = "registration"
-    topic = gettext_noop("Signing up for the meeting")
+    topic = gettext_noop("Meeting sign-up")
     label = gettext_noop("“Are you coming?”")
-    reason = gettext_noop("You had not said if you are coming.")
+    reason = gettext_noop("You had not yet said whether you would attend.")
     audience = Audience(if_away=IfAway.SKIP)
     whom = "everybody"
 
@@ -82,7 +82,7 @@ class SignUpReminder(Reminder):
         return ctx.l10n.card(
             ask_whether_coming(ctx.tx, ctx.l10n),
             describe_when_and_where(ctx.tx, meeting, ctx.l10n),
-            link_button(ctx.l10n.words("Accept and answer"), link, Style.PRIMARY),
+            link_button(ctx.l10n.words("Accept invitation and respond"), link, Style.PRIMARY),
             _warn_of_lost_vote(ctx, meeting),
         )
 
@@ -91,7 +91,7 @@ class SignUpLastCall(Reminder):
     """Asks the delegates and alternates who have still not answered, shortly before the meeting."""
 
     name = "last-call"
-    topic = gettext_noop("Last call to sign up")
+    topic = gettext_noop("Last reminder to sign up")
     label = topic
     audience = Audience(if_away=IfAway.SKIP)
     to_do = ToDo.NOT_LISTED  # the list finds a missing sign-up without this message
@@ -136,7 +136,9 @@ class SignUpLastCall(Reminder):
     def explain(self, ctx: RenderContext) -> Text:
         organisation_id = ctx.reader.organisation_id
         name = ctx.tx.organisations.get(organisation_id).name if organisation_id else "—"
-        return ctx.l10n.text("You get this because you speak for {organisation}.", organisation=name)
+        return ctx.l10n.text(
+            "You are receiving this message because you represent {organisation}.", organisation=name
+        )
 
 
 class SignUpWithdrawn(Notification):
@@ -162,7 +164,8 @@ class SignUpWithdrawn(Notification):
         return l10n.card(
             l10n.words("{organisation} is no longer signed up", organisation=organisation),
             l10n.text(
-                "{person} took back the sign-up for {meeting}. If you come, it is valid again.",
+                "{person} cancelled the sign-up for {meeting}. "
+                "To sign up again, confirm that you will attend.",
                 person=tx.people.member(registration.member_id).name,
                 meeting=meeting,
             ),
@@ -190,7 +193,7 @@ class AnswerEntered(Notification):
             return None
         how = Attendance(self.how)
         if how is Attendance.NO:
-            title = l10n.words("The secretariat has entered your apology")
+            title = l10n.words("The secretariat has recorded your apologies")
         else:
             title = l10n.words("The secretariat has signed you up")
         if not meeting.is_ahead(tx.now):
@@ -200,7 +203,9 @@ class AnswerEntered(Notification):
             title,
             render_line(meeting, l10n),
             describe_own_answer(how, l10n),
-            l10n.text("If that is wrong, choose another answer.", Style.MUTED),
+            l10n.text(
+                "If you did not want to be signed up this way, choose a different response.", Style.MUTED
+            ),
             *(button for button in buttons if how.value not in button.args),
         )
 
@@ -236,7 +241,9 @@ def _call_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
     if own is None:
         title = ask_whether_coming(tx, l10n)
     elif count_days(ctx.sent_at, meeting.starts_at, ctx.reader.zone) == 1:
-        title = l10n.words("{organisation} cannot vote tomorrow unless it signs up", organisation=own.name)
+        title = l10n.words(
+            "{organisation} cannot vote tomorrow unless it signs up for the meeting", organisation=own.name
+        )
     else:
         title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
     return l10n.card(
@@ -259,7 +266,7 @@ def _warn_of_lost_vote(ctx: RenderContext, meeting: Meeting) -> Text | None:
     if own is None or own.is_person:
         return None
     return ctx.l10n.text(
-        "{organisation} can only vote if one of you comes.", Style.MUTED, organisation=own.name
+        "{organisation} can only vote if one of its members attends.", Style.MUTED, organisation=own.name
     )
 
 

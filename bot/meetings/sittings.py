@@ -58,7 +58,7 @@ def _read_end(
     ends_at = from_local(to_local(starts_at, zone) + length, zone)
     if ends_at <= starts_at:
         with name_parameter("date"):
-            raise Refusal("It must end after it begins.")
+            raise Refusal("The end time must be after the start time.")
     return ends_at
 
 
@@ -69,10 +69,10 @@ def read_sites(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
     for name in wanted:
         if fold_text(name) not in site_ids:
             raise Refusal(
-                "{meeting} has no site called “{name}”.",
+                "{meeting} has no venue called “{name}”.",
                 meeting=meeting,
                 name=name,
-                remedy="Add it first.",
-            ).offer("Add a site", "site", str(meeting.id))
+                remedy="Add the venue first.",
+            ).offer("Add venue", "site", str(meeting.id))
     sites = tuple(sorted({site_ids[fold_text(name)] for name in wanted}))
     return () if len(sites) == len(site_ids) else sites

@@ -55,7 +55,7 @@ def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localiz
         passages.append(_describe_new_item(passages, l10n))
     if not texts.find_part(Part.UPDATES):
         for report in list_other_reports(tx, meeting):
-            name = l10n.words("Report of {group}", group=tx.groups.get(report.group_id))
+            name = l10n.words("Report from {group}", group=tx.groups.get(report.group_id))
             passages.append(Passage(Kind.REPORT.of(report.id), name, [*texts.list_report_texts([report])]))
     for part in Part:
         if original := texts.find_part(part):
@@ -63,7 +63,7 @@ def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localiz
     placed = {outcome for passage in passages for outcome in passage.outcomes}
     outcomes = _list_outcomes(list_decisions(tx, meeting), tx.actions.of_meeting(meeting.id), texts)
     others = [outcome for outcome in outcomes if outcome not in placed]
-    passages.append(Passage("outcomes", l10n.words("Other decisions and actions"), outcomes=others))
+    passages.append(Passage("outcomes", l10n.words("Other decisions and action items"), outcomes=others))
     return [passage for passage in passages if passage.own or passage.outcomes]
 
 
@@ -83,7 +83,7 @@ def _describe_new_item(items: Sequence[Passage], l10n: Localizer) -> Passage:
     usual = l10n.minutes.words("Any other business")
     title = "" if any(item.own[0].text == usual for item in items) else usual
     own = (Original(Kind.TITLE, 0, title, ""), Original(Kind.DISCUSSION, 0, "", ""))
-    return Passage(NEW_ITEM, l10n.words("A new item"), own)
+    return Passage(NEW_ITEM, l10n.words("New agenda item"), own)
 
 
 def _list_outcomes(

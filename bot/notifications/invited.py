@@ -8,5 +8,5 @@ from bot.views import Card, Style, link_button
 
 def render_invited_teaser(ctx: RenderContext, title: str, path: str) -> Card:
     """The title must name only the kind of thing, because nobody has proven the address yet."""
-    accept = link_button(ctx.l10n.words("Accept and read it"), f"{ctx.url}{path}", Style.PRIMARY)
+    accept = link_button(ctx.l10n.words("Accept invitation to read more"), f"{ctx.url}{path}", Style.PRIMARY)
     return ctx.l10n.card(title, accept)

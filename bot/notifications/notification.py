@@ -87,7 +87,7 @@ class Notification:
 
     name: ClassVar[str]
     """its name in the database, which must never change"""
-    topic: ClassVar[str] = gettext_noop("A notice")
+    topic: ClassVar[str] = gettext_noop("Notification")
     """the title of a sent message that has no card any more"""
     reason: ClassVar[str] = ""
     """why the reader gets it, for an email's footer and for *Why?*. Mark it with `gettext_noop`"""

@@ -107,21 +107,29 @@ def _say_channels(reach: Reach, l10n: Localizer) -> Spans:
     names = ", ".join(dict.fromkeys(name or l10n.words("a channel") for name in reach.channel_names))
     if count := len(reach.in_channels):
         return l10n.count(
-            "{count} sees it in {channels}.", "{count} see it in {channels}.", count, channels=names
+            "{count} person will see it in {channels}.",
+            "{count} people will see it in {channels}.",
+            count,
+            channels=names,
         )
     if names and reach.always_names_channels:
-        return l10n.say("It will appear in {channels}.", channels=names)
+        return l10n.say("This will be posted in {channels}.", channels=names)
     return ()
 
 
 def _say_messages(reach: Reach, l10n: Localizer, zone: str) -> Iterator[Spans]:
     delays = reach.delays
     if at_once := len(reach.arrivals) - len(delays):
-        yield l10n.count("{count} gets a message now.", "{count} get a message now.", at_once)
+        yield l10n.count(
+            "{count} person will be notified now.", "{count} people will be notified now.", at_once
+        )
     if delays:
         start = _write_start(min(delays), reach.at, l10n, zone)
         yield l10n.count(
-            "{count} gets a message, {start}.", "{count} get a message, {start}.", len(delays), start=start
+            "{count} person will be notified {start}.",
+            "{count} people will be notified {start}.",
+            len(delays),
+            start=start,
         )
 
 
@@ -140,12 +148,12 @@ def _name_unreached(reach: Reach, l10n: Localizer) -> Spans:
     if not reach.unreached:
         return ()
     named = [member.name for member in reach.unreached[:MOST_NAMED]]
-    return l10n.say("I cannot reach {names}.", names=l10n.join_some(named, len(reach.unreached)))
+    return l10n.say("{names} cannot be reached.", names=l10n.join_some(named, len(reach.unreached)))
 
 
 def _count_unreached(reach: Reach, l10n: Localizer) -> Spans:
     if not reach.unreached:
         return ()
     return l10n.count(
-        "I cannot reach {count} person.", "I cannot reach {count} people.", len(reach.unreached)
+        "{count} person cannot be reached.", "{count} people cannot be reached.", len(reach.unreached)
     )

@@ -23,7 +23,10 @@ from bot.ports import Transaction
 History = Mapping[int, Sequence[datetime]]
 """When members got reminders about a deadline, oldest first."""
 
-AS_SECRETARY = gettext_noop("You run the secretariat, which looks after what is missing.")
+AS_SECRETARY = gettext_noop(
+    "You are receiving this because you are a member of the secretariat, which follows up "
+    "on outstanding items."
+)
 """Why a secretary gets a reminder."""
 
 

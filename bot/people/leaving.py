@@ -34,7 +34,7 @@ def can_report_leaving(tx: Transaction, actor: Actor, person: Member) -> bool:
 
 
 def offer_forgetting(tx: Transaction, member: Member, l10n: Localizer) -> tuple[Button, ...]:
-    return () if is_last_secretary(tx, member.id) else (l10n.button("Forget me", "forget"),)
+    return () if is_last_secretary(tx, member.id) else (l10n.button("Erase my data", "forget"),)
 
 
 def refuse_last_secretary(tx: Transaction, person: Member) -> None:
@@ -44,8 +44,8 @@ def refuse_last_secretary(tx: Transaction, person: Member) -> None:
 
 
 def _build_last_refusal() -> Refusal:
-    refusal = Refusal("The last secretary cannot leave before another is named.")
-    return refusal.offer("Name a secretary", "office", "as", "secretary")
+    refusal = Refusal("The only remaining secretary cannot leave until another secretary is appointed.")
+    return refusal.offer("Appoint secretary", "office", "as", "secretary")
 
 
 def leave_organisation(
@@ -83,9 +83,11 @@ def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
     """Refuses to end a membership on which other organisations or the whole secretariat depend."""
     if parts := [other.name for other in tx.organisations.all() if other.parent_id == organisation.id]:
         raise Refusal(
-            "Other organisations are part of {organisation}.",
+            "The membership of {organisation} cannot be ended while it has sub-organisations.",
             organisation=organisation.name,
-            remedy=phrase("End their membership first: {names}.", names=", ".join(parts)),
+            remedy=phrase(
+                "End the membership of these organisations first: {names}.", names=", ".join(parts)
+            ),
         )
     if {other.organisation_id for other in tx.people.list_with_role("secretary")} == {organisation.id}:
         raise _build_last_refusal()

@@ -24,7 +24,7 @@ from bot.ports import Transaction
 
 MOST_GROUPS = 300
 """New groups in one list. More of them mean that the column holds something else."""
-_LEFT_OUT = phrase("left out")
+_LEFT_OUT = phrase("skipped")
 _RANKS = {rank.value: rank for rank in Rank}
 
 
@@ -104,7 +104,11 @@ class _Planning:
         parent = self._meant[fold_text(written)] if written else ""
         if self._has_ended(parent):
             what = phrase("the membership of {word} has ended", word=quote_text(parent))
-            self.note(line, what, phrase("its part is added without a parent"))
+            self.note(
+                line,
+                what,
+                phrase("the organisation on this line will be added without a parent organisation"),
+            )
             return ""
         return "" if parent == child else parent
 
@@ -155,7 +159,9 @@ class _Planning:
         for line, entry in taken:
             first = firsts.setdefault((entry, line.groups, line.roles), line)
             if first is not line:
-                what = phrase("{word} is on line {line} already", word=quote_text(line.name), line=first.line)
+                what = phrase(
+                    "{word} already appears on line {line}", word=quote_text(line.name), line=first.line
+                )
                 self.note(line.line, what, phrase("counted as one person"))
 
     def _settle_address(self, line: PersonLine, organisation: str) -> PersonLine:
@@ -175,11 +181,13 @@ class _Planning:
                 SimilarName(line.name, owner.name, NEW if is_other else owner.name, labels)
             )
         name, other = quote_text(line.name), quote_text(owner.name)
-        what = phrase("{word} has the address of {other}", word=name, other=other)
+        what = phrase("{word} has the same email address as {other}", word=name, other=other)
         if not is_other:
             self.note(line.line, what, phrase("counted as one person"))
             return line
-        outcome = phrase("only {other} gets mail there and can sign in with it", other=other)
+        outcome = phrase(
+            "only {other} will receive emails at this address and be able to sign in with it", other=other
+        )
         self.note(line.line, what, outcome)
         return replace(line, mail="")
 
@@ -190,7 +198,7 @@ class _Planning:
             self.note(line.line, phrase("the membership of {word} has ended", word=quote_text(organisation)))
             return None
         if not line.name:
-            self.note(line.line, phrase("a group or role without a person"))
+            self.note(line.line, phrase("a group or role is listed without a person"))
             return None
         line = self._settle_address(line, organisation)
         found = self._register.find(line.name, line.mail, organisation) or self._find_chosen(
@@ -199,7 +207,7 @@ class _Planning:
         entry = found[0] if found else None
         if len(found) > 1:
             what = phrase("several people are called {word}", word=quote_text(line.name))
-            self.note(line.line, what, phrase("left out until the line has an address"))
+            self.note(line.line, what, phrase("skipped until you add an email address to the line"))
             return None
         if obstacle := self._find_obstacle(entry, organisation):
             self.note(line.line, obstacle)
@@ -220,12 +228,14 @@ class _Planning:
         """Why somebody cannot be on the list for this organisation."""
         own = entry.organisation if entry else ""
         if not (organisation or own or self._tx.community.is_of_people):
-            return phrase("a person without an organisation")
+            return phrase("a person is listed without an organisation")
         if entry is None:
             return None
         word = quote_text(entry.name)
         if own and organisation and own != organisation:
-            return phrase("{word} belongs to {other}", word=word, other=quote_text(own))
+            return phrase(
+                "{word} already belongs to another organisation ({other})", word=word, other=quote_text(own)
+            )
         if entry.member is None or not entry.is_unconfirmed:
             return None
         if self._register.has_left(entry, organisation or own):
@@ -233,7 +243,7 @@ class _Planning:
         stored = self._stored.get(fold_text(organisation or own))
         owners = {find_account_owner(self._tx, one) for one in self._tx.accounts.of_member(entry.member.id)}
         if owners - {None, stored.id if stored else None}:
-            return phrase("{word} writes from another organisation’s workspace", word=word)
+            return phrase("{word} uses another organisation’s workspace", word=word)
         return None
 
     @cached_property
@@ -255,7 +265,9 @@ class _Planning:
         for rank in (_RANKS[role] for role in line.roles if role in _RANKS):
             self._add_rank(line.line, entry, rank)
         if not groups and set(roles) - {Role.REPRESENTATIVE}:
-            self.note(line.line, phrase("a role without a group"), phrase("the role is left out"))
+            self.note(
+                line.line, phrase("a role is listed without a group"), phrase("the role will be skipped")
+            )
         for name in groups:
             for role in roles or [Role.REPRESENTATIVE]:
                 self._add_place(line.line, entry, name, role)
@@ -272,11 +284,11 @@ class _Planning:
         if holder is entry:
             return
         if holder:
-            what = phrase("{word} has this role already", word=quote_text(holder.name))
-            self.note(line, what, phrase("the role is left out"))
+            what = phrase("{word} already has this role", word=quote_text(holder.name))
+            self.note(line, what, phrase("the role will be skipped"))
         elif entry in holders.values():
-            what = phrase("{word} is both delegate and alternate", word=quote_text(entry.name))
-            self.note(line, what, phrase("the role is left out"))
+            what = phrase("{word} is listed as both delegate and alternate", word=quote_text(entry.name))
+            self.note(line, what, phrase("the role will be skipped"))
         else:
             holders[rank] = entry
             entry.rank = rank
@@ -288,9 +300,11 @@ class _Planning:
             return
         obstacle = _find_closed(group, name, role) if group else self._add_group(name)
         if held:
-            obstacle = phrase("{word} has left {other}", word=quote_text(entry.name), other=quote_text(name))
+            obstacle = phrase(
+                "{word} has left the group {other}", word=quote_text(entry.name), other=quote_text(name)
+            )
         if obstacle:
-            self.note(line, obstacle, phrase("the role is left out"))
+            self.note(line, obstacle, phrase("the role will be skipped"))
         else:
             entry.places[name, role] = None
 
@@ -299,11 +313,11 @@ class _Planning:
         if name in self.plan.groups:
             return None
         if len(self.plan.groups) >= MOST_GROUPS:
-            return phrase("more than {limit} new groups", limit=MOST_GROUPS)
+            return phrase("the list has more than {limit} new groups", limit=MOST_GROUPS)
         try:
             check_names(self._tx, ((self._tx.community.languages[0], name),))
         except Refusal:
-            return phrase("{word} is too long or too odd for a group’s name", word=quote_text(name))
+            return phrase("{word} is too long or is not a valid group name", word=quote_text(name))
         self.plan.groups[name] = None
         return None
 
@@ -313,5 +327,5 @@ def _find_closed(group: Group, name: str, role: Role) -> Phrase | None:
     if group.state not in ACTIVE_STATES:
         return phrase("{word} is not active", word=quote_text(name))
     if role is Role.REPRESENTATIVE and group.kind not in JOINABLE:
-        return phrase("nobody can join {word}", word=quote_text(name))
+        return phrase("{word} is not open for people to join", word=quote_text(name))
     return None

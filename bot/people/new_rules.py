@@ -54,7 +54,7 @@ class CommunityRulesChanged(ChangeNotice):
     """Tells everybody of a new meeting day or of new rules for votes."""
 
     name = "new-rules"
-    reason = gettext_noop("Everybody hears of a new meeting day and of new rules for votes.")
+    reason = gettext_noop("Everyone will be notified if the meeting day or the voting rules change.")
     redraw = Redraw.BUTTONS_ONLY
     position = Position.FIRST
 
@@ -64,15 +64,15 @@ class CommunityRulesChanged(ChangeNotice):
         changed = find_outdated(self.heard, _collect_facts(tx.community))
         votes = list(_render_votes(tx, changed, l10n))
         if votes:
-            votes.append(l10n.text("Open votes keep their rules.", Style.MUTED))
+            votes.append(l10n.text("Votes that are already open will keep their current rules.", Style.MUTED))
         if _DAY not in changed:
-            return l10n.card(l10n.words("New rules for votes"), *votes) if votes else None
+            return l10n.card(l10n.words("New voting rules"), *votes) if votes else None
         meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
         new_day = cards.name_new_day(tx.community, l10n)
         return l10n.card(
-            l10n.words("A new meeting day, and new rules for votes") if votes else new_day,
+            l10n.words("New meeting day and voting rules") if votes else new_day,
             l10n.paragraph(f"{new_day}.") if votes else None,
-            l10n.text("The next meeting is {at}.", at=meeting.starts_at) if meeting else None,
+            l10n.text("The next meeting is on {at}.", at=meeting.starts_at) if meeting else None,
             *votes,
             l10n.button("Meetings", "meetings"),
         )
@@ -84,7 +84,9 @@ def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[
     names = [choose_name(one.names, l10n.language) for one in tx.community.profiles if one.slug in changed]
     if names:
         yield l10n.text(
-            "The rules have changed for: {names}. Each vote shows its rules.", names=", ".join(names)
+            "The rules have changed for these types of vote: {names}. "
+            "Each vote shows the rules that apply to it.",
+            names=", ".join(names),
         )
 
 
@@ -101,8 +103,11 @@ class SettingsOverruled(Notification):
         l10n = ctx.l10n
         names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in self.settings)
         return l10n.card(
-            l10n.words("The community file has replaced a setting"),
-            l10n.text("The file was edited, and now decides this: {names}", names=" · ".join(names)),
+            l10n.words("The community’s configuration file has overridden a setting"),
+            l10n.text(
+                "The community’s configuration file was edited and now overrides these settings: {names}",
+                names=" · ".join(names),
+            ),
             *cards.render_overview(ctx.tx, l10n),
             l10n.button("Settings", "settings"),
         )

@@ -42,9 +42,10 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
     organisation = None if is_of_people else payload.get("organisation")
     if organisation is not None and member.organisation_id not in (None, organisation):
         raise Refusal(
-            "You already belong to another organisation here.",
+            "You already belong to another organisation in this community.",
             remedy=phrase(
-                "If you have left it, say so first: {command}.", command=to_type("left", phrase("me"))
+                "If you have left your previous organisation, type {command} first.",
+                command=to_type("left", phrase("me")),
             ),
         )
     listed = payload.get("member")

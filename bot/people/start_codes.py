@@ -1,4 +1,4 @@
-"""The start code: the person who types it is the secretary, and the workspaces in the settings take part."""
+"""The setup code: the person who types it is the secretary, and the workspaces in the settings take part."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ START_LINE = re.compile(rf"\W*start\W+({_MISTYPED}|{_WITH_DIGIT})\W*", re.IGNORE
 
 
 def has_started(tx: Transaction) -> bool:
-    """Whether a secretary has an account in a chat, so that no start code is needed."""
+    """Whether a secretary has an account in a chat, so that no setup code is needed."""
     secretaries = tx.people.list_with_role("secretary")
     accounts = (account for secretary in secretaries for account in tx.accounts.of_member(secretary.id))
     return any(account.key.platform is not Platform.WEB for account in accounts)
 
 
 def find_awaited_secretary(tx: Transaction) -> Member | None:
-    """The only secretary, who has begun in a browser. The start code adds an account to them."""
+    """The only secretary, who has begun in a browser. The setup code adds an account to them."""
     secretaries = tx.people.list_with_role("secretary")
     return secretaries[0] if len(secretaries) == 1 else None
 
@@ -61,7 +61,8 @@ def use_start_code(tx: Transaction, typed: str, account: IdentityKey, member: Me
     places = [(Platform(platform), key) for platform, key in payload["places"]]
     if (account.platform, account.tenant) not in places:
         raise Refusal(
-            "This code is for another workspace.", remedy="Type it in the one that Plenary was set up for."
+            "This setup code is for another workspace.",
+            remedy="Enter the setup code in the workspace that was chosen when Plenary was installed.",
         )
     member = _join_awaited(tx, member, payload)
     tx.people.grant(member.id, "secretary")
@@ -81,13 +82,13 @@ def _strip_code(typed: str) -> str:
 def _build_refusal(tx: Transaction, member: Member) -> Refusal:
     if not has_started(tx):
         return Refusal(
-            "This code does not work: it is unknown, used or too old.",
-            remedy="Check it, or ask the operator for a new start code.",
+            "This code is not valid. It may be incorrect, already used or expired.",
+            remedy="Check the code, or ask the operator for a new setup code.",
         )
     if "secretary" in member.community_roles:
-        refusal = Refusal("You are the secretary already.", remedy="A start code works only once.")
+        refusal = Refusal("You are already the secretary.", remedy="A setup code can only be used once.")
         return refusal.offer("My to-do list", "home")
-    return Refusal("This community has a secretary already.", remedy="A start code works only once.")
+    return Refusal("This community already has a secretary.", remedy="A setup code can only be used once.")
 
 
 def _join_awaited(tx: Transaction, member: Member, payload: Mapping[str, Any]) -> Member:

@@ -94,7 +94,7 @@ def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
 
 
 def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> str:
-    unnamed = l10n.words("A notice")
+    unnamed = l10n.words("Notification")
     if not may_read(tx, prompt, member):
         return unnamed
     ctx = RenderContext.of(tx, prompt, member, l10n)

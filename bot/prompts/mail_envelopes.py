@@ -60,21 +60,24 @@ def _route_replies(tx: Transaction, writer: Member | None, l10n: Localizer) -> t
     """The addresses that get replies to a mail, and the sentence that says so."""
     secretariat = _list_addresses(tx.people.list_with_role("secretary"))
     if writer is None and secretariat:
-        return secretariat, l10n.text("The secretariat reads replies to this mail. A reply is not a vote.")
+        return secretariat, l10n.text(
+            "Replies to this email go to the secretariat. A reply does not count as a vote."
+        )
     if writer is None:
         return (), say_replies_unread(l10n)
     if own := _list_addresses([writer]):
         return own, l10n.text(
-            "A reply to this mail goes to {person}. I do not see it, so the question stays on your list.",
+            "Replies to this email go to {person}. "
+            "Plenary cannot see them, so the question will stay on your to-do list.",
             person=writer.name,
         )
     return secretariat, l10n.text(
-        "A reply to this mail does not reach {person}. Use the button above.", person=writer.name
+        "Replies to this email will not reach {person}. Use the button above instead.", person=writer.name
     )
 
 
 def say_replies_unread(l10n: Localizer) -> Text:
-    return l10n.text("Nobody reads replies to this mail. A reply is not a vote.")
+    return l10n.text("Replies to this email are not monitored. A reply does not count as a vote.")
 
 
 def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
@@ -85,9 +88,12 @@ def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
 
 def _explain_membership(tx: Transaction, member: Member, community: str, l10n: Localizer) -> Text:
     if member.organisation_id is None:
-        return l10n.text("You get this because you take part in {community}.", community=community)
+        return l10n.text("You are receiving this because you are part of {community}.", community=community)
     organisation = tx.organisations.get(member.organisation_id).name
-    return l10n.text("You get this because you take part for {organisation}.", organisation=organisation)
+    return l10n.text(
+        "You are receiving this message because you take part on behalf of {organisation}.",
+        organisation=organisation,
+    )
 
 
 def _find_difference(

@@ -76,13 +76,13 @@ def confirm_sending(
     """Asks whether to send messages, and to whom. `ways` says how each person gets theirs."""
     ticks = _build_ticks(ctx, ways) if 0 < len(ways) <= MOST_TICKS else ()
     shown = describe_messages(ctx, messages, named=not ticks)
-    ctx.confirm(title, ctx.muted("Nothing is sent yet."), *notes, *shown, yes=yes, inputs=ticks)
+    ctx.confirm(title, ctx.muted("Nothing has been sent yet."), *notes, *shown, yes=yes, inputs=ticks)
 
 
 def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
     people = ((str(reader), describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in ways)
     options = tuple((value, f"{name} · {ways[int(value)]}") for value, name in people)
-    return (Several("to", ctx.l10n.words("Who gets it"), options, tuple(value for value, _ in options)),)
+    return (Several("to", ctx.l10n.words("Recipients"), options, tuple(value for value, _ in options)),)
 
 
 @name_parameter("to")
@@ -93,7 +93,7 @@ def list_chosen(ctx: Context, readers: Collection[int]) -> list[int]:
         return [*readers]
     left = [reader for reader in readers if str(reader) in ticked.split(",")]
     if not left:
-        raise Refusal("Nobody is left to send it to.", remedy="Choose at least one person.")
+        raise Refusal("No recipients are selected.", remedy="Choose at least one person.")
     return left
 
 
@@ -101,7 +101,7 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
     """The messages, with the names of their readers if these are not shown elsewhere."""
     for message in messages[:MOST_SHOWN]:
         if named:
-            yield ctx.l10n.text("{names} will get:", names=_join_readers(ctx, message.readers))
+            yield ctx.l10n.text("Message to {names}:", names=_join_readers(ctx, message.readers))
         yield from _render_excerpt(ctx, message.card)
     if rest := messages[MOST_SHOWN:]:
         also = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
@@ -110,13 +110,13 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
         ctx.localizers(ctx.tx.people.member(r).language).language for m in messages for r in m.readers
     }
     if languages - {ctx.language}:
-        yield ctx.muted("Everybody reads it in their own language.")
+        yield ctx.muted("Each person will receive the message in their own language.")
 
 
 def name_readers(ctx: Context, messages: Sequence[Message]) -> Iterator[Text]:
     """Who would get which message. It shows only titles, because a message may say how its reader voted."""
     for message in messages[:MOST_SHOWN]:
-        readers = ctx.l10n.say("{names} will get:", names=_join_readers(ctx, message.readers))
+        readers = ctx.l10n.say("Message to {names}:", names=_join_readers(ctx, message.readers))
         yield ctx.l10n.paragraph(*readers, " ", Strong(message.card.title))
     yield from ctx.l10n.count_more(len(messages) - MOST_SHOWN)
 
@@ -137,7 +137,9 @@ def _join_readers(ctx: Context, readers: Sequence[int]) -> str:
 
 def describe_way(ctx: Context, member: Member, arrival: Arrival) -> str:
     """How and when somebody gets a message: “Slack · English · now”."""
-    when = ctx.l10n.words("in their daytime") if arrival.stage is Stage.WAITS else ctx.l10n.words("now")
+    when = (
+        ctx.l10n.words("after their quiet hours") if arrival.stage is Stage.WAITS else ctx.l10n.words("now")
+    )
     return " · ".join((_name_place(ctx, member), name_language(ctx, member), when))
 
 
@@ -148,6 +150,6 @@ def name_language(ctx: Context, member: Member) -> str:
 def _name_place(ctx: Context, member: Member) -> str:
     way = find_private_address(ctx.tx, member, mails=ctx.mails)
     if way is None or way.connection == BY_MAIL:
-        return ctx.l10n.words("by mail")
+        return ctx.l10n.words("by email")
     platform, _ = way.connection
     return ctx.l10n.words("on the web") if platform is Platform.WEB else platform.value.capitalize()

@@ -67,7 +67,7 @@ class WeeklyGroupNews(Reminder):
         return render_week(tx, week, reader, ctx.l10n, ctx.url, ROOM // min(len(busy), MOST_PARTS))
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("There is nothing to show here any more."))
+        return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("This content is no longer available."))
 
     def name_topic(self, ctx: RenderContext) -> str:
         return ctx.l10n.words("{group} this week", group=ctx.tx.groups.get(self.group_id))
@@ -75,5 +75,5 @@ class WeeklyGroupNews(Reminder):
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(self.group_id)
         if ctx.reader.id in list_lead_ids(ctx.tx, group.id):
-            return ctx.l10n.text("You get this because you lead {group}.", group=group)
-        return ctx.l10n.text("You get this because you take part in {community}.", community=group)
+            return ctx.l10n.text("You are receiving this message because you lead {group}.", group=group)
+        return ctx.l10n.text("You are receiving this because you are part of {community}.", community=group)

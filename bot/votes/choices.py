@@ -53,7 +53,7 @@ def _refuse_question(ctx: Context, vote: Vote, words: str) -> None:
     asking = [name for option in vote.rule.options for _, name in option.names if name.endswith("?")]
     if any(fold_text(words) == fold_text(name) for name in asking):
         return
-    raise _offer_options(ctx, vote, Refusal("Is this your vote?"))
+    raise _offer_options(ctx, vote, Refusal("Is this how you want to vote?"))
 
 
 def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely: str = "") -> Refusal:
@@ -80,7 +80,9 @@ def _drop_own_name(ctx: Context, words: str) -> str:
 
 
 def _ask_which_option(ctx: Context, vote: Vote, words: str, possible: Iterable[str]) -> Refusal:
-    refusal = Refusal("“{choice}” can mean several options.", choice=words, remedy="Which do you mean?")
+    refusal = Refusal(
+        "“{choice}” matches more than one option.", choice=words, remedy="Which one do you mean?"
+    )
     for choice in possible:
         label = name_choice(vote.rule, choice, ctx.l10n)
         refusal.offer(phrase("{name}", name=label), "vote", stamp_number(vote), choice)
@@ -132,9 +134,12 @@ def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
     key = _find_option(ctx, vote.rule, word[1:]) if word.startswith(ODD_PLACE) else None
     if key is not None:
         raise Refusal(
-            "Give {option} a whole number: 1, 2, 3…",
+            "Rank {option} with a whole number, such as 1, 2 or 3.",
             option=name_option(vote.rule, key, ctx.language),
-            remedy="1 for your favourite, then 2, 3… Equal numbers are allowed.",
+            remedy=(
+                "Enter 1 for your first choice, 2 for your second, and so on. "
+                "You can give several options the same rank."
+            ),
         )
 
 
@@ -142,7 +147,7 @@ def _suggest_options(ctx: Context, vote: Vote) -> Phrase:
     if vote.rule.kind.ballot_form is BallotForm.ONE:
         return phrase("Choose one:")
     names = (name_with_letter(vote.rule, option.key, ctx.language) for option in vote.rule.options)
-    return phrase("You can choose: {options}.", options=", ".join(names))
+    return phrase("The options are: {options}.", options=", ".join(names))
 
 
 def _find_option(ctx: Context, rule: Rule, word: str) -> str | None:

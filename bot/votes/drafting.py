@@ -145,7 +145,7 @@ def preview_draft(
         buttons = _put_first(add, buttons)
     is_short = add is not None and ctx.is_brief
     if not is_short:
-        buttons.append(ctx.button("Keep as a draft", "drafts"))
+        buttons.append(ctx.button("Save draft", "drafts"))
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
     why_not = opening or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     who = () if isinstance(why_not, Button) else (why_not,)
@@ -176,7 +176,7 @@ def _render_file_notes(ctx: Context, vote: Vote) -> list[Element]:
 def _add_hand_in(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button]:
     if not may_hand_in(ctx, vote):
         return buttons
-    hand_in = ctx.button("Put it on the agenda", "hand in", str(vote.id))
+    hand_in = ctx.button("Add vote to agenda", "hand in", str(vote.id))
     return _put_first(hand_in, buttons) if _is_prepared_ahead(ctx, vote) else [*buttons, hand_in]
 
 
@@ -202,7 +202,7 @@ def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button
     if not ctx.is_allowed(Action.ADMINISTER):
         unnamed = replace(channel, name="")  # it may be private
         return render_undecided(unnamed, count, ctx.l10n), None
-    add = ctx.button("Add them first", ADD_PEOPLE, str(channel.id), str(vote.id), form=True)
+    add = ctx.button("Add these people first", ADD_PEOPLE, str(channel.id), str(vote.id), form=True)
     return render_undecided(channel, count, ctx.l10n), add
 
 
@@ -214,7 +214,7 @@ def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
         return ctx.l10n.explain(obstacle)
     if vote.opens_at and vote.opens_at > ctx.now and will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
         return drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
-    return ctx.button("Open the vote", "open", str(vote.id), style=Style.PRIMARY)
+    return ctx.button("Open voting", "open", str(vote.id), style=Style.PRIMARY)
 
 
 def may_hand_in(ctx: Context, vote: Vote) -> bool:
@@ -244,14 +244,15 @@ def accept_as_draft(ctx: Context) -> None:
 
 def name_draft(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if was_on_agenda(tx, vote):
-        return l10n.words("Draft {number}, on the agenda", number=vote.id)
+        return l10n.words("Draft {number} (on the agenda)", number=vote.id)
     if not is_private(tx, vote):
         return l10n.words("Draft {number}", number=vote.id)
     if can_be_handed_in(tx, vote):
         return l10n.words(
-            "Draft {number}, only you see it, but the chair or the secretariat can open it", number=vote.id
+            "Draft {number} (visible only to you until you add it to the agenda)",
+            number=vote.id,
         )
-    return l10n.words("Draft {number}, only you see it", number=vote.id)
+    return l10n.words("Draft {number} (visible only to you)", number=vote.id)
 
 
 def can_be_changed(tx: Transaction, actor: Actor, vote: Vote) -> bool:

@@ -22,13 +22,15 @@ def build_too_soon_refusal(
     ctx: Context, group: Group, profile: Profile, rule: Rule, opens_at: datetime, closes_at: datetime
 ) -> Refusal:
     earliest = _round_up(opens_at + profile.shortest)
-    remedy = phrase("The earliest deadline is {at}.", at=earliest)
+    remedy = phrase("The earliest possible deadline is {at}.", at=earliest)
     if opens_at > ctx.now:
         remedy = phrase(
-            "It cannot open before {opening}. The earliest deadline is {at}.", opening=opens_at, at=earliest
+            "The vote cannot open before {opening}. The earliest possible deadline is {at}.",
+            opening=opens_at,
+            at=earliest,
         )
     refusal = Refusal(
-        "This close is too soon. The vote must be open for at least {time}, and I read {at}.",
+        "This deadline is too soon. You entered {at}, but the vote must be open for at least {time}.",
         at=closes_at,
         time=profile.shortest,
         remedy=remedy,

@@ -21,14 +21,16 @@ def warn_of_early_opening(ctx: Context, draft: Vote) -> None:
     if not (is_before_item(ctx.tx, draft) and _leaves_out_members(ctx.tx, draft, profile)):
         return
     if profile.roll is Roll.PRESENT:
-        loss = l10n.text("Members who arrive after it opens cannot vote.", Style.NOTICE)
+        loss = l10n.text("Members who arrive after the vote opens will not be able to vote.", Style.NOTICE)
     else:
-        loss = l10n.text("Those who sign up for the meeting after it opens cannot vote.", Style.NOTICE)
+        loss = l10n.text(
+            "People who sign up for the meeting after the vote opens will not be able to vote.", Style.NOTICE
+        )
     ctx.confirm(
         l10n.words("Open vote {number} before its agenda item?", number=draft.id),
         quote_question(draft, l10n),
         loss,
-        yes=l10n.words("Open the vote"),
+        yes=l10n.words("Open voting"),
     )
 
 

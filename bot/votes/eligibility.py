@@ -36,9 +36,9 @@ def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
 def refuse_call(vote: Vote) -> None:
     if vote.rule.kind is Kind.CONSENSUS:
         raise Refusal(
-            "Consensus call {number} needs no votes: it is agreed unless somebody objects.",
+            "You do not need to vote on consensus call {number}. It will be agreed unless someone objects.",
             number=vote.id,
-            remedy="If you agree, there is nothing to do.",
+            remedy="If you agree, you do not need to do anything.",
         ).offer("Object", "object", str(vote.id))
 
 
@@ -47,16 +47,19 @@ def ask_for_organisation(ctx: Context) -> Reply:
     ctx.asked.add(Action.CAST)
     if find_claim(ctx.tx, ctx.member):
         raise Refusal(
-            "Your vote did not count: your organisation is not confirmed yet.",
-            remedy="You can do this once that is done. I will tell you.",
-        ).offer("Write to the secretariat", "contact")
+            "Your vote was not counted because your organisation has not been confirmed yet.",
+            remedy=(
+                "You can do this once you have been confirmed. You will receive a message when that happens."
+            ),
+        ).offer("Contact the secretariat", "contact")
     if ctx.tx.community.is_of_people:
-        raise Refusal("Your vote did not count: you are not a member yet.").offer(
+        raise Refusal("Your vote was not counted because you are not a member yet.").offer(
             "Ask to join", "organisation"
         )
     intro = (
         ctx.l10n.text(
-            "Your vote did not count: I do not know yet who you work for. Choose your organisation first."
+            "Your vote was not counted because you have not chosen your organisation yet. "
+            "Choose your organisation first."
         ),
     )
     return Reply(build_form(ctx, ctx.commands["organisation"], {}, intro), refused=True)
@@ -69,9 +72,9 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
         return build_unconfirmed_refusal(ctx.tx, ctx.member.id)
     if ctx.tx.voters.is_barred(vote, ctx.member.id):
         return NotAllowed(
-            "Your vote did not count: observers and guests do not vote in {group}.",
+            "Your vote was not counted because observers and guests cannot vote in {group}.",
             group=ctx.tx.groups.get(vote.group_id),
-            remedy="A vote that you gave as a member still counts.",
+            remedy="If you voted while you were still a member, that vote still counts.",
         )
     own = ctx.own_organisation()
     if vote.rule.personal:
@@ -81,27 +84,33 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
         voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
         if voters:
             return NotAllowed(
-                "Your vote did not count. Who votes for {organisation}: {people}.",
+                "Your vote was not counted. Only {people} can vote on behalf of {organisation}.",
                 people=", ".join(voters),
                 organisation=unit.name,
-                remedy="Tell them what you think, or ask to be the alternate.",
+                remedy=(
+                    "Share your view with your organisation’s voters, or ask to be "
+                    "appointed as the alternate."
+                ),
             )
         return NotAllowed(
-            "Your vote did not count: {organisation} has not said yet who votes for it.",
+            "Your vote was not counted because {organisation} has not yet appointed anyone "
+            "to vote on its behalf.",
             organisation=unit.name,
-            remedy=phrase("The secretariat can name a delegate until {at}.", at=vote.closes_at),
+            remedy=phrase("The secretariat has until {at} to appoint a delegate.", at=vote.closes_at),
         )
     return find_class_refusal(ctx.tx, vote, own) or _build_roll_refusal(vote, unit)
 
 
 def find_class_refusal(tx: Transaction, vote: Vote, organisation: Organisation) -> Refusal | None:
     """Says where an organisation votes, if it never does in a vote of this kind."""
-    remedy = phrase("That depends on its class, which the secretariat sets.")
+    remedy = phrase("Voting rights depend on the membership category, which is set by the secretariat.")
     if vote.rule.body != Body.SEATS and not tx.community.has_group_vote(organisation):
-        return NotAllowed("{organisation} has no vote.", organisation=organisation.name, remedy=remedy)
+        return NotAllowed(
+            "{organisation} has no voting rights.", organisation=organisation.name, remedy=remedy
+        )
     if vote.rule.body == Body.PLENARY and not organisation.votes:
         return NotAllowed(
-            "{organisation} votes in groups only.", organisation=organisation.name, remedy=remedy
+            "{organisation} can only take part in group votes.", organisation=organisation.name, remedy=remedy
         )
     return None
 
@@ -113,9 +122,13 @@ def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
     at = vote.opened_at or vote.drafted_at
     remedy = _WITHOUT_SIGN_UP.get(vote.rule.roll) or _ON_THE_ROLL[Body(vote.rule.body)]
     if unit is None:
-        return NotAllowed("You are not in this vote. The list of voters closed {at}.", at=at, remedy=remedy)
+        return NotAllowed(
+            "You are not eligible to take part in this vote. The voter list was finalised {at}.",
+            at=at,
+            remedy=remedy,
+        )
     return NotAllowed(
-        "{organisation} is not in this vote. The list of voters closed {at}.",
+        "{organisation} is not eligible to take part in this vote. The voter list was finalised {at}.",
         organisation=unit.name,
         at=at,
         remedy=remedy,
@@ -123,14 +136,21 @@ def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
 
 
 _WITHOUT_SIGN_UP = {
-    Roll.EVERYBODY: phrase("Everybody who was a member by then can vote."),
-    Roll.PRESENT: phrase("Only those who were marked as there by then can vote. Check in for the next vote."),
+    Roll.EVERYBODY: phrase("Everyone who was a member when the vote opened can vote."),
+    Roll.PRESENT: phrase(
+        "Only people who were marked as present when the vote opened can vote. "
+        "Check in now to take part in the next vote."
+    ),
 }
 _ON_THE_ROLL = {
-    Body.PLENARY: phrase("Only those who had signed up for the meeting by then can vote."),
-    Body.GROUP: phrase("It had not been in the group for long enough, or was inactive there."),
-    Body.SEATS: phrase("Only those who hold a voting seat can vote."),
+    Body.PLENARY: phrase("Only people who signed up for the meeting before the vote opened can vote."),
+    Body.GROUP: phrase(
+        "When the vote opened, the organisation had not been in the group long enough or was not "
+        "active in the group."
+    ),
+    Body.SEATS: phrase("Only people who hold a seat with voting rights can vote."),
     Body.PERSONS: phrase(
-        "You had not been in the group for long enough, or your organisation was inactive there."
+        "When the vote opened, you had not been in the group long enough or your organisation was not "
+        "active in the group."
     ),
 }

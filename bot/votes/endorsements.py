@@ -45,8 +45,8 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
         return
     if not rule.subject:
         raise Refusal(
-            "This draft does not say what it is about.",
-            remedy="Prepare the vote again and name the output or the mandate.",
+            "This draft does not specify what is to be endorsed.",
+            remedy="Create a new draft vote and choose the output or mandate to be endorsed.",
         )
     subject = Subject.parse(rule.subject)
     if refusal := find_moot(tx, subject, withdraws=rule.withdraws, but=but) or find_waiting_file(tx, subject):
@@ -59,7 +59,7 @@ def find_waiting_file(tx: Transaction, subject: Subject) -> Refusal | None:
     if file is None or not file.is_waiting:
         return None
     return Refusal(
-        "The file of version {version} is still being downloaded.",
+        "The file for version {version} is still being downloaded.",
         version=subject.version,
         remedy="Try again in a minute.",
     )
@@ -69,9 +69,9 @@ def find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int = 
     for other in tx.votes.about_subject(str(subject)):
         if other.id != but and (other.state is VoteState.SCHEDULED or is_under_way(other)):
             refusal = Refusal(
-                "Vote {number} is already about the endorsement of this version.",
+                "There is already a vote on the endorsement of this version (vote {number}).",
                 number=other.id,
-                remedy="Another can follow once that one is final or cancelled.",
+                remedy="You can start a new vote once the existing one is final or has been cancelled.",
             )
             return _offer_vote(refusal, other)
     endorsement = find_endorsement(tx, subject)
@@ -79,9 +79,9 @@ def find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int = 
         return Refusal("This version is not endorsed, so there is nothing to withdraw.")
     if endorsement.is_endorsed and endorsement.vote and not (withdraws or endorsement.vote.rule.expires):
         refusal = Refusal(
-            "This version is endorsed already, by vote {number}.",
+            "This version was already endorsed in vote {number}.",
             number=endorsement.vote.id,
-            remedy="To end that, prepare the vote with “withdrawing”.",
+            remedy="To withdraw the endorsement, add the word “withdrawing” when you prepare the vote.",
         )
         return _offer_vote(refusal, endorsement.vote)
     return None
@@ -133,10 +133,10 @@ PARAMS = (
     Param(
         "on",
         Takes.LINE,
-        "Endorsement of",
+        "Document to endorse",
         optional=True,
         after="on",
-        hint="An output’s number or title, or a group’s name for its mandate",
+        hint="Enter an output’s number or title. To endorse a group’s mandate, enter the group’s name.",
         options=lambda ctx: list_endorsable(ctx.tx, ctx.l10n),
     ),
     Param(
@@ -145,9 +145,9 @@ PARAMS = (
         "Endorsed until",
         optional=True,
         after="until",
-        hint="A date such as 2028-12-31. Without one it has no end",
+        hint="Enter a date such as 2028-12-31, or leave empty for no end date.",
     ),
-    Param("withdrawing", Takes.FLAG, "Withdraw the endorsement", optional=True, after="withdrawing"),
+    Param("withdrawing", Takes.FLAG, "Withdraw endorsement", optional=True, after="withdrawing"),
 )
 
 
@@ -199,9 +199,11 @@ def _refuse_given(ctx: Context) -> None:
             if profile.endorses
         ]
         raise Refusal(
-            "These rules endorse nothing, so leave out “on”, “until” and “withdrawing”.",
+            "The selected voting rules cannot be used for an endorsement. "
+            "Remove the words “on”, “until” and “withdrawing” from the command.",
             remedy=phrase(
-                "Choose rules that endorse ({names}), or put the question in quotation marks.",
+                "To request an endorsement, choose voting rules that allow it ({names}). "
+                "If those words are part of your question, put the whole question in quotation marks.",
                 names=", ".join(names) or "—",
             ),
         )
@@ -217,7 +219,8 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     ]
     if not words:
         refusal = Refusal(
-            "These rules endorse an output or a mandate. Say which one after “on”.",
+            "These rules are for endorsing an output or a mandate. "
+            "Type the name of the output or group after the word “on”.",
             remedy=_suggest_candidates(possible),
         )
         raise _offer_candidates(ctx, refusal, possible)
@@ -230,9 +233,9 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
         return fits[0].subject
     close = fits or _find_similar(wanted, possible) or possible
     refusal = Refusal(
-        gettext_noop("“{words}” can mean several things.")
+        gettext_noop("There is more than one match for “{words}”.")
         if fits
-        else gettext_noop("“{words}” is not an output, nor a group with a mandate."),
+        else gettext_noop("“{words}” does not match any output or any group with a mandate."),
         words=words,
         remedy=_suggest_candidates(close),
     )
@@ -254,7 +257,7 @@ def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) ->
         "Version {newer} has replaced version {version}.", newer=latest.version, version=subject.version
     )
     for button in build_endorsement_buttons(ctx.tx, ctx.actor, latest, ctx.l10n):
-        refusal.offer("Ask for endorsement", button.command, *button.args)
+        refusal.offer("Request endorsement", button.command, *button.args)
     raise refusal.offer("Outputs", "outputs")
 
 
@@ -270,7 +273,7 @@ def _find_similar(wanted: str, candidates: Sequence[Candidate]) -> list[Candidat
 
 def _suggest_candidates(offered: Sequence[Candidate]) -> Phrase:
     if not offered:
-        return phrase("There is none yet.")
+        return phrase("There are no outputs or mandates to choose from yet.")
     return phrase(
         "Choose one of: {names}.", names="; ".join(candidate.label for candidate in offered[:MOST_OFFERED])
     )
@@ -293,19 +296,22 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
     if not words:
         return ""
     if withdraws:
-        raise Refusal("A vote that withdraws an endorsement sets no end.", remedy="Leave “until” out.")
+        raise Refusal(
+            "A vote to withdraw an endorsement cannot set an expiry date.",
+            remedy="Remove the word “until” and the date from your command.",
+        )
     try:
         day = date.fromisoformat(words)
         ends = find_end_of_day(day, ctx.tx.community.zone)
     except (ValueError, OverflowError):
         raise Refusal(
-            "I cannot read “{words}” as a date.", words=words, remedy="Write it like this: 2028-12-31."
+            "“{words}” is not a valid date.", words=words, remedy="Enter the date in this format: 2028-12-31."
         ) from None
     if ends <= closes_at:
         raise Refusal(
-            "An endorsement until {day} would end before the vote closes.",
+            "The endorsement would expire on {day}, before the vote closes.",
             day=day,
-            remedy="Choose a later day.",
+            remedy="Choose a later date.",
         )
     return day.isoformat()
 
@@ -317,7 +323,7 @@ def build_endorsement_buttons(
     profile = next((p for p in select_offered(tx, tx.community.profiles) if p.endorses), None)
     if profile is None or not is_allowed(actor, Action.DRAFT_PLENARY_MOTION):
         return ()
-    label = l10n.words("Ask for endorsement")
+    label = l10n.words("Request endorsement")
     plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)

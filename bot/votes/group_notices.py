@@ -94,7 +94,7 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
 
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(facts.read_vote(ctx.tx, self.vote_id).group_id)
-        return ctx.l10n.text("You get this because you take part in {community}.", community=group)
+        return ctx.l10n.text("You are receiving this because you are part of {community}.", community=group)
 
 
 def list_told(tx: Transaction, vote_id: int) -> set[int]:
@@ -108,7 +108,7 @@ def _write_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if vote.rule.kind is Kind.CONSENSUS:
         return question
     group = tx.groups.get(vote.group_id).title_in(l10n.language)
-    return l10n.words("{group} votes: {question}", group=group, question=question)
+    return l10n.words("Vote in {group}: {question}", group=group, question=question)
 
 
 def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
@@ -121,17 +121,20 @@ def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
 def _say_who_votes(tx: Transaction, vote: Vote, unit: Unit | None, l10n: Localizer) -> Spans:
     closing = l10n.say("Closes {at}.", at=vote.closes_at)
     if unit is None:
-        return join_sentences(l10n.say("You have no vote in it."), closing)
+        return join_sentences(l10n.say("You are not eligible to take part in this vote."), closing)
     if facts.stays_out(tx, vote, unit):
-        state = l10n.say("{organisation} stays out of this vote.", organisation=unit.name)
+        state = l10n.say(
+            "{organisation} is recused from this vote because of a conflict of interest.",
+            organisation=unit.name,
+        )
         return join_sentences(state, closing)
     voters = tx.voters.of_unit(vote, unit.id)
     if not voters:
-        state = l10n.say("Nobody votes for {organisation} yet.", organisation=unit.name)
+        state = l10n.say("No one has been appointed to vote for {organisation} yet.", organisation=unit.name)
         return join_sentences(state, closing)
     voter_id, _ = voters[0]
     return l10n.say(
-        "{person} votes for {organisation}, until {at}.",
+        "{person} can vote on behalf of {organisation} until {at}.",
         person=tx.people.member(voter_id).name,
         organisation=unit.name,
         at=vote.closes_at,

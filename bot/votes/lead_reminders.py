@@ -20,9 +20,11 @@ def check_lead_can_remind(tx: Transaction, vote: Vote) -> None:
     if not is_open(tx, vote):
         raise Refusal("Vote {number} is not open.", number=vote.id)
     if vote.rule.kind is Kind.CONSENSUS:
-        raise Refusal("Only people who object have to answer, so there is nobody to remind.")
+        raise Refusal(
+            "Reminders are not sent for this type of vote, because only people who object need to respond."
+        )
     if tx.deliveries.find_first_planned([VoteReminder.name], vote.id, BY_LEAD):
-        raise Refusal("The reminder was already sent.", remedy="You can do this once.")
+        raise Refusal("The reminder has already been sent.", remedy="You can only send this reminder once.")
 
 
 def offer_lead_reminder(tx: Transaction, vote: Vote, actor: Actor, l10n: Localizer) -> tuple[Button, ...]:
@@ -33,4 +35,4 @@ def offer_lead_reminder(tx: Transaction, vote: Vote, actor: Actor, l10n: Localiz
         check_lead_can_remind(tx, vote)
     except Refusal:
         return ()
-    return (l10n.button("Remind those who have not answered", "remindvote", str(vote.id)),)
+    return (l10n.button("Remind non-responders", "remindvote", str(vote.id)),)

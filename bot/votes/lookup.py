@@ -107,7 +107,7 @@ def offer_vote(ctx: Context, refusal: Refusal, vote: Vote) -> Refusal:
 def _build_unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:
     """A hidden draft gets the same words as a number that does not exist."""
     word = stamps.drop_stamp(ctx.text("vote"))
-    return kind(gettext_noop("I cannot find vote {word}."), word=word).offer("See votes", "votes")
+    return kind(gettext_noop("Vote {word} was not found."), word=word).offer("See votes", "votes")
 
 
 def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:
@@ -125,7 +125,9 @@ def refuse_other_vote(ctx: Context, vote: Vote) -> None:
     """Refuses a button or form that belongs to an earlier vote with the same number."""
     if _match_vote(ctx, vote) is stamps.StampMatch.ANOTHER:
         raise Refusal(
-            "This is from an earlier vote {number}, which is gone. Nothing was counted.", number=vote.id
+            "This button or form belongs to an earlier vote (number {number}) that no longer exists. "
+            "Your vote was not counted.",
+            number=vote.id,
         ).offer("See votes", "votes")
 
 
@@ -134,16 +136,19 @@ def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str)
     if _match_vote(ctx, vote) is not stamps.StampMatch.UNSAID or _is_numbered_by_hand(ctx, vote, choice):
         return
     refusal = Refusal(
-        "This may be from an earlier vote {number}, so it is not counted yet.",
+        "Your ballot has not been counted yet. "
+        "An earlier vote was also numbered {number}, so check that this is the vote you mean.",
         number=vote.id,
         remedy=phrase(
-            "Vote {number} asks: {question}", number=vote.id, question=say_question(vote.rule, ctx.l10n)
+            "The question in vote {number} is: {question}",
+            number=vote.id,
+            question=say_question(vote.rule, ctx.l10n),
         ),
     )
     # A message must not repeat the words of a secret ballot from a form.
     if ctx.request.args.pressed or vote.rule.secrecy is Secrecy.OPEN:
         because = ("because", reason) if reason else ()
-        refusal.offer("Yes, count it", "vote", stamps.stamp_number(vote), words, *because)
+        refusal.offer("Yes, count my vote", "vote", stamps.stamp_number(vote), words, *because)
     raise refusal.offer("Details", "vote", stamps.stamp_number(vote))
 
 

@@ -27,8 +27,8 @@ def warn_of_missing_file(
     if subject.kind is not SubjectKind.OUTPUT or find_subject_file(tx, subject):
         return []
     warning = l10n.text(
-        "Version {version} has no stored file. "
-        "Nobody can add one once the vote is proposed for the agenda or opens.",
+        "Version {version} has no file attached. "
+        "You will not be able to add one once the vote has been proposed for the agenda or has opened.",
         Style.NOTICE,
         version=subject.version,
     )
@@ -61,12 +61,12 @@ def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version:
     if not asked:
         return None
     refusal = Refusal(
-        "Endorsement of version {version} has been requested, so it cannot get a file now.",
+        "A file can no longer be added to version {version} because its endorsement has been requested.",
         version=version,
         remedy="To share another file, publish a new version.",
     )
     if len(asked) == 1 and asked[0].state is VoteState.DRAFT and may_change(tx, actor, asked[0]):
-        refusal.offer("Discard the draft", "discard", str(asked[0].id))
+        refusal.offer("Discard draft", "discard", str(asked[0].id))
     return refusal
 
 

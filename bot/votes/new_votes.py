@@ -146,9 +146,9 @@ def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10
     listed = drop_variants(profiles, values.get("profile", ""))
     return replace(
         draft_forms.build_vote_form(_describe_choices(tx, (), profiles, listed, l10n), values, l10n),
-        title=l10n.words("Change draft {number}", number=vote.id),
+        title=l10n.words("Edit draft {number}", number=vote.id),
         command="redraft",
-        submit=l10n.words("Save the draft"),
+        submit=l10n.words("Save draft"),
         args=(("vote", str(vote.id)),),
     )
 

@@ -23,7 +23,7 @@ from bot.votes.cards.quick_polls import render_private
 class PollNotice(Notification):
     """A poll as a private message."""
 
-    topic = gettext_noop("Quick poll")
+    topic = gettext_noop("Poll")
     timing = Timing.IN_WORKING_HOURS
 
     poll_id: int
@@ -56,10 +56,12 @@ class PollRequest(PollNotice):
         poll = expect(ctx.tx.quick_polls.get(self.poll_id))
         group = ctx.tx.groups.get(expect(poll.group_id))
         if group.kind is GroupKind.PLENARY:
-            return ctx.l10n.text("This poll asks all members.")
+            return ctx.l10n.text("This poll was sent to all members.")
         if poll.dates:
-            return ctx.l10n.text("You are in {group}, which is looking for a date.", group=group)
-        return ctx.l10n.text("This poll asks everybody in {group}.", group=group)
+            return ctx.l10n.text(
+                "You received this date poll because you are a member of {group}.", group=group
+            )
+        return ctx.l10n.text("This poll was sent to everyone in {group}.", group=group)
 
 
 class PollOpened(PollRequest):
@@ -85,7 +87,7 @@ class PollReminder(PollRequest):
     def explain(self, ctx: RenderContext) -> Text:
         author = ctx.tx.people.member(expect(ctx.tx.quick_polls.get(self.poll_id)).asker_id)
         return ctx.l10n.text(
-            "{person} has reminded everybody who had not answered this poll.", person=author.name
+            "{person} sent a reminder to everyone who had not answered this poll.", person=author.name
         )
 
 
@@ -93,7 +95,7 @@ class PollCorrected(PollNotice):
     """Sends a changed poll to somebody whose email is out of date, also if they have answered."""
 
     name = "poll-corrected"
-    reason = gettext_noop("You got this poll by email before it changed.")
+    reason = gettext_noop("You received this poll by email before it was changed.")
 
     edits: int
     """how often the poll had been edited when this was planned"""
@@ -103,7 +105,7 @@ class PollCorrected(PollNotice):
         card = self._render_poll(ctx) if poll and poll.is_open(ctx.tx.now) else None
         if card is None:
             return None
-        note = ctx.l10n.text("This replaces the text that you got earlier.")
+        note = ctx.l10n.text("This replaces the text you received earlier.")
         title = ctx.l10n.words("Correction: {title}", title=card.title)
         return replace(card, title=title, body=(note, *card.body))
 
@@ -115,7 +117,7 @@ class DatePollClosed(PollNotice):
     """Tells the person who asked for a date the result, when the time has run out."""
 
     name = "date-found"
-    reason = gettext_noop("You asked this question.")
+    reason = gettext_noop("You created this poll.")
 
     def render(self, ctx: RenderContext) -> Card | None:
         poll = ctx.tx.quick_polls.get(self.poll_id)

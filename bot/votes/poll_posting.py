@@ -48,13 +48,15 @@ def plan_close(ctx: Context, poll: QuickPoll) -> None:
 
 
 def say_seen_here(ctx: Context) -> Text:
-    return ctx.muted("Only the people in this conversation will see it.")
+    return ctx.muted("Only the people in this conversation will see the poll.")
 
 
 def _say_seen_without_messages(ctx: Context, poll: QuickPoll) -> Text:
     if is_in_channel(ctx.tx, poll):
-        return ctx.muted("Members will see it in the channel and on the web. Nobody gets a message.")
-    return ctx.muted("Members will see it on the web only. Nobody gets a message.")
+        return ctx.muted(
+            "Members will see the poll in the channel and on the website. No one will be notified."
+        )
+    return ctx.muted("Members will only see the poll on the website. No one will be notified.")
 
 
 def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
@@ -93,33 +95,33 @@ def check_daily_limit(ctx: Context) -> None:
         return
     if ctx.in_chat:
         remedy = phrase(
-            "You can send the next one from {at}. Until then, ask your group’s lead to send it, "
-            "or ask in a channel: {command}",
+            "You can send another poll after {at}. "
+            "In the meantime, ask your group’s lead to send it, or post it in a channel: {command}",
             at=latest + BETWEEN_SENDINGS,
             command=to_type("poll"),
         )
     else:
         remedy = phrase(
-            "You can send the next one from {at}. Until then, ask your group’s lead to send it.",
+            "You can send another poll after {at}. In the meantime, ask your group’s lead to send it.",
             at=latest + BETWEEN_SENDINGS,
         )
-    raise Refusal("You can send one poll a day as a private message.", remedy=remedy)
+    raise Refusal("You can only send one poll per day by private message.", remedy=remedy)
 
 
 def _preview_poll(ctx: Context, poll: QuickPoll, where: Text | None, *, must_ask: bool = False) -> None:
     """Words the question before a poll is posted. `where` says who will see it."""
     ask = ctx.confirm if must_ask else ctx.propose
     ask(
-        ctx.l10n.words("Ask this as a quick poll?")
+        ctx.l10n.words("Post this as a poll?")
         if poll.group_id is None
-        else ctx.l10n.words("Ask {group} in a quick poll?", group=ctx.tx.groups.get(poll.group_id)),
+        else ctx.l10n.words("Send this poll to {group}?", group=ctx.tx.groups.get(poll.group_id)),
         ctx.l10n.paragraph(Strong(poll.question)),
         ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
         ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
-        ctx.muted("Several answers allowed") if poll.several and not poll.limit else None,
-        ctx.muted("Anonymous") if poll.anonymous else ctx.muted("Names are shown"),
-        ctx.muted("Anybody may add an option") if poll.allows_additions else None,
-        ctx.muted("It closes {at}.", at=poll.closes_at),
+        ctx.muted("Allow multiple answers") if poll.several and not poll.limit else None,
+        ctx.muted("Names are hidden") if poll.anonymous else ctx.muted("Names are visible"),
+        ctx.muted("Allow anyone to add options") if poll.allows_additions else None,
+        ctx.muted("Voting closes {at}.", at=poll.closes_at),
         where,
-        yes=ctx.l10n.words("Post it"),
+        yes=ctx.l10n.words("Post"),
     )

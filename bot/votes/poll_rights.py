@@ -26,7 +26,9 @@ def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, la
     if poll.group_id is not None:
         require_active(tx.groups.get(poll.group_id), language)
     if poll.dates and max(poll.instants.values()) <= tx.now:
-        raise Refusal("All dates of this poll have passed.", remedy="Ask for other dates.")
+        raise Refusal(
+            "All the dates in this poll have passed.", remedy="Start a new poll with different dates."
+        )
 
 
 def may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
@@ -48,11 +50,11 @@ def check_may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> None:
     """Refuses unless the member may remind those who have not answered an open poll."""
     if member.id != poll.asker_id:
         author = tx.people.member(poll.asker_id).name
-        raise Refusal("Only {person} can send a reminder of this poll.", person=author)
+        raise Refusal("Only {person} can send a reminder for this poll.", person=author)
     if not sends_messages(tx, poll, member):
-        raise Refusal("This poll sends no private messages, so it has no reminder.")
+        raise Refusal("This poll was not sent by private message, so you cannot send a reminder.")
     if tx.deliveries.find_first_planned([POLL_REMINDER_KIND], poll.id):
-        raise Refusal("The reminder was already sent.", remedy="You can do this once.")
+        raise Refusal("The reminder has already been sent.", remedy="You can only send this reminder once.")
 
 
 def may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> bool:

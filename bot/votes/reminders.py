@@ -79,7 +79,7 @@ class BallotRequest(VoteNotice):
             l10n.paragraph(card.title, style=Style.HEADING),
             *(part for part in card.body if not isinstance(part, Actions)),
             Actions(tuple(button for button in card.buttons if button != details)),
-            l10n.paragraph(Link(l10n.words("Read more first"), f"{ctx.url}/votes/{vote.id}")),
+            l10n.paragraph(Link(l10n.words("Read more before voting"), f"{ctx.url}/votes/{vote.id}")),
         )
 
     @classmethod
@@ -120,8 +120,11 @@ class VoteOpened(BallotRequest):
 
     def explain(self, ctx: RenderContext) -> Text:
         if name := self._name_organisation(ctx.tx):
-            return ctx.l10n.text("You get this because you vote for {organisation}.", organisation=name)
-        return ctx.l10n.text("You get this because you can vote.")
+            return ctx.l10n.text(
+                "You are receiving this message because you vote on behalf of {organisation}.",
+                organisation=name,
+            )
+        return ctx.l10n.text("You are receiving this message because you are eligible to vote.")
 
 
 class VoteReminder(BallotRequest, Reminder):
@@ -160,9 +163,13 @@ class VoteReminder(BallotRequest, Reminder):
     def explain(self, ctx: RenderContext) -> Text:
         if name := self._name_organisation(ctx.tx):
             return ctx.l10n.text(
-                "{organisation} had not voted yet in vote {number}.", organisation=name, number=self.vote_id
+                "{organisation} had not yet responded to vote {number} when this reminder was sent.",
+                organisation=name,
+                number=self.vote_id,
             )
-        return ctx.l10n.text("You had not voted yet in vote {number}.", number=self.vote_id)
+        return ctx.l10n.text(
+            "You had not yet taken part in vote {number} when this reminder was sent.", number=self.vote_id
+        )
 
 
 def list_vote_deadlines(tx: Transaction) -> Iterator[tuple[Vote, Deadline]]:

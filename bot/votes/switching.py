@@ -35,11 +35,13 @@ def find_content_obstacle(tx: Transaction, vote: Vote) -> Refusal | None:
     """Why not even the secretariat can switch it."""
     newer = expect(find_newer_version(tx, vote))
     if tx.vote_history.rerun_of(vote.id) is not None:
-        return Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
-    if is_handed_in(tx, newer):
-        return Refusal("Version {version} has its own vote on the agenda.", version=newer.version).offer(
-            "Agenda", "agenda"
+        return Refusal(
+            "Vote {number} is a rerun of an earlier vote, so its text cannot be changed.", number=vote.id
         )
+    if is_handed_in(tx, newer):
+        return Refusal(
+            "The agenda already includes a separate vote on version {version}.", version=newer.version
+        ).offer("Agenda", "agenda")
     return find_moot(tx, newer, withdraws=False) or find_waiting_file(tx, newer)
 
 
@@ -49,8 +51,8 @@ def _find_closed_agenda(tx: Transaction, actor: Actor, vote: Vote) -> Refusal | 
     names = ", ".join(member.name for member in tx.people.list_with_role("secretary"))
     return NotAllowed(
         "The agenda is closed, so only the secretariat can switch the vote to another version.",
-        remedy=phrase("In the secretariat: {names}.", names=names) if names else None,
-    ).offer("Write to the secretariat", "contact")
+        remedy=phrase("Secretariat contacts: {names}.", names=names) if names else None,
+    ).offer("Contact the secretariat", "contact")
 
 
 def switch_rule(tx: Transaction, rule: Rule, newer: Subject, localizers: Localizers) -> Rule:

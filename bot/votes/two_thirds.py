@@ -14,7 +14,7 @@ from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
 
 TWO_THIRDS = Param(
-    "two_thirds", Takes.FLAG, "Needs two thirds", optional=True, after="--two-thirds", rare=True
+    "two_thirds", Takes.FLAG, "Two-thirds majority required", optional=True, after="--two-thirds", rare=True
 )
 _SHARE = Share(Fraction(2, 3), at_least=True)
 
@@ -25,9 +25,9 @@ def raise_threshold(ctx: Context, rule: Rule) -> Rule:
     if not ctx.text(TWO_THIRDS.name):
         return rule
     if not ctx.tx.community.is_of_people:
-        raise Refusal("This community does not use that.")
+        raise Refusal("This feature is not available in this community.")
     if rule.kind is not Kind.MOTION:
-        raise Refusal("Only a vote on yes or no can need two thirds.")
+        raise Refusal("A two-thirds majority can only be required for a yes/no vote.")
     if rule.threshold.share.of >= _SHARE.of:
         return rule
     return replace(rule, threshold=replace(rule.threshold, share=_SHARE), tie_break=False)

@@ -184,16 +184,16 @@ def test_after_two_days_it_is_paused_until_somebody_tries_again(office: Office) 
         assert 10 < len(tool.requests) < 60
         tools.round()
         asked = len(tool.requests)
-        assert "I have stopped trying." in office.says("clerk", "tools")
-        assert "no longer gets news" in office.says("clerk", "desk")
+        assert "Automatic retries have stopped." in office.says("clerk", "tools")
+        assert "no longer receiving events" in office.says("clerk", "desk")
 
         tool.answers = [200]
-        assert "all that waits" in office.says("clerk", "tools try webhook 1")
+        assert "All pending events are being sent" in office.says("clerk", "tools try webhook 1")
         tools.round()
 
     assert len(tool.requests) == asked + 1
     assert [one["type"] for one in tool.heard] == ["vote.opened"]
-    assert "no longer gets news" not in office.says("clerk", "desk")
+    assert "no longer receiving events" not in office.says("clerk", "desk")
 
 
 def test_it_is_paused_when_its_maker_leaves_until_a_secretary_takes_it_over(office: Office) -> None:
@@ -204,7 +204,7 @@ def test_it_is_paused_when_its_maker_leaves_until_a_secretary_takes_it_over(offi
         tools.happens("vote-opened")
         tools.round()
         assert tool.heard == []
-        assert "The person who created it has left." in office.says("next", "desk")
+        assert "The person who created this webhook has left." in office.says("next", "desk")
 
         office.says("next", "tools try webhook 1")
         tools.round()
@@ -337,7 +337,7 @@ def test_secrets_are_sealed_for_their_address_and_anew_by_a_newer_key(office: Of
         tools.round()
 
     assert [one.trouble for one in tools.stored()] == [Trouble.LOCKED]
-    assert "Make a new webhook" in office.says("clerk", "tools")
+    assert "Create a new webhook" in office.says("clerk", "tools")
 
 
 def test_an_endorsement_is_news_and_another_final_result_is_not(office: Office, tmp_path: Path) -> None:

@@ -109,4 +109,6 @@ def test_a_yes_never_answers_an_older_question_because_the_store_was_busy(
 def test_the_number_of_nobody_is_refused_like_an_unknown_name(office: Office, number: str) -> None:
     office.member("Clerk", "secretary")
 
-    assert "I know nobody called" in office.says("Clerk", f"role training {number} as observer")
+    assert f"No one called “{number}” was found" in office.says(
+        "Clerk", f"role training {number} as observer"
+    )

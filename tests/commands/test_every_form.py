@@ -188,7 +188,7 @@ def test_a_form_that_is_saved_untouched_changes_nothing_however_it_was_opened(an
     forms = [view for view in views if isinstance(view, Form)]
     before = ana.read_state()
 
-    assert [ana.saves(form).view.title for form in forms] == ["Nothing changed"] * len(forms)
+    assert [ana.saves(form).view.title for form in forms] == ["No changes were made"] * len(forms)
     assert ana.read_state() == before
 
 

@@ -109,6 +109,7 @@ def test_a_shaped_text_keeps_its_shape_however_the_line_differs(
 
     assert read_update(hall) == kept
     assert "left out" not in answer
+    assert "could not be included" not in answer
 
 
 def test_a_guessed_update_keeps_link_and_table_until_it_is_posted(hall: Office) -> None:
@@ -147,7 +148,7 @@ def test_an_attached_file_is_the_address_of_an_output(hall: Office) -> None:
     answer = read(write(hall, "output training “Guide”", Run("Guide.docx", url=ADDRESS)))
 
     assert read_output(hall) == ("Guide", ADDRESS)
-    assert "I keep only a link to Guide.docx" in answer
+    assert "Only a link to Guide.docx is saved" in answer
 
 
 @pytest.mark.parametrize("shown", [TITLE, ADDRESS])
@@ -173,7 +174,7 @@ def test_a_name_is_only_the_title_and_the_answer_names_the_address(hall: Office)
     answer = read(write(hall, f"name [Ana Reyes]({ADDRESS})"))
 
     assert hall.do(lambda tx: [member.name for member in tx.people.find_by_name("Ana")]) == ["Ana Reyes"]
-    assert f"I left out the link Ana Reyes ({ADDRESS})" in answer
+    assert f"was left out: the link Ana Reyes ({ADDRESS})" in answer
 
 
 @pytest.mark.parametrize("line", ["item “Stock”", "item", "close 9 Enough", "groups", "blorb"])
@@ -182,8 +183,8 @@ def test_an_answer_a_form_and_a_refusal_name_a_table_and_a_file_without_a_place(
 ) -> None:
     said = read(write(hall, f"{line}\n{TABLE}", Run("map.png")))
 
-    assert "I left out map.png" in said
-    assert "I left out the table “Depot | Pallets · Goma | 120”" in said
+    assert "Files are not stored here, so map.png could not be included" in said
+    assert "was left out: the table “Depot | Pallets · Goma | 120”" in said
 
 
 def test_a_proposal_keeps_the_address_and_names_the_table_also_after_its_press(hall: Office) -> None:
@@ -194,7 +195,7 @@ def test_a_proposal_keeps_the_address_and_names_the_table_also_after_its_press(h
 
     assert [entry.text for entry in hall.do(lambda tx: tx.decisions.of_meeting(1))] == [f"We adopt {SPELLED}"]
     for reply in (proposal, answer):
-        assert "I left out the table “Depot" in read(reply)
+        assert "was left out: the table “Depot" in read(reply)
 
 
 def test_the_button_that_opens_a_form_keeps_the_shape_of_its_text(hall: Office) -> None:

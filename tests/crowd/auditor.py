@@ -69,13 +69,25 @@ _TOKEN = "plenary_" + "a" * 43
 _MINUTE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d"
 _FIGURES = (
     r"(?P<yes>\d+) for, (?P<no>\d+) against(?:,| and) (?P<abstained>\d+) abstained",
-    r"is endorsed, (?P<yes>\d+) to (?P<no>\d+)",
+    r"was endorsed by (?P<yes>\d+) votes to (?P<no>\d+)",
 )
 _BARS = r"^Yes: (?P<yes>\d+)\s+No: (?P<no>\d+)(?:\s+Abstain: (?P<abstained>\d+))?$"
-_TITLES = {"passed": "Passed: ", "not-passed": "Rejected: "}
+_TITLES = {"passed": r"Vote \d+ passed(?! but)", "not-passed": r"Vote \d+ was rejected"}
 """Above bars, only the title says these outcomes."""
 _OUTCOMES = {
-    "passed": r"(Passed|Endorsed)(\.|, with)|.* is endorsed, \d+ to \d+",
+    "passed": r"(Passed|Endorsed)\.|.* was endorsed by \d+ votes to \d+",
+    "not-passed": r"Rejected\.|There is no winner because no one voted",
+    "no-quorum": "Too few votes were cast, so no (decision was made|option was chosen)",
+    "tied": r"The vote was tied\.|(Selected: .*)?There is a tie between .* The rules do not provide a way",
+    "decided": r"Selected[:,]|A decision was reached\.",
+    "agreed": "Agreed with no objections",
+    "not-agreed": "Not agreed because of an objection",
+    "put-to-vote": r"Not decided\. The question will be put to a vote",
+    "polled": "This was a straw poll, so no decision was made|Most popular:|No option came out ahead",
+    "void": r"Cancelled(\.| because fewer)",
+}
+_OUTCOMES_IN_MINUTES = {
+    "passed": r"(Passed|Endorsed)(\.|, with)",
     "not-passed": r"Rejected(\.|, with)|Nothing is chosen:",
     "no-quorum": "Too few votes: nothing",
     "tied": r"(Chosen: .*)?Tie(\.|: .* The rules do not decide)",
@@ -86,6 +98,7 @@ _OUTCOMES = {
     "polled": "Straw poll: nothing|Most chose|No answer is ahead",
     "void": r"Cancelled(\.|: with fewer)",
 }
+"""Minutes have their own texts, whose words never change."""
 
 
 def list_questions(crowd: Crowd) -> list[Callable[[], Answers]]:
@@ -225,8 +238,8 @@ def _read_meeting(auditor: _Auditor, number: int) -> Places:
     yield "the store", _describe_time(meeting.starts_at, meeting.ends_at, cancelled=bool(meeting.dropped_at))
     yield "API", _read_item(auditor.ask_api(f"/meetings/{number}"))
     card = auditor.ask_chat("meeting", number)
-    times = (_find(rf"^{label}: ({_MINUTE})", card) or "none" for label in ("Begins", "Ends"))
-    yield "chat", _describe_time(*times, cancelled="This meeting is cancelled." in card)
+    times = (_find(rf"^{label}: ({_MINUTE})", card) or "none" for label in ("Starts", "Ends"))
+    yield "chat", _describe_time(*times, cancelled="This meeting has been cancelled." in card)
 
 
 def _read_session(auditor: _Auditor, number: int) -> Places:
@@ -240,7 +253,9 @@ def _read_session(auditor: _Auditor, number: int) -> Places:
     if number in listed:
         place = [*listed].index(number)
         card = auditor.ask_chat("meeting", meeting, "everything")
-        times = re.findall(rf"({_MINUTE}) UTC to ({_MINUTE}) UTC.* · Calendar file$", card, re.MULTILINE)
+        times = re.findall(
+            rf"({_MINUTE}) UTC to ({_MINUTE}) UTC.* · Download calendar file$", card, re.MULTILINE
+        )
         yield "chat", _describe_time(*times[place]) if len(times) == len(listed) else {"start": times}
         page = auditor.fetch(f"/meetings/{meeting}")
         hours = re.findall(r'<br><span class="muted">[^<]*?(\d\d:\d\d)–[^<]*</span></summary>', page)
@@ -270,10 +285,10 @@ def _squeeze(text: str) -> str:
     return re.sub(r"[\s*\\]", "", text)
 
 
-def _parse_result(text: str, options: list[str]) -> Parts:
+def _parse_result(text: str, options: list[str], outcomes: Mapping[str, str] = _OUTCOMES) -> Parts:
     """Reads the first line that begins with an outcome, and the bars. They must agree."""
-    lines = ((name, line) for line in text.splitlines() for name in _OUTCOMES)
-    outcome, line = next(((name, line) for name, line in lines if re.match(_OUTCOMES[name], line)), ("", ""))
+    lines = ((name, line) for line in text.splitlines() for name in outcomes)
+    outcome, line = next(((name, line) for name, line in lines if re.match(outcomes[name], line)), ("", ""))
     titled = (name for name, title in _TITLES.items() if re.search(f"^{title}", text, re.MULTILINE))
     parts: Parts = {"outcome": outcome or next(titled, "")}
     for pattern in _FIGURES:
@@ -285,7 +300,8 @@ def _parse_result(text: str, options: list[str]) -> Parts:
     if turnout := re.search(r"(\d+) of (\d+) voted", text):
         parts["turnout"] = tuple(map(int, turnout.groups()))
     option = "|".join(map(re.escape, sorted(options, key=len, reverse=True)))
-    if options and (names := _find(rf"^(?:Chosen.*?:|Mostchose)((?:(?:{option}),?)+)\.", _squeeze(line))):
+    lead_in = "Selected.*?:|Mostpopular:|Chosen.*?:|Mostchose"
+    if options and (names := _find(rf"^(?:{lead_in})((?:(?:{option}),?)+)\.", _squeeze(line))):
         parts["winners"] = sorted(re.findall(option, names))
     return parts
 
@@ -346,7 +362,7 @@ def _read_sent_results(auditor: _Auditor, vote: Vote, options: list[str], shown:
     if minutes and not (is_election or is_about_minutes):
         # A vote with an item of its own has no heading, but each result links to its count.
         lines = [line for line in minutes.splitlines() if re.search(rf"/votes/{number}\b", line)]
-        yield "minutes", _require(_parse_result("\n".join(lines), options), shown)
+        yield "minutes", _require(_parse_result("\n".join(lines), options, _OUTCOMES_IN_MINUTES), shown)
     for (reference,) in auditor.query(
         "SELECT reference FROM deliveries WHERE kind = 'result' AND subject_id = ?1 AND sent_at > ?2 EXCEPT"
         " SELECT reference FROM deliveries WHERE (kind != 'result' OR subject_id != ?1) AND sent_at > ?2",

@@ -373,7 +373,7 @@ def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> F
         if member.wants_fewer and (kind.audience.is_optional or getattr(kind, "asks_nothing", False)):
             yield f"despite “fewer”: {kind.name}", message.text
         if member.has_stopped_mail and message.is_mail and kind.timing is not Timing.URGENT:
-            yield f"despite “Stop all mails”: {kind.name}", message.text
+            yield f"despite “Stop all emails”: {kind.name}", message.text
 
 
 @invariant(9, ON_MESSAGE)

@@ -38,7 +38,7 @@ def list_additions(tx: Transaction) -> Iterator[tuple[str, list[str]]]:
         before = _read_cards(agreed)
         after = _read_cards(minutes.latest)
         for (part, language), card in after.items():
-            l10n = WORDS(language).fit(tx.community)
+            l10n = WORDS(language).fit(tx.community).minutes
             allowed = [
                 l10n.words(one, subject="", yes="", no="", abstain="") for one in _ALLOWED.get(part, ())
             ]

@@ -13,4 +13,4 @@ def test_the_first_days_of_a_club_break_no_invariant() -> None:
 
     assert known.describe_new(life) == ""
     assert len(life.commands) > 25
-    assert {"Reply", "Pause N days"} <= set().union(*life.member_buttons)
+    assert {"Reply", "Pause for N days"} <= set().union(*life.member_buttons)

@@ -127,7 +127,7 @@ def test_in_a_gap_the_later_reading_and_in_a_fold_the_first() -> None:
 def test_what_has_passed_is_refused_with_its_instant(words: str) -> None:
     refusal = refusal_of(read_instant, words, NOW, ROME)
 
-    assert refusal.phrase.message == "This time is in the past. I read {at}."
+    assert refusal.phrase.message == "That time is in the past. The requested time was {at}."
     assert refusal.remedy is not None
     assert refusal.phrase.values["at"] <= NOW
 

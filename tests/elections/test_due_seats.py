@@ -52,7 +52,7 @@ def test_one_reminder_and_one_task_call_one_election_for_three_seats(founded: Fo
     assert find_calls(told) == [WARDENS]
     assert "The terms of a, b, c" in told
     (title,) = tasks = read_tasks(harbour)
-    assert title == "Terms end: 3 × Warden"
+    assert title == "Terms ending soon: 3 × Warden"
     press(harbour, "clerk", tasks[title], until="in 2d")
     assert harbour.election(1).seats == ("warden-1", "warden-2", "warden-3")
     assert not read_tasks(harbour)
@@ -89,7 +89,7 @@ def test_the_list_of_seats_has_buttons_for_the_secretariat_until_an_election_is_
     shown = harbour.reads("clerk", "show board")
 
     assert f"Vacant: 3 × Warden {WARDENS} [seat warden-1]" in shown
-    assert "Fill the seat" in [button.label for button in harbour.chats("clerk", "show board").buttons]
+    assert "Fill seat" in [button.label for button in harbour.chats("clerk", "show board").buttons]
     assert "Vacant:" not in harbour.reads("a", "show board")
     harbour.call("warden until “in 2d” as timely", "a")
     assert "warden" not in harbour.reads("clerk", "show board")
@@ -114,16 +114,16 @@ def test_the_ballot_says_how_many_people_it_elects(founded: Founded) -> None:
     vote = harbour.opens(harbour.call("crew until “in 2d” as plain", *"abcd"))
 
     for line in (f"vote {vote.id}", f"fill {vote.id}"):
-        assert "Elect 3 people." in harbour.says("e", line), line
+        assert "3 people will be elected." in harbour.says("e", line), line
     harbour.later(days=1)
-    assert "Elect 3 people." in harbour.told("e")
+    assert "3 people will be elected." in harbour.told("e")
 
 
 def test_a_ballot_for_one_seat_has_no_such_line(founded: Founded) -> None:
     harbour = founded("abc")
     vote = harbour.opens(harbour.call("pilot until “in 2d” as plain", *"ab"))
 
-    assert "Elect 1" not in harbour.says("c", f"fill {vote.id}")
+    assert "will be elected" not in harbour.says("c", f"fill {vote.id}")
 
 
 @pytest.mark.parametrize("change", ["vacate {seat} Resigned", "seat {seat} {name} until “in 60d”"])

@@ -42,20 +42,20 @@ def test_a_nomination_names_the_nominator_first(club: Makers) -> None:
     club.does("Ben", f"nominate {election} Cleo")
 
     titles = [card.title for *_, card in club.do(lambda tx: deliver(tx, only="Cleo"))]
-    assert "Ben nominates you" in titles
+    assert "Ben has nominated you" in titles
 
 
 def test_a_result_names_the_winner_first(club: Makers) -> None:
     card = expect(club.shows("Sam", ElectionSettled.name, 1, club.now))
 
-    assert card.title == "Ana is elected: Treasurer"
+    assert card.title == "Ana has won the Treasurer election"
 
 
 def test_ending_rights_names_the_elected_office_that_stays(club: Makers) -> None:
     answer = club.chats("Sam", "office Ana as none")
 
-    assert answer.title == "Ana has no rights as chair or secretary now"
-    assert "This stays as it is: Treasurer" in club.told("Ana")
+    assert answer.title == "Ana no longer has chair or secretary permissions"
+    assert "Elected offices are not affected: Treasurer" in club.told("Ana")
     forms = [as_form(club.chats_form("Sam", button)) for button in answer.buttons]
     assert [form.command for form in forms] == ["seat", "vacate"]
 
@@ -63,10 +63,10 @@ def test_ending_rights_names_the_elected_office_that_stays(club: Makers) -> None
 def test_an_elected_office_in_place_of_a_right_leads_to_its_form(club: Makers) -> None:
     refusal = club.chats("Sam", "office Ben as treasurer")
 
-    assert read_untouched(club.presses("Sam", refusal, "Change: Treasurer"))["seat"] == "treasurer"
+    assert read_untouched(club.presses("Sam", refusal, "Change holder: Treasurer"))["seat"] == "treasurer"
 
 
 def test_an_officer_without_rights_learns_who_can_give_them(club: Makers) -> None:
-    assert "To lead meetings, ask Sam" in club.told("Ana")
-    assert "To lead meetings, ask Sam" in club.reads("Ana", "end the meeting")
-    assert "To lead meetings" not in club.reads("Ben", "end the meeting")
+    assert "If you need to chair meetings, ask Sam" in club.told("Ana")
+    assert "If you need to chair meetings, ask Sam" in club.reads("Ana", "end the meeting")
+    assert "If you need to chair meetings" not in club.reads("Ben", "end the meeting")

@@ -89,5 +89,5 @@ def test_it_is_vacant_once_its_holder_is_erased(club: Makers) -> None:
 def test_its_holder_keeps_it_when_two_entries_are_joined(club: Makers, line: str) -> None:
     club.do(lambda tx: enrol(tx, tx.people.add("Hannah", "en", "UTC")))
 
-    assert "One person now" in club.does("Sam", line)
+    assert "Profiles merged" in club.does("Sam", line)
     assert club.read_offices()["Treasurer"] in ("Ana", "Hannah")

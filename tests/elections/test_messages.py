@@ -31,7 +31,7 @@ def test_the_private_announcement_says_nothing_that_an_answer_changes(harbour: H
     announcement = harbour.told("c")
 
     assert "[nominate 1]" in announcement
-    assert "has not answered" not in announcement
+    assert "nominated, awaiting response" not in announcement
 
 
 def test_an_answer_has_no_button_for_which_its_reader_has_no_right(harbour: Harbour) -> None:
@@ -40,7 +40,7 @@ def test_an_answer_has_no_button_for_which_its_reader_has_no_right(harbour: Harb
     for name, commands in (("c", ["nominate"]), ("chair", [])):
         answer = as_card(harbour.asks(name, *split_command("election 1")).view)
         assert answer.title.startswith("Election 1")
-        assert "who you work for" not in read(answer)
+        assert "your organisation" not in read(answer)
         assert [button.command for button in answer.buttons] == commands
 
 
@@ -54,7 +54,7 @@ def test_the_end_of_nominations_takes_their_buttons_away(harbour: Harbour, is_ca
 
     edits = read_edits(harbour)
     assert [button.command for button in edits["election-called"].buttons] == ["election"]
-    assert ("is cancelled" if is_cancelled else "are closed") in read(edits["election-called"])
+    assert ("has been cancelled" if is_cancelled else "are closed") in read(edits["election-called"])
     assert not edits["nominated"].buttons
 
 
@@ -87,7 +87,7 @@ def test_a_statement_is_shown_before_accepting_and_confirmed_afterwards(harbour:
 
     answer = read(as_card(harbour.agrees("b", proposal).view))
     assert "Your statement is shown" in answer
-    assert "You can say why" not in answer
+    assert "You can add a candidate statement of" not in answer
 
 
 def test_the_rule_for_one_seat_is_in_the_singular(harbour: Harbour) -> None:
@@ -126,7 +126,7 @@ def test_a_runner_up_who_is_offered_a_seat_is_not_called_elected(founded: Founde
     harbour.later(days=5)
     harbour.confirms("clerk", "seat pilot vacant gave up")
     runner_up, seat_id = harbour.candidates(1)["b"].id, harbour.do(_find_pilot)
-    assert "runner-up 1" in read(expect(harbour.shows("b", "candidate-outcome", runner_up, harbour.now)))
+    assert "runner-up no. 1" in read(expect(harbour.shows("b", "candidate-outcome", runner_up, harbour.now)))
 
     harbour.says("clerk", "offer pilot")
 
@@ -138,7 +138,7 @@ def test_a_runner_up_who_is_offered_a_seat_is_not_called_elected(founded: Founde
 def test_a_vacancy_offers_no_second_election(harbour: Harbour) -> None:
     vacancy = expect(harbour.shows("clerk", "seat-vacant", harbour.do(_find_pilot), harbour.now))
 
-    assert "An election for it is under way." in read(vacancy)
+    assert "An election to fill this vacancy is already in progress." in read(vacancy)
     assert not vacancy.buttons
 
 
@@ -150,7 +150,7 @@ def test_the_draft_of_a_vote_says_whom_it_reaches(harbour: Harbour) -> None:
     harbour.says("b", "accept 1")
     harbour.later(days=91)
 
-    assert " a message" in read(as_card(harbour.asks("clerk", *split_command("election 1")).view))
+    assert " will be notified" in read(as_card(harbour.asks("clerk", *split_command("election 1")).view))
 
 
 def test_the_request_to_open_a_draft_ends_when_it_is_opened(harbour: Harbour) -> None:
@@ -161,4 +161,4 @@ def test_the_request_to_open_a_draft_ends_when_it_is_opened(harbour: Harbour) ->
     harbour.does("clerk", "open 1")
 
     assert "open until" in (shown := read(read_edits(harbour)["election-drafted"]))
-    assert "is drafted" not in shown
+    assert "A vote has been drafted for this election" not in shown

@@ -98,7 +98,7 @@ def test_a_replaced_draft_does_not_keep_the_election_open(founded: Founded) -> N
     harbour = founded("abcde")
     election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c")
     harbour.later(days=2, minutes=1)
-    assert "Candidate in" in harbour.says("c", "left me")
+    assert "Candidacies" in harbour.says("c", "left me")
     harbour.does("c", "left me")
     assert "discarded or replaced" in harbour.says("clerk", "open 1")
     harbour.rank(harbour.opens(election), a="a", b="b", d="a", e="a")
@@ -112,6 +112,6 @@ def test_the_only_election_needs_no_number_and_a_first_place_is_not_shared(found
     renamed(harbour)
     election = harbour.call("pilot until “in 2d” as plain", "a", "b")
 
-    assert "is nominated" in harbour.says("a", "nominate Clara")
+    assert "has been nominated" in harbour.says("a", "nominate Clara")
     vote = harbour.opens(election)
-    assert "would not count" in harbour.says("a", f"vote {vote.id} A = B")
+    assert "cannot be counted" in harbour.says("a", f"vote {vote.id} A = B")

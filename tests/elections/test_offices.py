@@ -41,10 +41,17 @@ def test_the_form_asks_for_the_office_how_many_and_when(club: Makers) -> None:
     form = club.asks("Sam", "call-election", Args()).view
 
     assert isinstance(form, Form)
-    assert [field.label for field in form.inputs] == ["For which office?", "How many people?", "When?"]
+    assert [field.label for field in form.inputs] == [
+        "Which office is the election for?",
+        "Number of people to elect",
+        "When?",
+    ]
     assert not any(field.optional for field in form.inputs)
     assert "'At the meeting on Thu, 8 Oct'" in repr(form)
-    assert form.inputs[-1].hint == "Everybody can stand or nominate until then. The vote is secret."
+    assert (
+        form.inputs[-1].hint
+        == "Anyone can stand or nominate someone until voting starts. The vote is secret."
+    )
     assert (form.title, form.submit) == ("Call an election", "Call the election")
 
 
@@ -76,7 +83,7 @@ def test_an_office_changes_hands_without_the_words_of_coalitions(tmp_path: Path,
             read.extend((club.reads(name, line), club.reads(name, line, is_sure=True)))
 
         for name in PEOPLE:
-            assert "do not speak" not in club.does(name, f"language {language}")
+            assert "is not available yet" not in club.does(name, f"language {language}")
         club.does("Sam", "elect Treasurer at now")
         walk("Ana: nominate 1 me", "Ben: nominate 1 me", "Ben: nominate 1 Dev", "Dev: accept 1")
         club.later(hours=1)
@@ -109,7 +116,7 @@ def test_one_press_chooses_between_two_candidates(club: Makers) -> None:
     club.later(hours=1)
     for line in ("vote 1", "election 1"):
         assert re.search(r"\[vote 1\S* 1\] \[vote 1\S* 2\]", club.reads("Cleo", line))
-    assert "Choose one. The one with more votes wins." in club.reads("Cleo", "vote 1")
+    assert "Choose one option. The option with more votes wins." in club.reads("Cleo", "vote 1")
 
     (vote,) = club.votes(1)
     for name in PEOPLE:
@@ -126,19 +133,19 @@ def test_a_member_finds_who_holds_an_office(club: Makers) -> None:
     for line in ("people", "people treasurer", "who is the treasurer", "who is our treasurer?"):
         assert "Dev · Treasurer" in club.reads("Ana", line)
     assert "Offices: Treasurer" in club.reads("Dev", "me")
-    assert "held" not in club.reads("Ana", "show assembly")
+    assert "filled" not in club.reads("Ana", "show assembly")
 
 
 def test_only_a_holder_who_is_replaced_hears_that_the_term_has_ended(club: Makers) -> None:
     for _ in range(2):
         club.call("Treasurer", "Ana")
         club.later(hours=1)
-    assert "succeeds" not in club.told("Ana")
+    assert "successor" not in club.told("Ana")
 
     club.call("Treasurer", "Ben")
     club.later(hours=1)
 
-    assert "Ben succeeds you." in club.told("Ana")
+    assert "Ben is your successor." in club.told("Ana")
 
 
 def test_the_vote_opens_after_an_hour_and_three_secret_votes_of_five_elect(club: Makers) -> None:
@@ -164,7 +171,7 @@ def test_a_lot_settles_a_tie(club: Makers) -> None:
 
 def test_an_office_is_found_again_and_its_holder_stays_until_somebody_wins(club: Makers) -> None:
     club.call("Treasurer", "Ana")
-    assert "is under way" in club.does("Sam", "elect treasurer at now")
+    assert "is already in progress" in club.does("Sam", "elect treasurer at now")
     club.later(hours=1)
     club.load(FILE.replace("Riverside Makers", "Riverside Menders"))
     club.call("TREASURER")
@@ -181,7 +188,7 @@ def test_somebody_holds_several_offices_but_each_only_once(club: Makers) -> None
     club.call("Treasurer", "Ben")
     club.call("Auditor", "Ana", "Ben", people=2)
     club.later(hours=1)
-    assert "2 people hold the office Auditor" in club.does("Sam", "elect Auditor at now")
+    assert "2 people currently hold the office of Auditor" in club.does("Sam", "elect Auditor at now")
 
     club.call("Auditor", "Ben", people=2)
     club.later(hours=1)
@@ -210,7 +217,7 @@ def test_the_secretary_can_fill_the_office_of_somebody_who_has_left(club: Makers
     form = club.asks("Sam", "call-election", Args.from_button("assembly", "treasurer")).view
 
     assert "[call-election assembly treasurer]" in told
-    assert "cannot vote" not in told
+    assert "no one can vote" not in told
     assert "value='Treasurer'" in repr(form)
 
 
@@ -263,7 +270,7 @@ def test_a_club_that_does_not_run_itself_opens_the_vote_by_hand(club: Makers) ->
     club.does("Sam", "item 2 now")
 
     assert [vote.state for vote in club.votes(election)] == [VoteState.DRAFT]
-    assert "Open it once you have seen it" in club.told("Sam")
+    assert "Review the draft, then open the vote" in club.told("Sam")
 
 
 def test_a_cancelled_election_leaves_the_agenda(club: Makers) -> None:
@@ -285,7 +292,7 @@ def test_the_long_form_creates_an_office_too(club: Makers) -> None:
 
 @pytest.mark.parametrize(
     ("field", "value", "refusal"),
-    [("people", "0", "from 1 to 20"), ("when", "99", "coming meeting"), ("office", "x" * 41, "too long")],
+    [("people", "0", "between 1 and 20"), ("when", "99", "coming meeting"), ("office", "x" * 41, "too long")],
 )
 def test_a_wrong_value_creates_no_office(club: Makers, field: str, value: str, refusal: str) -> None:
     answer = club.fills("Sam", "elect", {"office": "Treasurer", "people": "1", "when": "now", field: value})
@@ -308,7 +315,7 @@ def test_the_room_hears_who_has_no_rival_and_the_minutes_have_it_under_its_item(
     meeting = club.meeting
     club.call("Treasurer", "Ana", when=meeting.id)
     club.go_to(meeting.starts_at)
-    assert "Next: hold “Election: Treasurer”" in club.does("Sam", "item 1 now")
+    assert "Next: hold the election “Election: Treasurer”" in club.does("Sam", "item 1 now")
 
     assert "Ana is elected Treasurer." in club.reads("Sam", "item 2 now", is_sure=True)
 
@@ -331,7 +338,7 @@ def test_a_name_with_more_words_leads_to_the_person_with_whom_it_begins(club: Ma
 
     asked = club.chats("Sam", "nominate Ana for treasurer")
 
-    assert club.presses("Sam", asked, "Ana").title.startswith("Ana is nominated")
+    assert club.presses("Sam", asked, "Ana").title.startswith("Ana has been nominated")
 
 
 def test_an_unknown_meeting_leads_to_the_form_with_the_office(club: Makers) -> None:
@@ -406,7 +413,7 @@ def test_the_secretary_who_removes_a_holder_hears_of_the_vacancy(club: Makers) -
 
     club.does("Sam", "left Ana")
 
-    assert "the office needs an election" in club.told("Sam")
+    assert "the office must be filled by an election" in club.told("Sam")
 
 
 def test_ending_the_meeting_early_names_the_vote_that_stays_open(club: Makers) -> None:
@@ -414,7 +421,7 @@ def test_ending_the_meeting_early_names_the_vote_that_stays_open(club: Makers) -
     club.go_to(club.meeting.starts_at + timedelta(minutes=1))
     club.does("Sam", "item 2 now")
 
-    assert "Vote 1 is open and still closes" in club.reads("Sam", "end-meeting")
+    assert "Vote 1 is open and will still close on" in club.reads("Sam", "end-meeting")
 
 
 def test_a_first_name_in_the_roll_call_leads_to_the_whole_name(club: Makers) -> None:

@@ -30,7 +30,7 @@ def test_the_cap_counts_seats_that_are_kept(founded: Founded) -> None:
     harbour.later(days=5)
     assert harbour.seats()["warden-1"] == "b"
     answer = harbour.says("d", f"result {vote.id}")
-    assert "has all its seats already" in answer
+    assert "maximum number of seats, so the next-ranked candidate takes their place" in answer
     assert "b (Organisation b)" in answer
 
 
@@ -39,7 +39,7 @@ def test_seats_of_a_constituency_are_for_its_organisations(founded: Founded) -> 
     election = harbour.call("ministry until “in 2d” as plain")
 
     answer = harbour.says("a", f"nominate {election} me")
-    assert "not of this seat’s constituency" in answer
+    assert "does not belong to the constituency for this seat" in answer
 
 
 def test_a_seat_is_called_once_and_only_when_it_is_up(founded: Founded) -> None:
@@ -52,20 +52,24 @@ def test_a_seat_is_called_once_and_only_when_it_is_up(founded: Founded) -> None:
     assert "None of these seats can be filled now" in harbour.says(
         "clerk", "call-election board consul until “in 2d”"
     )
-    assert "not alike" in harbour.says("clerk", "call-election board until “in 2d”")
-    assert "I do not know the seat" in harbour.says("clerk", "call-election board throne until “in 2d”")
-    assert "no such rules" in harbour.says("clerk", "call-election board warden until “in 2d” as nothing")
+    assert "of different types" in harbour.says("clerk", "call-election board until “in 2d”")
+    assert "The seat “throne” was not found" in harbour.says(
+        "clerk", "call-election board throne until “in 2d”"
+    )
+    assert "No matching election rules" in harbour.says(
+        "clerk", "call-election board warden until “in 2d” as nothing"
+    )
 
 
 def test_the_secretariat_is_told_before_a_term_ends(founded: Founded) -> None:
     harbour = founded("a")
     harbour.says("clerk", "seat pilot a")
     harbour.later(days=2 * 365 - 91)
-    assert "A term ends" not in harbour.told("clerk")
+    assert "Term ending soon" not in harbour.told("clerk")
     harbour.later(days=1)
 
     told = harbour.told("clerk")
-    assert "The term of " in told
+    assert "a’s term on the board (seat: Pilot) ends on " in told
     assert "[call-election board pilot]" in told
     harbour.call("pilot until “in 2d” as plain")
 
@@ -87,22 +91,22 @@ def test_a_seat_offered_and_declined_goes_to_the_next(founded: Founded) -> None:
     until = harbour.do(lambda tx: next(s.until for s in tx.seats.all() if s.slug == "pilot"))
     harbour.later(days=30)
     assert "next runner-up is" in harbour.confirms("clerk", "seat pilot vacant gave up")
-    assert "Offered" in harbour.says("clerk", "offer pilot")
+    assert "Offer sent" in harbour.says("clerk", "offer pilot")
     assert "you are the next runner-up" in harbour.told("b")
     assert "You have declined" in harbour.confirms("b", f"decline {election}")
     assert "[offer pilot]" in harbour.told("clerk")
-    assert "Offered" in harbour.says("clerk", "offer pilot")
-    assert "has not answered" in harbour.says("clerk", "offer pilot")
+    assert "Offer sent" in harbour.says("clerk", "offer pilot")
+    assert "has not responded yet" in harbour.says("clerk", "offer pilot")
     (skipped,) = [c for c in harbour.candidates(election).values() if c.consent is Consent.ASKED]
     answer = harbour.says("clerk", "offer pilot next")
-    assert "Offered" in answer
-    assert "not offered to you any more" in read_old_offer(harbour, skipped)
+    assert "Offer sent" in answer
+    assert "no longer available to you" in read_old_offer(harbour, skipped)
     (asked,) = [name for name, c in harbour.candidates(election).items() if c.consent is Consent.ASKED]
     assert "You now hold" in harbour.says(asked, f"accept {election}")
 
     assert harbour.seats() == {"pilot": asked}
     assert harbour.do(lambda tx: next(s.until for s in tx.seats.all() if s.slug == "pilot")) == until
-    assert "Nothing waits" in harbour.says("b", f"accept {election}")
+    assert "no pending nomination or offer" in harbour.says("b", f"accept {election}")
 
 
 def test_after_six_months_a_vacancy_is_for_an_election(founded: Founded) -> None:
@@ -113,7 +117,7 @@ def test_after_six_months_a_vacancy_is_for_an_election(founded: Founded) -> None
     harbour.later(days=184)
 
     assert "There is no runner-up" in harbour.confirms("clerk", "seat pilot vacant gave up")
-    assert "Nobody is runner-up" in harbour.says("clerk", "offer pilot")
+    assert "no runners-up left" in harbour.says("clerk", "offer pilot")
     harbour.call("pilot until “in 2d” as plain")
 
 
@@ -139,7 +143,7 @@ def test_terms_begin_with_the_meeting_and_end_with_another_wherever_it_moves(fou
     election = harbour.call("pilot until “in 2d” as timely", "a")
     harbour.later(days=2)
     assert harbour.election(election).state is ElectionState.SETTLED
-    assert "elected, " in harbour.says("b", f"election {election}")
+    assert "elected (" in harbour.says("b", f"election {election}")
     assert harbour.seats() == {}
     meeting = expect(harbour.do(lambda tx: tx.meetings.next()))
     moved = (meeting.starts_at + timedelta(days=7)).strftime("%Y-%m-%d %H:%M")
@@ -162,18 +166,18 @@ def test_whoever_leaves_before_the_term_begins_does_not_take_the_seat(founded: F
 
     harbour.later(days=60)
     assert list(harbour.seats().values()) == ["b"]
-    assert "Not filled: Keeper 1" in harbour.told("clerk")
+    assert "Still vacant: Keeper 1" in harbour.told("clerk")
 
 
 def test_a_constituency_votes_for_its_own_seats(founded: Founded) -> None:
     harbour = founded("abc")
     ministries = [harbour.ministry(letter) for letter in "xyz"]
     election = harbour.call("consul until “in 2d” as own", "x", "y")
-    assert "Only its organisations vote" in harbour.says("a", f"election {election}")
+    assert "Only organisations in this constituency can vote" in harbour.says("a", f"election {election}")
     vote = harbour.opens(election)
 
     assert set(vote.rule.units) == {f"o{number}" for number in ministries}
-    assert "is not in" in harbour.says("a", f"vote {vote.id} a")
+    assert "is not eligible to take part" in harbour.says("a", f"vote {vote.id} a")
 
 
 def test_the_form_of_a_seat_keeps_its_term_and_has_another_for_a_vacancy(founded: Founded) -> None:
@@ -182,7 +186,7 @@ def test_the_form_of_a_seat_keeps_its_term_and_has_another_for_a_vacancy(founded
     ends = harbour.ends()["pilot"]
     form = as_form(harbour.chats_form("clerk", "seat pilot"))
     assert [field.name for field in form.inputs] == ["person", "stand_in", "until"]
-    assert save(harbour, "clerk", form).view.title == "Nothing changed"
+    assert save(harbour, "clerk", form).view.title == "No changes were made"
 
     assert not save(harbour, "clerk", form, stand_in="b").refused
     assert harbour.ends()["pilot"] == ends

@@ -38,7 +38,7 @@ def certifying(tmp_path: Path) -> Iterator[Harbour]:
 
 def make_final(harbour: Harbour, vote: Vote) -> None:
     harbour.later(days=6)
-    assert "Final since" in harbour.does("clerk", f"certify {vote.id}")
+    assert "The result became final on" in harbour.does("clerk", f"certify {vote.id}")
     harbour.later(seconds=1)
 
 
@@ -54,14 +54,17 @@ def check_record(harbour: Harbour) -> str:
     return "; ".join(words for vote in votes for words in vote.found)
 
 
+TRANSFERRED = "Votes for this candidate will be transferred to each voter’s next choice"
+
+
 @pytest.mark.parametrize(
     ("voters", "rules", "sentence"),
     [
-        ("abcdefgh", "plain", "has withdrawn; those votes go to the next choice."),
+        ("abcdefgh", "plain", f"has withdrawn. {TRANSFERRED}."),
         (
             "abcdef",
             "plain",
-            "has withdrawn; those votes go to the next choice if there are at least 5 votes.",
+            f"has withdrawn. {TRANSFERRED}, provided that at least 5 votes are cast in total.",
         ),
         ("abcd", "plain", "has withdrawn."),
         ("abcd", "counted", "has withdrawn."),
@@ -102,7 +105,7 @@ def test_votes_for_somebody_who_withdraws_before_the_close_go_to_the_next_choice
     harbour.later(days=5)
 
     assert harbour.seats() == {"pilot": "b"}
-    assert "Chosen: b (Organisation b)." in harbour.reads("c", f"result {vote.id}")
+    assert "Selected: b (Organisation b)." in harbour.reads("c", f"result {vote.id}")
     assert "counted without a" in check_record(harbour)
 
 
@@ -112,16 +115,16 @@ def test_an_announced_result_is_counted_again(certifying: Harbour, name: str, li
     vote = certifying.opens(certifying.call("pilot until “in 2d” as plain", "a", "b", "c"))
     certifying.rank(vote, **SPLIT)
     certifying.later(days=5)
-    assert "Chosen: a (Organisation a)." in certifying.told("clerk")
+    assert "Selected: a (Organisation a)." in certifying.told("clerk")
     certifying.chats("c", "me")
     certifying.told("c")
 
     certifying.does(name, line)
 
-    assert "Chosen: b (Organisation b)." in certifying.told("clerk")
+    assert "Selected: b (Organisation b)." in certifying.told("clerk")
     certifying.later(days=3)
-    assert "Chosen: b (Organisation b)." in certifying.told("c")
-    assert "Chosen: b (Organisation b)." in certifying.reads("c", f"result {vote.id}")
+    assert "Selected: b (Organisation b)." in certifying.told("c")
+    assert "Selected: b (Organisation b)." in certifying.reads("c", f"result {vote.id}")
     make_final(certifying, vote)
     assert certifying.seats() == {"pilot": "b"}
     assert "counted without a" in check_record(certifying)
@@ -149,7 +152,7 @@ def test_an_announced_winner_keeps_the_seat_that_a_new_count_would_take(certifyi
     vote = certifying.opens(certifying.call("keeper until “in 2d” as plain", "a", "b", "c", "d"))
     certifying.rank(vote, a="a>c", b="a>c", c="a>c", d="a>d", e="a>d", f="b", g="b", h="c", i="d")
     certifying.later(days=5)
-    assert "Chosen, in this order: a (Organisation a), b (Organisation b)." in certifying.reads(
+    assert "Selected, in order of preference: a (Organisation a), b (Organisation b)." in certifying.reads(
         "c", "result 1"
     )
 
@@ -157,7 +160,7 @@ def test_an_announced_winner_keeps_the_seat_that_a_new_count_would_take(certifyi
     make_final(certifying, vote)
 
     assert certifying.seats() == {"keeper-1": "b", "keeper-2": "c"}
-    assert "and kept: b (Organisation b)." in certifying.reads("c", f"result {vote.id}")
+    assert "not affected by the recount: b (Organisation b)." in certifying.reads("c", f"result {vote.id}")
     check_record(certifying)
 
 
@@ -218,7 +221,7 @@ def elect_early(harbour: Harbour, **ballots: str) -> None:
     harbour.does("clerk", "open 1")
     harbour.later(days=58)
     harbour.rank(harbour.votes(1)[0], **ballots)
-    assert "Moved" in harbour.does(
+    assert "Meeting rescheduled" in harbour.does(
         "clerk", f"meeting 1 date {harbour.now + timedelta(days=30):%Y-%m-%d %H:%M}"
     )
     harbour.later(days=5)
@@ -236,7 +239,7 @@ def test_a_winner_who_leaves_before_the_term_begins_is_replaced(
     harbour.does(name, line)
     harbour.later(seconds=1)
 
-    assert "You are elected to Pilot" in harbour.headlines("b")
+    assert "You have been elected to the seat “Pilot”" in harbour.headlines("b")
     assert harbour.seats() == {}
     harbour.later(days=60)
     assert harbour.seats() == {"pilot": "b"}
@@ -253,7 +256,7 @@ def test_a_finished_election_stays_as_it_is(founded: Founded) -> None:
     harbour.does("clerk", "left a")
     harbour.later(seconds=1)
 
-    assert "Chosen: a (Organisation a)." in harbour.reads("c", f"result {vote.id}")
+    assert "Selected: a (Organisation a)." in harbour.reads("c", f"result {vote.id}")
     assert "counted without" not in check_record(harbour)
 
 

@@ -13,33 +13,33 @@ import re
 from tests.faults.history import Outcome
 
 DONE = (
-    "Your vote is in",
-    "Your vote for",
+    "Your vote has been recorded",
+    "Your vote on behalf of",
     "Your vote is changed",
     "You voted",
     "you now vote",
-    "Your vote is kept in reserve",
-    "I already have this vote",
-    "stays out of vote",
+    "Your vote has been saved as a backup",
+    "Your vote has already been recorded",
+    "is recused from vote",
 )
-"""“I already have” answers a repeated press whose ballot was replaced in the meantime."""
-UNSEEN = ("I am not sure this was saved",)
+"""“Already been recorded” answers a repeated press whose ballot was replaced in the meantime."""
+UNSEEN = ("Your change may not have been saved",)
 """The database went away while it committed."""
-TO_COME = "I am saving this"
+TO_COME = "Saving, one moment"
 """The first words to somebody who pressed on Slack while the store was busy; the answer comes later."""
 REFUSED = (
-    "I could not do this",
-    "I could not save this",
-    "You voted again since",
-    "This looks like an old press sent twice",
-    "Too late: vote",
-    "Your vote did not count",
-    "I do not know yet who you work for",
-    "is not in this vote",
-    "You are not in this vote",
-    "to stay out of this vote",
-    "already stays out of this vote",
-    "Only the delegate can take",
+    "Something went wrong",
+    "Your change could not be saved",
+    "You have already submitted a more recent vote, and that is the one that counts",
+    "This looks like a duplicate of an earlier click",
+    "has already closed. Voting ended",
+    "Your vote was not counted",
+    "You have not chosen your organisation yet",
+    "not eligible to take part in this vote",
+    "You are not on the voter list",
+    "You have recused yourself from this vote",
+    "recused from this vote",
+    "Only the delegate can declare a conflict of interest",
 )
 NOT_DONE = 503
 _FAILED = 500

@@ -34,9 +34,9 @@ CLOCKED = (sys.executable, str(ROOT / "tests" / "rigs" / "clocked.py"))
 CHOICES = {"Yes": "yes", "No": "no", "Abstain": "abstain"}
 SIZE = 48_000_000
 """Size in bytes of the disk that is filled."""
-KEPT = "You can change it until"
-REFUSED = "Nothing changed"
-UNKNOWN = "I am not sure this was saved"
+KEPT = "You can change your vote until"
+REFUSED = "Nothing was changed"
+UNKNOWN = "Your change may not have been saved"
 
 
 @dataclass

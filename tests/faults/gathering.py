@@ -22,7 +22,7 @@ from tests.standins.teams import text_of
 from tests.standins.teams.people import App
 
 MOTION = {"yes": "Yes", "no": "No", "abstain": "Abstain"}
-_REPEAT = "The same message again: "
+_REPEAT = "Resent: "
 
 
 @dataclass

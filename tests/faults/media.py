@@ -22,7 +22,7 @@ from tests.standins.slack import FakeSlack
 from tests.standins.slack.world import Call
 from tests.standins.teams import FakeTeams, User, text_of
 
-MARK = "The same message again"
+MARK = "Resent"
 CALLS = ("conversations.open", "conversations.history", "chat.postMessage")
 A_MINUTE = 50
 """Slack's calls per minute, before the limit is raised."""

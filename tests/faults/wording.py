@@ -6,18 +6,19 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-_OPEN = re.compile(r"(\d+) of (\d+) have voted(?:; (\d+) stays? out)?")
+_OPEN = re.compile(r"(\d+) of (\d+) have voted(?:, (\d+) recused)?")
 _VOTED = re.compile(r"(\d+) of (\d+) voted\.")
 _MOTION = re.compile(r"(\d+) for, (\d+) against, (\d+) abstained\.")
 _RESULTS = (
-    ("Too few votes:", "no-quorum"),
+    ("Too few votes were cast", "no-quorum"),
     ("Rejected.", "not-passed"),
-    ("Nothing is chosen:", "not-passed"),
+    ("There is no winner because no one", "not-passed"),
     ("Passed.", "passed"),
-    ("Tie", "tied"),
-    ("Chosen:", "decided"),
-    ("Cancelled: with fewer than three", "void"),
-    ("This vote is cancelled.", "void"),
+    ("The vote was tied", "tied"),
+    ("There is a tie between", "tied"),
+    ("Selected:", "decided"),
+    ("Cancelled because fewer than three", "void"),
+    ("This vote has been cancelled.", "void"),
 )
 
 

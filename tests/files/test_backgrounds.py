@@ -68,7 +68,7 @@ def test_a_paper_with_a_file_needs_no_link(club: FileClub, line: str, title: str
     background = read_items(club)[title]
     assert background.papers == ()
     assert club.read_file(*background.files) == PLAN["Fair plan.pdf"]
-    assert "Kept: Fair plan.pdf." in read_view(receipt.view)
+    assert "File saved: Fair plan.pdf." in read_view(receipt.view)
     assert "Add a file" in [button.label for button in receipt.view.buttons]
 
 
@@ -77,7 +77,7 @@ def test_a_paper_can_have_a_link_and_a_file(club: FileClub) -> None:
 
     receipt = club.clicks("Kim", proposal.view.buttons[0])
 
-    assert "only the links" not in read_view(receipt.view)
+    assert "Only the links" not in read_view(receipt.view)
     background = read_items(club)["Summer fair"]
     assert background.papers == (Paper(LINK, "Summer fair"),)
     assert [file.name for file in background.files] == ["Fair plan.pdf"]
@@ -88,7 +88,9 @@ def test_a_title_that_a_file_cannot_have_is_named(club: FileClub) -> None:
 
     receipt = club.sends("Kim", "paper #1 “The plan”", PLAN)
 
-    assert "I left out the title" in read_view(receipt.view)
+    assert "The title was not saved, because files are listed under their file names" in read_view(
+        receipt.view
+    )
     assert len(read_items(club)["Summer fair"].files) == 1
 
 
@@ -98,7 +100,7 @@ def test_the_form_of_a_paper_leads_to_the_upload_if_it_has_no_link(club: FileClu
 
     receipt = as_card(club.fills_in("Kim", form).view)
 
-    assert receipt.title == "Now add your file"
+    assert receipt.title == "Now upload your file"
     assert [button.page for button in receipt.buttons] == ["files/add/item-1"]
     assert [*read_items(club)] == ["Summer fair"]
 
@@ -132,7 +134,7 @@ def test_a_file_comes_along_through_the_question_about_replacing_a_text(club: Fi
     club.does("Kim", "background item 1 It is in June.")
 
     question = club.sends("Kim", "background item 1 It is in July.", PLAN)
-    assert (as_card(question.view).title, club.host.downloaded) == ("Replace the background?", [])
+    assert (as_card(question.view).title, club.host.downloaded) == ("Replace the background information?", [])
     club.clicks("Kim", question.view.buttons[0])
 
     background = read_items(club)["Summer fair"]
@@ -163,8 +165,9 @@ def test_a_background_has_five_files_at_most(club: FileClub) -> None:
 
     receipt = club.sends("Sam", "background meeting 1", PLAN)
 
-    assert "Not kept: Fair plan.pdf, because the limit is 5 files, or one for an output." in read_view(
-        receipt.view
+    assert (
+        "Fair plan.pdf was not saved because you can attach no more than 5 files (only one for an output)."
+        in read_view(receipt.view)
     )
     assert sum(file.is_kept for file in club.list_files("meeting:1")) == MOST_FILES
 
@@ -204,7 +207,9 @@ def test_a_file_that_has_not_arrived_when_its_vote_opens_stays_a_link(club: File
 
     assert [file.problem for file in club.list_files("vote:1")] == [FileProblem.VOTE_OPENED]
     assert club.count_stored_bytes() == 0
-    (told,) = club.find_sent("because the vote opened before it arrived. It stays a link.")
+    (told,) = club.find_sent(
+        "because the vote opened before the file arrived. The file is shared as a link instead."
+    )
     assert told.card.buttons == []
 
 

@@ -59,7 +59,7 @@ def wait(club: FileClub, hours: float) -> None:
 @pytest.mark.parametrize(("name", "line"), [("Kim", "withdraw 1"), ("Jo", "hide update 1 It is private.")])
 def test_withdrawing_or_hiding_deletes_the_files(club: FileClub, name: str, line: str) -> None:
     question = club.chats(name, line)
-    assert "Its text and its files will be gone." in read_view(question)
+    assert "The text and its attachments will be deleted." in read_view(question)
 
     club.chats(name, question.buttons[0])
     club.settle()
@@ -89,7 +89,7 @@ def test_the_files_of_a_deleted_message_are_unreadable_at_once_and_gone_a_day_la
     wait(club, 23)
     assert not can_read(club, "Lee")
     assert "plan.pdf" not in club.read_all()
-    assert club.find_sent("Its files will be deleted after one day.")
+    assert club.find_sent("The update’s attachments will be deleted after one day.")
     assert club.count_stored_bytes() > 0
     wait(club, 1)
     assert club.count_stored_bytes() == 0
@@ -137,13 +137,13 @@ def test_a_secretary_removes_a_file_and_its_hash_stays(club: FileClub) -> None:
     question = club.chats("Sam", "remove file 1 It shows a private address.")
     assert "Attached to update 1 in Woodwork." in read_view(question)
     assert club.count_stored_bytes() > 0
-    club.presses("Sam", question, "Remove the file")
+    club.presses("Sam", question, "Remove file")
     wait(club, 1)
 
     (after,) = club.list_files()
     assert (after.state, after.name, after.link, after.sha256) == (FileState.REMOVED, "", "", before.sha256)
     assert club.count_stored_bytes() == 0
-    assert "The secretariat has removed a file: It shows a private address." in club.read_all()
+    assert "The secretariat has removed a file. Reason: It shows a private address." in club.read_all()
     assert "plan.pdf" not in club.read_all()
     assert [one.user for one in club.find_sent("has removed one of your files")] == ["Kim"]
     assert "already been removed" in club.chats("Sam", "remove file 1 Again.").title
@@ -170,7 +170,7 @@ def test_a_removal_is_repeated_in_a_restored_database(club: FileClub, line: str)
 def test_only_its_author_deletes_one_file_of_an_update(club: FileClub) -> None:
     assert club.sends("Lee", "delete-file 1", {}).refused
 
-    club.presses("Kim", club.chats("Kim", "delete-file 1"), "Remove the file")
+    club.presses("Kim", club.chats("Kim", "delete-file 1"), "Remove file")
     club.settle()
 
     assert club.count_stored_bytes() == 0
@@ -185,10 +185,12 @@ def test_removing_the_file_of_a_version_names_the_version_and_its_vote(club: Fil
     assert club.sends("Jo", "delete-file 1", {}).refused
 
     question = club.chats("Sam", "remove file 1 It has a phone number.")
-    club.presses("Sam", question, "Remove the file")
+    club.presses("Sam", question, "Remove file")
     wait(club, 1)
 
-    assert "Attached to “Safety guide”, version 1.\nVote 1 is about this file." in read_view(question)
+    assert "Attached to “Safety guide”, version 1.\nThis file is the subject of vote 1." in read_view(
+        question
+    )
     (told,) = club.find_sent("has removed one of your files")
     assert "Attached to “Safety guide”, version 1.\nReason: It has a phone number." in told.text
 
@@ -215,4 +217,6 @@ def test_a_file_that_was_never_posted_expires_and_a_late_press_says_so(club: Fil
     assert club.count_stored_bytes() == posted
 
     receipt = club.clicks("Kim", preview.view.buttons[0])
-    assert "Not kept: plan.pdf, because it was not posted in time." in read_view(receipt.view)
+    assert "plan.pdf was not saved because the upload expired before it was posted." in read_view(
+        receipt.view
+    )

@@ -32,9 +32,12 @@ def test_a_refused_download_is_named_in_the_receipt_and_nowhere_else(club: FileC
     receipt = club.sends("Kim", LINE, PLAN)
     run_later(club)
 
-    assert "Not kept: plan.pdf, because the download failed. It stays a link." in read_view(receipt.view)
+    assert (
+        "plan.pdf was not saved because the download failed. The file is shared as a link instead."
+        in read_view(receipt.view)
+    )
     assert club.host.downloaded == ["plan.pdf"]
-    assert not club.find_sent("could not be stored")
+    assert not club.find_sent("could not be saved")
 
 
 @pytest.mark.parametrize("failure", [Uncertain("status 503"), TimeoutError(), RuntimeError("a bug")])
@@ -59,7 +62,7 @@ def test_the_sender_gets_a_message_if_every_attempt_fails(club: FileClub, failur
     for _ in range(MOST_ATTEMPTS + 2):
         run_later(club)
 
-    (message,) = club.find_sent("plan.pdf could not be stored")
+    (message,) = club.find_sent("plan.pdf could not be saved")
     assert message.user == "Kim"
     assert [button.page for button in message.buttons] == ["files/add/update-1"]
     assert len(club.host.downloaded) == MOST_ATTEMPTS
@@ -83,5 +86,5 @@ def test_a_receipt_does_not_wait_for_a_slow_download_and_its_failure_is_reported
     run_later(club)
 
     assert "Still downloading: plan.pdf." in read_view(receipt.view)
-    (message,) = club.find_sent("plan.pdf could not be stored")
-    assert "its content does not match its name" in message.text
+    (message,) = club.find_sent("plan.pdf could not be saved")
+    assert "its content does not match its file extension" in message.text

@@ -57,7 +57,7 @@ def find_notice(club: FileClub) -> Card:
 def test_a_version_reaches_the_channel_with_its_file(club: FileClub) -> None:
     receipt = club.sends("Jo", PUBLISH, GUIDE)
 
-    assert "Kept: lathe-guide.pdf." in read_view(receipt.view)
+    assert "File saved: lathe-guide.pdf." in read_view(receipt.view)
     assert "Add a file" not in list_labels(receipt)
     assert club.read_file(get_file(club)) == GUIDE["lathe-guide.pdf"]
     notice = find_notice(club)
@@ -93,7 +93,7 @@ def test_such_a_sentence_can_still_become_an_update_with_its_file(club: FileClub
 
     preview = press(club, club.sends("Jo", "publish our white paper", GUIDE), "Post as update")
 
-    assert "Kept: lathe-guide.pdf." in read_view(press(club, preview, "Post it").view)
+    assert "File saved: lathe-guide.pdf." in read_view(press(club, preview, "Post").view)
 
 
 def test_a_secretary_chooses_the_group_in_a_form(club: FileClub) -> None:
@@ -120,24 +120,24 @@ def test_a_file_without_words_can_become_a_version(club: FileClub) -> None:
     assert read_untouched(form)["title"] == "lathe-guide"
 
     question = club.fills_in("Jo", form, group="woodwork", title="Lathe guide")
-    press(club, question, "Publish the version")
+    press(club, question, "Publish new version")
 
     assert get_file(club, version=2).is_kept
 
 
 def test_the_lead_chooses_one_of_several_files_before_anything_is_published(club: FileClub) -> None:
     question = club.sends("Jo", PUBLISH, {**GUIDE, "clip.mp4": b"video", **FINAL})
-    assert "A version has one file" in read_view(question.view)
+    assert "A published version can only have one file" in read_view(question.view)
     assert list_labels(question) == ["lathe-guide.pdf", "final.pdf"]
     club.sends("Jo", "yes", {})
     assert club.do(lambda tx: tx.outputs.list_latest()) == []
 
     receipt = read_view(press(club, question, "final.pdf").view)
 
-    assert "Kept: final.pdf." in receipt
-    assert "Not kept: lathe-guide.pdf, because a version has one file." in receipt
-    assert "Not kept: clip.mp4, because Plenary stores no videos." in receipt
-    assert "stays a link" not in receipt
+    assert "File saved: final.pdf." in receipt
+    assert "lathe-guide.pdf was not saved because a version can only have one file." in receipt
+    assert "clip.mp4 was not saved because Plenary does not store videos." in receipt
+    assert "shared as a link" not in receipt
     assert [file.name for file in club.list_files("output:1:1")] == ["final.pdf"]
     assert club.host.downloaded == ["final.pdf"]
     for label in ("final.pdf", "lathe-guide.pdf"):
@@ -155,7 +155,7 @@ def test_the_chosen_file_gives_the_title_if_there_is_none(club: FileClub) -> Non
 def test_several_files_are_refused_if_no_button_can_carry_the_link(club: FileClub) -> None:
     refusal = club.sends("Jo", f"{PUBLISH} https://example.org/{'a' * 1500}", GUIDE | FINAL)
 
-    assert refusal.view.title == "A version has one file"
+    assert refusal.view.title == "Each version can have only one file"
     assert club.do(lambda tx: tx.outputs.list_latest()) == []
 
 
@@ -164,7 +164,7 @@ def test_a_form_with_several_files_also_asks_which_one(club: FileClub) -> None:
     form = press(club, club.sends("Jo", "", GUIDE | FINAL), "Publish an output").view
     warning = club.fills_in("Jo", form, group="woodwork", title="Lathe guide")
 
-    press(club, press(club, warning, "Publish the version"), "final.pdf")
+    press(club, press(club, warning, "Publish new version"), "final.pdf")
 
     assert get_file(club, version=2).name == "final.pdf"
 
@@ -173,7 +173,7 @@ def test_a_form_with_several_files_also_asks_which_one(club: FileClub) -> None:
 def test_the_receipt_offers_to_add_a_file_if_its_own_was_not_kept(club: FileClub, size: int) -> None:
     receipt = club.sends("Jo", PUBLISH, {"lathe-guide.pdf": b"x" * size})
 
-    assert "Not kept: lathe-guide.pdf" in read_view(receipt.view)
+    assert "lathe-guide.pdf was not saved" in read_view(receipt.view)
     assert list_labels(receipt).count("Add a file") == 1
 
 
@@ -183,7 +183,7 @@ def test_the_preview_of_an_endorsement_names_the_file(club: FileClub) -> None:
     preview = ask_for_endorsement(club)
 
     assert "📎 lathe-guide.pdf" in read_view(preview.view)
-    assert "no stored file" not in read_view(preview.view)
+    assert "no file attached" not in read_view(preview.view)
 
 
 @pytest.mark.parametrize(
@@ -196,9 +196,9 @@ def test_the_preview_says_that_there_is_no_file_and_offers_to_add_one(
 
     preview = ask_for_endorsement(club)
 
-    assert "Version 1 has no stored file. Nobody can add one once" in read_view(preview.view)
+    assert "Version 1 has no file attached. You will not be able to add one once" in read_view(preview.view)
     assert "Add a file" in list_labels(preview)
-    assert "Kept: final.pdf." in read_view(club.sends("Jo", ADD, FINAL).view)
+    assert "File saved: final.pdf." in read_view(club.sends("Jo", ADD, FINAL).view)
 
 
 def test_nothing_is_downloaded_from_somebody_who_may_not_publish(club: FileClub) -> None:
@@ -228,7 +228,7 @@ def test_a_file_can_be_added_once(club: FileClub) -> None:
 
 def test_a_file_that_is_not_kept_leaves_the_place_free(club: FileClub) -> None:
     receipt = club.sends("Jo", PUBLISH, {"lathe-guide.pdf": b"no PDF"})
-    assert "Not kept: lathe-guide.pdf" in read_view(receipt.view)
+    assert "lathe-guide.pdf was not saved" in read_view(receipt.view)
     assert "https://files.example/lathe-guide.pdf" in repr(find_notice(club))
 
     club.sends("Jo", ADD, FINAL)
@@ -239,20 +239,20 @@ def test_a_file_that_is_not_kept_leaves_the_place_free(club: FileClub) -> None:
 
 def test_no_file_can_be_added_once_endorsement_is_asked_for(club: FileClub) -> None:
     club.chats("Jo", PUBLISH)
-    press(club, ask_for_endorsement(club), "Put it on the agenda")
+    press(club, ask_for_endorsement(club), "Add vote to agenda")
 
     refusal = club.sends("Jo", ADD, GUIDE)
 
     assert "has been requested" in refusal.view.title
     assert "Add a file" not in list_labels(club.chats("Jo", "outputs"))
     assert "Add a file" not in list_labels(club.chats("Jo", "drafts 1"))
-    club.clicks("Jo", press(club, refusal, "Discard the draft").view.buttons[0])
+    club.clicks("Jo", press(club, refusal, "Discard draft").view.buttons[0])
     assert not club.sends("Jo", ADD, GUIDE).refused
 
 
 def test_a_request_on_the_agenda_also_stops_the_secretariat(club: FileClub) -> None:
     club.chats("Jo", PUBLISH)
-    press(club, ask_for_endorsement(club), "Put it on the agenda")
+    press(club, ask_for_endorsement(club), "Add vote to agenda")
 
     assert "has been requested" in club.sends("Sam", ADD, GUIDE).view.title
 
@@ -261,7 +261,7 @@ def test_a_request_on_the_agenda_also_stops_the_secretariat(club: FileClub) -> N
 def test_a_version_that_does_not_exist_gets_no_file(club: FileClub, subject: str) -> None:
     club.chats("Jo", PUBLISH)
 
-    assert club.sends("Jo", f"add-file {subject}", GUIDE).view.title == "You cannot add a file to this"
+    assert club.sends("Jo", f"add-file {subject}", GUIDE).view.title == "You cannot add a file here"
 
 
 @pytest.mark.parametrize(

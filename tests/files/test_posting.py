@@ -51,8 +51,8 @@ def test_an_update_shows_its_files_and_its_receipt_names_each(club: FileClub) ->
 
     assert receipt.title == "Posted to Woodwork"
     assert (
-        "Kept: tents.jpg, participants.xlsx. Not kept: drone.mp4, because Plenary stores no videos. "
-        "It stays a link."
+        "Files saved: tents.jpg, participants.xlsx. drone.mp4 was not saved because Plenary does not "
+        "store videos. The file is shared as a link instead."
     ) in read_view(receipt)
     assert [button.label for button in receipt.buttons] == ["Edit", "Add a file", "Withdraw"]
     assert receipt.buttons[1].page == "files/add/update-1"
@@ -70,7 +70,7 @@ def test_an_update_shows_its_files_and_its_receipt_names_each(club: FileClub) ->
 @pytest.mark.parametrize(
     ("name", "content", "reason"),
     [
-        ("plan.pdf", b"<html><script></script></html>", "its content does not match its name"),
+        ("plan.pdf", b"<html><script></script></html>", "its content does not match its file extension"),
         ("plan.pdf", b"", "it is empty"),
         ("plan.pdf", b"%PDF-" + bytes(LARGEST_FILE), "it is larger than 20 MB"),
     ],
@@ -82,13 +82,13 @@ def test_the_text_is_posted_although_its_file_is_not_kept(
     receipt = club.sends("Kim", f"update woodwork: {NEWS}", {name: content}).view
 
     assert receipt.title == "Posted to Woodwork"
-    assert f"Not kept: {name}, because {reason}." in read_view(receipt)
+    assert f"{name} was not saved because {reason}." in read_view(receipt)
     assert club.count_stored_bytes() == 0
 
 
 def test_a_receipt_still_offers_an_upload_when_it_follows_an_edit(club: FileClub) -> None:
     receipt = club.sends("Kim", f"update woodwork: {NEWS}", {})
-    press(club, "Kim", club.sends("Kim", "edit 1 It works.", {}), "Save the update")
+    press(club, "Kim", club.sends("Kim", "edit 1 It works.", {}), "Save update")
 
     redrawn = club.do(lambda tx: render_answer(tx, receipt.slot.key, WORDS, ""))
 
@@ -100,10 +100,16 @@ def test_a_sixth_file_stays_a_link_also_if_it_comes_later(club: FileClub) -> Non
     files = {f"{number}.pdf": make_pdf(str(number)) for number in range(1, 7)}
 
     first = club.sends("Kim", f"update woodwork: {NEWS}", files)
-    later = press(club, "Kim", club.sends("Kim", f"edit 1 {NEWS}", PLAN), "Save the update")
+    later = press(club, "Kim", club.sends("Kim", f"edit 1 {NEWS}", PLAN), "Save update")
 
-    assert "Not kept: 6.pdf, because the limit is 5 files, or one for an output." in read_view(first.view)
-    assert "Not kept: plan.pdf, because the limit is 5 files, or one for an output." in read_view(later.view)
+    assert (
+        "6.pdf was not saved because you can attach no more than 5 files (only one for an output)."
+        in read_view(first.view)
+    )
+    assert (
+        "plan.pdf was not saved because you can attach no more than 5 files (only one for an output)."
+        in read_view(later.view)
+    )
     assert list_kept(club) == club.host.downloaded == [*files][:5]
 
 
@@ -114,8 +120,8 @@ def test_a_repeated_or_edited_message_stores_each_file_once(club: FileClub) -> N
     replies = [club.replies(message), club.replies(message)]
     edited = club.replies(replace(edit, origin=message.origin, is_edit=True))
 
-    assert all("Kept: plan.pdf." in read_view(reply.view) for reply in replies)
-    assert "Kept: plan.pdf, list.xlsx." in read_view(edited.view)
+    assert all("File saved: plan.pdf." in read_view(reply.view) for reply in replies)
+    assert "Files saved: plan.pdf, list.xlsx." in read_view(edited.view)
     assert list_kept(club) == club.host.downloaded == ["plan.pdf", "list.xlsx"]
 
 
@@ -133,14 +139,14 @@ def test_a_preview_names_the_file_and_downloads_it_only_when_it_is_posted(club: 
     assert "📎 plan.pdf" in read_view(preview.view)
     assert not club.host.downloaded
 
-    assert "Kept: plan.pdf." in read_view(press(club, "Kim", preview, "Post it").view)
+    assert "File saved: plan.pdf." in read_view(press(club, "Kim", preview, "Post").view)
 
 
 def test_a_file_whose_url_expires_is_downloaded_before_the_preview(club: FileClub) -> None:
     preview = club.sends("Kim", NEWS, PLAN, expires=True)
     club.host.contents.clear()
 
-    assert "Kept: plan.pdf." in read_view(press(club, "Kim", preview, "Post it").view)
+    assert "File saved: plan.pdf." in read_view(press(club, "Kim", preview, "Post").view)
 
 
 def test_a_file_survives_joining(club: FileClub) -> None:
@@ -148,7 +154,7 @@ def test_a_file_survives_joining(club: FileClub) -> None:
 
     preview = club.sends("Max", f"update woodwork: {NEWS}", PLAN)
 
-    assert "Kept: plan.pdf." in read_view(press(club, "Max", preview, "Join and post").view)
+    assert "File saved: plan.pdf." in read_view(press(club, "Max", preview, "Join and post").view)
 
 
 def test_a_file_survives_the_form_of_its_preview(club: FileClub) -> None:
@@ -157,32 +163,32 @@ def test_a_file_survives_the_form_of_its_preview(club: FileClub) -> None:
     receipt = club.fills_in("Kim", form, text="It works.")
 
     assert "📎 plan.pdf" in read_view(form)
-    assert "Kept: plan.pdf." in read_view(receipt.view)
+    assert "File saved: plan.pdf." in read_view(receipt.view)
 
 
 def test_a_file_survives_the_form_that_asks_for_the_text(club: FileClub) -> None:
     form = open_form(club, "Kim", club.sends("Kim", "update woodwork", PLAN))
 
-    assert "Kept: plan.pdf." in read_view(club.fills_in("Kim", form, text=NEWS).view)
+    assert "File saved: plan.pdf." in read_view(club.fills_in("Kim", form, text=NEWS).view)
 
 
 @pytest.mark.parametrize("caption", ["tents", "Goma, day 2", "agenda for Friday?"])
 def test_any_words_next_to_a_file_can_be_posted(club: FileClub, caption: str) -> None:
     preview = club.sends("Kim", caption, PLAN)
 
-    assert "Kept: plan.pdf." in read_view(press(club, "Kim", preview, "Post it").view)
+    assert "File saved: plan.pdf." in read_view(press(club, "Kim", preview, "Post").view)
 
 
 def test_a_file_without_words_can_begin_an_update_or_join_the_last_one(club: FileClub) -> None:
     question = club.sends("Kim", "", PLAN)
-    assert question.view.title == "Where should plan.pdf go?"
+    assert question.view.title == "Where do you want to share plan.pdf?"
     assert [button.label for button in question.view.buttons] == ["Write an update"]
     club.fills_in("Kim", press(club, "Kim", question, "Write an update").view, text=NEWS)
 
     added = press(club, "Kim", club.sends("Kim", "", {"list.xlsx": make_xlsx()}), "Add to my update")
 
     assert added.view.title == "Posted to Woodwork"
-    assert "Kept: plan.pdf, list.xlsx." in read_view(added.view)
+    assert "Files saved: plan.pdf, list.xlsx." in read_view(added.view)
     assert "list.xlsx" in read_view(find_notice(club, NEWS))
     assert list_kept(club) == ["plan.pdf", "list.xlsx"]
 
@@ -193,12 +199,12 @@ def test_a_file_without_words_can_begin_an_update_or_join_the_last_one(club: Fil
 def test_files_without_words_go_with_the_text_that_follows(club: FileClub, text: str) -> None:
     club.sends("Kim", "", PLAN, expires=True)
     question = club.sends("Kim", "", {"list.xlsx": make_xlsx()}, expires=True)
-    assert question.view.title == "Where should plan.pdf, list.xlsx go?"
+    assert question.view.title == "Where do you want to share plan.pdf, list.xlsx?"
 
     answer = club.sends("Kim", text, {})
-    receipt = press(club, "Kim", answer, "Post it") if answer.is_question else answer
+    receipt = press(club, "Kim", answer, "Post") if answer.is_question else answer
 
-    assert "Kept: plan.pdf, list.xlsx." in read_view(receipt.view)
+    assert "Files saved: plan.pdf, list.xlsx." in read_view(receipt.view)
 
 
 def test_a_later_update_does_not_take_along_an_old_file(club: FileClub) -> None:
@@ -215,26 +221,26 @@ def test_files_without_words_join_the_preview_before_them(club: FileClub) -> Non
 
     preview = club.sends("Kim", "", {"list.xlsx": make_xlsx()})
 
-    receipt = read_view(press(club, "Kim", preview, "Post it").view)
+    receipt = read_view(press(club, "Kim", preview, "Post").view)
     assert NEWS in receipt
-    assert "Kept: plan.pdf, list.xlsx." in receipt
+    assert "Files saved: plan.pdf, list.xlsx." in receipt
 
 
 def test_several_files_that_stay_links_get_one_warning(club: FileClub) -> None:
     receipt = club.sends("Kim", f"update woodwork: {NEWS}", {"one.mp4": b"1", "two.mov": b"2"})
 
-    assert "stores no videos. They stay links." in read_view(receipt.view)
-    assert read_view(receipt.view).count("Others may need access") == 1
+    assert "does not store videos. The files are shared as links instead." in read_view(receipt.view)
+    assert read_view(receipt.view).count("Other people may need permission") == 1
 
 
 def test_an_announcement_keeps_its_file_through_the_question(club: FileClub) -> None:
     question = club.sends("Sam", "announce The workshop is closed tomorrow", PLAN)
     assert not club.host.downloaded
 
-    receipt = press(club, "Sam", question, "Send it")
+    receipt = press(club, "Sam", question, "Send")
     club.settle()
 
-    assert "Kept: plan.pdf." in read_view(receipt.view)
+    assert "File saved: plan.pdf." in read_view(receipt.view)
     sent = club.find_sent("The workshop is closed tomorrow")
     assert sent
     assert all("plan.pdf" in read_view(one.card) for one in sent)
@@ -244,10 +250,10 @@ def test_an_announcement_that_is_sent_in_the_quiet_hours_keeps_its_file(club: Fi
     club.jump_to("09-01 19:05")
     question = club.sends("Sam", "announce The workshop is closed tonight", PLAN)
 
-    receipt = press(club, "Sam", question, "Send it now to all")
+    receipt = press(club, "Sam", question, "Send to everyone now")
     club.settle()
 
-    assert "Kept: plan.pdf." in read_view(receipt.view)
+    assert "File saved: plan.pdf." in read_view(receipt.view)
     sent = club.find_sent("The workshop is closed tonight")
     assert {one.user for one in sent} >= {"Jo", "Kim", "Lee"}
     assert all("plan.pdf" in read_view(one.card) for one in sent)
@@ -259,7 +265,7 @@ def test_nothing_is_downloaded_from_somebody_who_may_not_post(club: FileClub) ->
     club.run_downloads()
 
     assert refused.refused
-    assert "Not kept: plan.pdf, because nothing was posted." in read_view(refused.view)
+    assert "Your message was not posted, so plan.pdf could not be saved." in read_view(refused.view)
     assert not club.host.downloaded
 
 
@@ -270,11 +276,11 @@ def test_a_suggested_message_is_downloaded_only_after_its_author_has_agreed(club
     club.replies(offer_as_update(replace(chosen, author=kim), chosen.written))
     club.jump_to("09-01 12:00")
     club.run_downloads()
-    (suggestion,) = club.find_sent("suggests your message")
+    (suggestion,) = club.find_sent("suggests posting your message")
     assert "📎 plan.pdf" in read_view(suggestion.card)
     assert not club.host.downloaded
 
-    assert "Kept: plan.pdf." in read_view(club.clicks("Kim", suggestion.buttons[0]).view)
+    assert "File saved: plan.pdf." in read_view(club.clicks("Kim", suggestion.buttons[0]).view)
 
 
 def test_nobody_posts_the_file_of_another_member(club: FileClub) -> None:
@@ -292,8 +298,8 @@ def test_a_reply_keeps_the_link(club: FileClub) -> None:
 
     reply = club.sends("Lee", "reply update 1 Here is the plan.", PLAN)
 
-    assert "I keep only a link to plan.pdf" in read_view(reply.view)
-    assert "Files are only stored with updates, reports, outputs and papers." in read_view(reply.view)
+    assert "Only a link to plan.pdf is saved" in read_view(reply.view)
+    assert "Files can only be attached to updates, reports, outputs and papers." in read_view(reply.view)
     assert not club.host.downloaded
 
 
@@ -302,7 +308,7 @@ def test_a_file_that_the_platform_does_not_hand_over_stays_a_link(club: FileClub
 
     receipt = club.replies(replace(message, written=replace(message.written, downloads=())))
 
-    assert "I have no permission to download it." in read_view(receipt.view)
+    assert "Plenary does not have permission to download the file." in read_view(receipt.view)
     assert "https://files.example/plan.pdf" in club.do(lambda tx: tx.updates.get(1)).text
 
 
@@ -322,7 +328,7 @@ def test_a_posted_file_is_not_lost_if_another_update_has_no_room_for_it(club: Fi
 
     reply = club.clicks("Kim", Button("", "add-file", adding.to_button()))
 
-    assert reply.view.title == "Too many files: plan.pdf does not fit"
+    assert reply.view.title == "plan.pdf could not be added because there are too many files"
     assert club.read_file(*club.list_files()) == PLAN["plan.pdf"]
 
 
@@ -330,21 +336,21 @@ def test_a_typed_report_has_its_file(club: FileClub) -> None:
     club.does("Sam", MEETING)
     receipt = club.sends("Jo", "report woodwork on track: We built a bench.", PLAN)
 
-    assert "Kept: plan.pdf." in read_view(receipt.view)
+    assert "File saved: plan.pdf." in read_view(receipt.view)
     assert "plan.pdf" in read_view(find_notice(club, "We built a bench."))
 
 
 def test_the_draft_of_a_report_keeps_its_file_until_somebody_sends_it(club: FileClub) -> None:
     club.does("Sam", MEETING)
     form = open_form(club, "Jo", club.sends("Jo", "report woodwork We built a bench.", PLAN))
-    assert "Files are only for members." in read_view(form)
+    assert "Files are only visible to members." in read_view(form)
     draft = club.fills_in("Jo", form, keep="yes")
-    assert "Files are only for members." in read_view(club.chats_form("Sam", "report woodwork"))
+    assert "Files are only visible to members." in read_view(club.chats_form("Sam", "report woodwork"))
     assert "📎 plan.pdf" in read_view(draft.view)
 
     receipt = club.fills_in("Sam", club.chats_form("Sam", "report woodwork"), state="on-track")
 
-    assert "Kept: plan.pdf." in read_view(receipt.view)
+    assert "File saved: plan.pdf." in read_view(receipt.view)
 
 
 def test_a_file_that_only_the_second_event_has_is_added(club: FileClub) -> None:

@@ -16,7 +16,7 @@ from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import as_card, as_form
 
 NEWS = "Tonight at 20:00 is cancelled: the hall is flooded"
-NOW_TO_ALL = "Send it now to all"
+NOW_TO_ALL = "Send to everyone now"
 EVERYBODY = ["Jo", "Kim", "Lee"]
 
 
@@ -34,9 +34,9 @@ def list_readers(club: ChatClub) -> list[str]:
 
 def test_the_second_button_sends_it_now_and_only_once(club: ChatClub) -> None:
     preview = club.chats("Sam", f"announce {NEWS}")
-    assert [button.label for button in preview.buttons[:3]] == ["Send it", NOW_TO_ALL, "Edit"]
+    assert [button.label for button in preview.buttons[:3]] == ["Send", NOW_TO_ALL, "Edit"]
 
-    for label in (NOW_TO_ALL, NOW_TO_ALL, "Send it"):
+    for label in (NOW_TO_ALL, NOW_TO_ALL, "Send"):
         club.presses("Sam", preview, label)
 
     assert list_readers(club) == EVERYBODY
@@ -44,7 +44,7 @@ def test_the_second_button_sends_it_now_and_only_once(club: ChatClub) -> None:
     assert list_readers(club) == EVERYBODY
 
 
-@pytest.mark.parametrize("answer", ["Send it", "yes"])
+@pytest.mark.parametrize("answer", ["Send", "yes"])
 def test_the_first_button_keeps_the_quiet_hours(club: ChatClub, answer: str) -> None:
     club.chats("Sam", f"announce {NEWS}")
 

@@ -50,9 +50,12 @@ def test_the_preview_says_who_gets_it_and_sends_nothing(club: ChatClub) -> None:
     club.settle()
 
     assert preview.startswith("Send this to all 5 members?")
-    assert "2 see it in a channel. 1 gets a message now. 1 gets a message, today from 13:00 UTC." in preview
-    assert "I cannot reach Ivy" in preview
-    assert "People must sign in before I can send them announcements." in preview
+    assert (
+        "2 people will see it in a channel. 1 person will be notified now. "
+        "1 person will be notified today from 13:00 UTC."
+    ) in preview
+    assert "Ivy Chen cannot be reached" in preview
+    assert "People can only receive announcements after they have signed in." in preview
     assert list_readers(club) == []
 
 
@@ -168,7 +171,7 @@ def test_a_secretary_without_an_organisation_can_announce_and_withdraw(tmp_path:
     with Office(tmp_path) as office:
         office.do(lambda tx: tx.people.grant(add_person(tx, "Sol", None).id, "secretary"))
 
-        assert "Announced to Training" in office.confirms("Sol", f"announce training: {NEWS}")
+        assert "Announcement sent to Training" in office.confirms("Sol", f"announce training: {NEWS}")
         assert not office.do(lambda tx: tx.updates.has_written(find_group(tx).id, office.home(tx).id, NOW))
         assert HOME not in office.says("Sol", "updates")
         assert "Withdrawn" in office.confirms("Sol", "withdraw 1")

@@ -56,8 +56,8 @@ def test_calls_that_are_planned_again_for_the_same_time_are_not_cancelled(
 @pytest.mark.parametrize(
     ("line", "parts"),
     [
-        (SINGLE, ("15:00", "A new call is planned")),
-        (SERIES, ("Every Friday, 15:00", "New calls are planned: every Friday, 16:00")),
+        (SINGLE, ("15:00", "A new call has been scheduled for")),
+        (SERIES, ("Every Friday, 15:00", "New calls have been scheduled: every Friday, 16:00")),
     ],
 )
 def test_a_cancellation_comes_with_its_replacement(
@@ -79,15 +79,15 @@ def test_an_old_change_does_not_mix_with_a_later_one(post: MailOffice) -> None:
 
     post.does("lea", SERIES)
     post.waits("mia")
-    assert "The link to join is new." in post.confirms("lea", f"move calls 1 {LINK}2")
-    assert all("The link to join is new." in letter.text for letter in post.waits("mia"))
-    assert "The link to join is new." in post.do(redraw_first)
+    assert "The link to join has changed." in post.confirms("lea", f"move calls 1 {LINK}2")
+    assert all("The link to join has changed." in letter.text for letter in post.waits("mia"))
+    assert "The link to join has changed." in post.do(redraw_first)
 
     post.does("lea", "move calls 1 2026-09-08 11:00")
 
     assert "Changed" not in post.do(redraw_first)
-    moved = [letter for letter in post.waits("mia") if "Moved in your calendar" in letter.text]
-    assert ["Before, it was" in letter.text for letter in moved] == [True, True]
+    moved = [letter for letter in post.waits("mia") if "Rescheduled: Training call, " in letter.text]
+    assert ["Previously scheduled for" in letter.text for letter in moved] == [True, True]
     assert "Changed" not in post.do(redraw_first)
 
 
@@ -98,5 +98,5 @@ def test_somebody_who_slept_gets_only_the_series_as_it_is_now(post: MailOffice) 
 
     text = " ".join(letter.mail["Subject"] + letter.text for letter in post.waits("mia", hours=10))
 
-    assert "No call:" in text
-    assert not [word for word in ("Changed", "Before", "Cancelled") if word in text]
+    assert "No call on" in text
+    assert not [word for word in ("Changed", "Previously", "Cancelled") if word in text]

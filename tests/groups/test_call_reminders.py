@@ -22,7 +22,7 @@ SINGLE = "call training 2026-09-17 15:00 https://meet.test/j/1"
 SERIES = f"{SINGLE} weekly"
 START = datetime(2026, 9, 17, 15, tzinfo=UTC)
 WEEK = timedelta(weeks=1)
-STOP = "No reminders of these calls"
+STOP = "Turn off call reminders"
 BOTH = ["call", "call-begins"]
 
 
@@ -101,7 +101,10 @@ def test_one_press_stops_the_reminders_of_the_group_but_not_its_changes(group: T
     card = remind(group)[kind]
 
     for _ in range(2):
-        assert group.presses("ben", card, STOP).title == "You get no reminders of Training’s calls"
+        assert (
+            group.presses("ben", card, STOP).title
+            == "You will no longer receive reminders for Training calls"
+        )
 
     group.does("ana", SINGLE.replace("09-17", "09-24"))
     assert not remind(group, START + WEEK)
@@ -119,7 +122,7 @@ def test_the_answer_and_the_lists_of_calls_bring_the_reminders_back(group: Timel
     assert [button.label for button in card.buttons] == ["Join the call", "I am here", STOP]
     answer = group.presses("ben", card, STOP)
 
-    group.presses("ben", group.chats("ben", line) if line else answer, "Turn reminders on")
+    group.presses("ben", group.chats("ben", line) if line else answer, "Turn on reminders")
 
     assert [*remind(group, START + WEEK)] == ["call-begins"]
 

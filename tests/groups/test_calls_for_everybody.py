@@ -85,28 +85,28 @@ def test_only_a_secretary_plans_or_changes_it(choir: ChatClub, name: str, line: 
 
     assert "secretar" in choir.does(name, line)
     assert list_calls() == before
-    assert "Plan a call for all" not in read_view(choir.chats(name, "calls"))
+    assert "Schedule a call for everyone" not in read_view(choir.chats(name, "calls"))
 
 
 @pytest.mark.parametrize("by_button", [False, True])
 def test_a_form_plans_it(club: ChatClub, by_button: bool) -> None:
     if by_button:
-        form = club.presses("Sam", club.chats("Sam", "calls"), "Plan a call for all")
+        form = club.presses("Sam", club.chats("Sam", "calls"), "Schedule a call for everyone")
     else:
         form = club.chats_form("Sam", "call everybody")
 
     preview = club.submits("Sam", as_form(form), date="2026-09-10 18:00", place="Hall", topic="Concert")
     planned = read_view(club.agrees("Sam", preview).view)
 
-    assert "Planned: Concert" in planned
+    assert "Scheduled: Concert" in planned
     assert "Hall" in planned
-    assert "no link" not in planned
+    assert "not have a link" not in planned
 
 
 def test_words_after_the_time_can_become_the_place(club: ChatClub) -> None:
     question = club.chats("Sam", "call everybody Sunday 19:00 Town Hall")
 
-    assert "Call for all members" in read_view(club.presses("Sam", question, "Use it as the place"))
+    assert "Call for all members" in read_view(club.presses("Sam", question, "Use as location"))
     assert "Town Hall" in read_view(club.chats("Max", "calls"))
 
 
@@ -115,12 +115,12 @@ def test_a_reminder_comes_the_day_before_and_nothing_else(choir: ChatClub) -> No
 
     assert "Reminder: Rehearsal" in reminder
     assert "The Old Mill" in reminder
-    assert not choir.find_sent("What came of")
+    assert not choir.find_sent("What came out of")
 
 
 def test_a_member_turns_its_reminders_off_but_hears_of_changes(choir: ChatClub) -> None:
-    answer = choir.presses("Max", choir.chats("Max", "calls plenary"), "No reminders of these calls")
-    assert "You get no reminders of calls for all members" in read_view(answer)
+    answer = choir.presses("Max", choir.chats("Max", "calls plenary"), "Turn off call reminders")
+    assert "You will no longer receive reminders about calls for all members" in read_view(answer)
     assert receive(choir, "09-09 18:00") == []
 
     choir.does("Sam", "cancel call 2")
@@ -137,8 +137,8 @@ def test_the_planner_hears_who_cannot_come(choir: ChatClub) -> None:
 @pytest.mark.parametrize(
     ("line", "places", "words"),
     [
-        ("move call 2 place Barn", ["The Old Mill", "Barn", "The Old Mill"], "The place is now Barn."),
-        ("move calls 2 place Barn", ["The Old Mill", "Barn", "Barn"], "This applies from 2026-09-17"),
+        ("move call 2 place Barn", ["The Old Mill", "Barn", "The Old Mill"], "The location is now Barn."),
+        ("move calls 2 place Barn", ["The Old Mill", "Barn", "Barn"], "This change applies from 2026-09-17"),
         ("move calls 1 19:00", ["The Old Mill"] * 3, "The Old Mill"),
     ],
 )
@@ -158,7 +158,7 @@ def test_another_event_does_not_replace_a_cancelled_one(choir: ChatClub) -> None
     text = "\n".join(receive(choir, "09-01 10:00"))
 
     assert "Cancelled: Rehearsal" in text
-    assert "A new call is planned" not in text
+    assert "A new call has been scheduled" not in text
 
 
 @pytest.mark.parametrize(
@@ -171,7 +171,7 @@ def test_another_event_does_not_replace_a_cancelled_one(choir: ChatClub) -> None
     ],
 )
 def test_a_groups_call_can_have_a_place(club: ChatClub, words: str, topic: str, place: str) -> None:
-    assert "Planned: Woodwork call" in club.does("Jo", f"call woodwork 2026-09-10 18:00 {words}")
+    assert "Scheduled: Woodwork call" in club.does("Jo", f"call woodwork 2026-09-10 18:00 {words}")
 
     call = club.do(lambda tx: tx.calls.get(1))
     assert call is not None
@@ -203,4 +203,4 @@ def test_a_calendar_email_does_not_take_a_removed_place_for_a_link(tmp_path: Pat
         office.agrees("sam", office.asks("sam", form.command, Args.from_form(fields)))
 
         texts = [letter.text for letter in office.waits("ben")]
-    assert any("It has no place and no link now." in text for text in texts)
+    assert any("The call no longer has a location or a link." in text for text in texts)

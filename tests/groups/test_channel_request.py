@@ -15,11 +15,11 @@ def test_a_request_ends_when_the_lead_takes_her_answer_back(tmp_path: Path) -> N
         club.member("Sam", "secretary")
         club.members("Jo", "Kim")
         club.does("Sam", "role woodwork Jo as lead")
-        club.presses("Kim", club.chats("Kim", "follow woodwork", "C1"), "Send a request", "C1")
+        club.presses("Kim", club.chats("Kim", "follow woodwork", "C1"), "Send request", "C1")
         _, _, request = club.do(lambda tx: deliver(tx, only="Jo"))[-1]
-        allowed = club.presses("Jo", request, "Show it there")
+        allowed = club.presses("Jo", request, "Link to channel")
         assert "ask-channel" not in list_commands(club.chats("Kim", "follow woodwork", "C1"))
 
-        club.presses("Jo", allowed, "Stop showing it")
+        club.presses("Jo", allowed, "Unlink from channel")
 
-        assert "no open request" in read_view(club.presses("Jo", request, "Show it there"))
+        assert "no pending request" in read_view(club.presses("Jo", request, "Link to channel"))

@@ -36,7 +36,7 @@ def test_an_extension_is_compared_with_the_day_of_the_community(staffed: Office)
 
     answer = staffed.says("clerk", "group training extend until 2027-01-05 under “Decision 4”")
 
-    assert "adds nothing" in answer
+    assert "is too early" in answer
 
 
 def test_a_channel_says_which_group_it_no_longer_shows(room: Room) -> None:
@@ -44,4 +44,7 @@ def test_a_channel_says_which_group_it_no_longer_shows(room: Room) -> None:
     second = room.office.chats("clerk", "follow procurement", "C1")
 
     assert "no longer" not in lines(first)
-    assert "A channel shows one group, so Training no longer appears here." in lines(second)
+    assert (
+        "A channel can only be linked to one group, so this channel is no longer linked to Training."
+        in lines(second)
+    )

@@ -14,7 +14,7 @@ from tests.crowd.screens import read_view
 from tests.rigs.mail_office import Letter, MailOffice
 from tests.rigs.office import HOME
 
-TELL = "Tell them by email"
+TELL = "Notify by email"
 EDIT = "edit 1 The depot is closed on Thursday"
 
 
@@ -55,11 +55,11 @@ def collect_letters(office: MailOffice, **span: float) -> list[Letter]:
 
 def test_an_edit_is_told_only_after_a_press_and_only_once(office: MailOffice) -> None:
     edited = change(office, EDIT)
-    assert "1 person got the announcement by email" in read_view(edited.view)
+    assert "1 person received the announcement by email" in read_view(edited.view)
     assert collect_letters(office) == []
 
-    assert "1 gets a message now." in read_view(press(office, edited).view)
-    assert press(office, edited).view.title == "Nobody else needs a correction"
+    assert "1 person will be notified now." in read_view(press(office, edited).view)
+    assert press(office, edited).view.title == "There is no one left to notify about the correction"
 
     (letter,) = collect_letters(office)
     assert letter.mail["To"] == "ana@example.org"
@@ -109,23 +109,23 @@ def test_an_email_that_waits_needs_no_correction(office: MailOffice, line: str, 
     assert not find_button(change(office, line))
 
     assert ["at 10" in letter.text for letter in collect_letters(office, hours=12)] == [True] * count
-    assert "Nobody else" in office.says("sam", "send-correction 2")
+    assert "There is no one left to notify" in office.says("sam", "send-correction 2")
 
 
 def test_at_night_it_asks_and_can_be_sent_now(office: MailOffice) -> None:
     office.now = office.now.replace(hour=22)
     question = press(office, change(office, EDIT))
-    assert "1 gets a message, tomorrow from 08:00 UTC." in read_view(question.view)
+    assert "1 person will be notified tomorrow from 08:00 UTC." in read_view(question.view)
     assert collect_letters(office) == []
 
-    press(office, question, "Send it now to all")
+    press(office, question, "Send to everyone now")
 
     assert len(collect_letters(office)) == 1
 
 
 def test_a_correction_that_waits_says_what_is_so_when_it_goes_out(office: MailOffice) -> None:
     office.now = office.now.replace(hour=22)
-    press(office, press(office, change(office, EDIT)), "Send it")
+    press(office, press(office, change(office, EDIT)), "Send")
     assert collect_letters(office) == []
 
     assert not find_button(change(office, "withdraw 1"))
@@ -133,7 +133,7 @@ def test_a_correction_that_waits_says_what_is_so_when_it_goes_out(office: MailOf
     (letter,) = collect_letters(office, hours=12)
     assert "withdrawn" in letter.mail["Subject"]
     assert b"depot" not in letter.mail.as_bytes()
-    assert "Nobody else" in office.says("sam", "send-correction 1")
+    assert "There is no one left to notify" in office.says("sam", "send-correction 1")
 
 
 def test_somebody_who_has_stopped_all_mail_is_not_counted(office: MailOffice) -> None:
@@ -153,7 +153,7 @@ def test_somebody_who_only_got_the_email_for_invited_people_is_not_told(office: 
     withdrawn = change(office, "withdraw 2")
     press(office, withdrawn)
 
-    assert "1 person got the announcement by email" in read_view(withdrawn.view)
+    assert "1 person received the announcement by email" in read_view(withdrawn.view)
     assert office.waits("ivy") == []
 
 

@@ -34,7 +34,7 @@ def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch
 
     said = room.office.do(lambda tx: repr(render_last_step(tx, training, WORDS("en"))))
 
-    assert said.count("It has ") == 1, "it has a lead, but no focal point"
+    assert said.count("This group has ") == 1, "it has a lead, but no focal point"
     assert room.office.do(lambda tx: tx.memberships.count_represented(training.id)) == 1
 
 
@@ -42,7 +42,7 @@ def test_votes_do_not_wait_for_a_look_at_who_takes_part(room: Room, monkeypatch:
     room.says("clerk", "home")
     monkeypatch.setattr(room.office.store, "run", None)
 
-    assert "Taking part: Training" in room.says("clerk", "standing training")
+    assert "Participation: Training" in room.says("clerk", "standing training")
 
 
 def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted(room: Room) -> None:

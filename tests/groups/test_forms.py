@@ -25,15 +25,15 @@ def list_labels(form: Form) -> list[str]:
 @pytest.mark.parametrize(
     ("line", "title", "submit", "inputs"),
     [
-        ("call training", "Plan a call of Training", "Plan the call", "date repeat link place topic"),
-        ("role training as lead", "Who leads Training?", "Name the lead", "person"),
-        ("role training", "A role in Training", "Give the role", "person role"),
-        ("group training extend", "Extend Training", "Extend the mandate", "until decision"),
-        ("group training close", "Close Training", "Close the group", "decision report"),
-        ("group training", "Change a group", "Go on", "step"),
-        ("links training edit", "Links: Training", "Save the links", "links"),
-        ("links", "Links of a group", "Show the links", "group"),
-        ("review", "Review a mandate", "Go on", "group"),
+        ("call training", "Schedule a Training call", "Schedule call", "date repeat link place topic"),
+        ("role training as lead", "Who leads Training?", "Appoint lead", "person"),
+        ("role training", "Role in Training", "Assign role", "person role"),
+        ("group training extend", "Extend Training’s mandate", "Extend mandate", "until decision"),
+        ("group training close", "Close Training", "Close group", "decision report"),
+        ("group training", "Change group status", "Continue", "step"),
+        ("links training edit", "Links: Training", "Save links", "links"),
+        ("links", "Group links", "View links", "group"),
+        ("review", "Review a mandate", "Continue", "group"),
     ],
 )
 def test_a_form_names_its_job(led: Timely, line: str, title: str, submit: str, inputs: str) -> None:
@@ -57,7 +57,7 @@ def test_a_form_changes_nothing_untouched_and_overwrites_nothing_newer(
 ) -> None:
     led.says("lead", "update training: We met.")
     form = open_form(led, "lead", line)
-    assert save_form(led, "lead", form).view.title == "Nothing changed"
+    assert save_form(led, "lead", form).view.title == "No changes were made"
     save_form(led, "lead", form, **{field: first})
 
     both = save_form(led, "lead", form, **{field: second})
@@ -95,7 +95,7 @@ def test_a_role_is_given_to_somebody_from_a_list_that_begins_with_the_group(led:
     assert [label.split()[0] for label in list_labels(form)] == ["lead", "member", "clerk"]
     assert "can do that" in reads(led, "lead", "role training as co-lead")
 
-    assert "member is now co-lead" in lines(save_form(led, "clerk", form, person="#3").view)
+    assert "member now has the co-lead" in lines(save_form(led, "clerk", form, person="#3").view)
 
 
 def test_updates_are_chosen_by_their_words(led: Timely) -> None:
@@ -138,7 +138,7 @@ def test_the_links_form_of_an_earlier_version_asks_before_it_removes_a_link(led:
 def test_a_guess_that_adds_a_link_names_the_group(led: Timely) -> None:
     proposal = guess(led, "lead", "links", group="training", links="Plan https://x.test/b")
 
-    assert proposal.view.title == "Add to the links of Training?"
+    assert proposal.view.title == "Add these links to Training?"
 
 
 def test_typed_links_are_offered_only_to_the_groups_of_the_lead(led: Timely) -> None:
@@ -168,7 +168,7 @@ def test_the_form_for_an_output_asks_before_it_makes_a_new_version(led: Timely) 
             "clerk",
             "role",
             {"group": "training", "person": "member", "role": "lead"},
-            "Make member lead in Training?",
+            "Give member the lead role in Training?",
         ),
         ("lead", "review", {"group": "training"}, "Start the review of Training’s mandate?"),
     ],

@@ -31,8 +31,11 @@ def test_a_chat_shows_each_group_with_its_purpose_and_one_press_joins_it(joinabl
         "ana", next(button for button in listed.buttons if button.label == "Join Training")
     )
     assert welcome.title == "Welcome to Training"
-    assert all(words in str(welcome.body) for words in ("leads it", "pilot in Dakar", "can vote here"))
-    assert "Show Training" in [button.label for button in joinable.chats("ana", "groups").buttons]
+    assert all(
+        words in str(welcome.body)
+        for words in ("leads this group", "pilot in Dakar", "can vote in this group")
+    )
+    assert "View Training" in [button.label for button in joinable.chats("ana", "groups").buttons]
 
 
 def test_of_many_groups_five_are_described_and_the_others_are_in_a_menu(joinable: Timely) -> None:
@@ -50,28 +53,30 @@ def test_of_many_groups_five_are_described_and_the_others_are_in_a_menu(joinable
 
 def test_the_welcome_says_from_when_the_organisation_can_vote(joinable: Timely) -> None:
     joinable.now += timedelta(days=100)
-    assert "can vote here from" in joinable.reads("ana", "join procurement")
+    assert "can vote in this group from" in joinable.reads("ana", "join procurement")
     joinable.now += timedelta(days=100)
-    assert "can vote here." in joinable.reads("lead", "join procurement")
-    assert "without a vote" in joinable.reads("clerk", "join procurement as observer")
+    assert "can vote in this group." in joinable.reads("lead", "join procurement")
+    assert "and cannot vote" in joinable.reads("clerk", "join procurement as observer")
 
 
 def test_a_wish_is_kept_until_the_person_is_confirmed(joinable: Timely) -> None:
-    assert "Once that is confirmed, you join Training" in joinable.reads("nadia", "join training")
+    assert "You will join Training once you have been confirmed" in joinable.reads("nadia", "join training")
     waiting = joinable.reads("nadia", f"organisation {HOME}")
 
-    assert waiting.startswith(f"You will join Training once {HOME} confirms you I asked ana")
+    assert waiting.startswith(
+        f"You will join Training once {HOME} has confirmed you Your request was sent to ana"
+    )
     assert joinable.reads("nadia", "home").startswith("You will join Training")
-    assert "not confirmed yet" in joinable.reads("nadia", "catch up")
+    assert "awaiting confirmation" in joinable.reads("nadia", "catch up")
     assert "wishes" in joinable.do(
         lambda tx: str([*tx.personal_data.list_rows(tx.people.find_by_name("Nadia")[0].id)])
     )
-    assert "want to join Training" in joinable.told("ana")
+    assert "This person wants to join Training" in joinable.told("ana")
     assert _roles(joinable, "Nadia") == []
 
     joinable.says("ana", "confirm Nadia")
     assert _roles(joinable, "Nadia") == [Role.REPRESENTATIVE]
-    assert "lead leads it" in joinable.told("Nadia")
+    assert "lead leads this group" in joinable.told("Nadia")
 
 
 def test_an_invitation_grants_the_wish_and_ends_the_claim(joinable: Timely) -> None:
@@ -82,13 +87,15 @@ def test_an_invitation_grants_the_wish_and_ends_the_claim(joinable: Timely) -> N
     joinable.says("nadia", f"link {code}")
 
     assert _roles(joinable, "Nadia") == [Role.REPRESENTATIVE]
-    assert "Nobody is waiting" in joinable.reads("ana", "claims")
+    assert "No one is awaiting confirmation" in joinable.reads("ana", "claims")
 
 
 def test_a_wish_can_be_taken_back_and_ends_with_its_group(joinable: Timely) -> None:
     for line in ("join procurement", "join training", f"organisation {HOME}"):
         joinable.says("nadia", line)
-    assert "You will not join Procurement" in joinable.reads("nadia", "leave procurement")
+    assert "Your request to join Procurement has been cancelled" in joinable.reads(
+        "nadia", "leave procurement"
+    )
     joinable.do(lambda tx: tx.groups.add_step(find_group(tx).id, GroupStep(GroupState.CLOSED, tx.now)))
 
     joinable.says("ana", "confirm Nadia")
@@ -112,10 +119,10 @@ def test_leaving_asks_first_if_it_ends_a_role(joinable: Timely, role: str) -> No
     joinable.says("clerk", f"role procurement ana as {role}")
 
     question = joinable.chats("ana", "leave procurement")
-    assert question.title == "Leave Procurement and end your role?"
+    assert question.title == "Leave Procurement and give up your role?"
     assert Role(role) in _roles(joinable, "ana")
 
-    assert joinable.chats("ana", question.buttons[0]).title == "You have left: Procurement"
+    assert joinable.chats("ana", question.buttons[0]).title == "You have left Procurement"
     assert _roles(joinable, "ana") == []
 
 
@@ -132,11 +139,11 @@ def test_leads_keep_up_to_five_links_which_only_members_see(joinable: Timely) ->
     def send(*lines: str) -> str:
         return joinable.fills("lead", form.command, {**dict(form.args), "links": "\n".join(lines)})
 
-    assert "can have 5 links" in send(*(f"https://example.org/{number}" for number in range(6)))
-    assert "exactly one address" in send("Folder javascript:alert(1)")
+    assert "can have up to 5 links" in send(*(f"https://example.org/{number}" for number in range(6)))
+    assert "exactly one link" in send("Folder javascript:alert(1)")
     assert "not a link" in send("Folder ftp://example.org")
     assert address in joinable.says("ana", "links training")
-    assert "no link yet" in send()
+    assert "no links yet" in send()
 
 
 def test_joining_twice_changes_nothing_and_offers_the_group(joinable: Timely) -> None:
@@ -145,7 +152,7 @@ def test_joining_twice_changes_nothing_and_offers_the_group(joinable: Timely) ->
     again = joinable.chats("ana", "join training")
 
     assert _roles(joinable, "ana") == [Role.REPRESENTATIVE]
-    assert joinable.presses("ana", again, "Show the group").title == "Training"
+    assert joinable.presses("ana", again, "View group").title == "Training"
 
 
 @pytest.mark.parametrize("role", [Role.LEAD, Role.COLEAD, Role.FOCAL_POINT])
@@ -159,8 +166,8 @@ def test_somebody_in_charge_of_a_group_keeps_their_role_when_they_join(joinable:
 
 def test_who_is_told_that_their_organisation_can_vote_is_able_to(office: Office) -> None:
     office.member("ana")
-    assert "Nobody votes for it yet" in office.says("ana", "join training")
+    assert "No one has been appointed to vote on its behalf yet" in office.says("ana", "join training")
 
     office.appoints("ana")
 
-    assert "can vote here" in office.says("ana", "join procurement")
+    assert "can vote in this group" in office.says("ana", "join procurement")

@@ -68,7 +68,8 @@ def test_each_member_is_asked_once_by_their_own_clock(weekly: ChatClub) -> None:
 
     assert list_asked(weekly) == ["04 07:00 Kim", "04 10:00 Jo", "04 10:00 Lee"]
     assert (
-        weekly.find_sent(QUESTION)[0].text == f"{QUESTION}\nJo asks Woodwork every Friday. Just answer here."
+        weekly.find_sent(QUESTION)[0].text
+        == f"{QUESTION}\nJo asks Woodwork for updates every Friday. Just reply here."
     )
 
 
@@ -95,10 +96,10 @@ def test_downtime_leaves_no_backlog(weekly: ChatClub) -> None:
 def test_a_typed_answer_is_an_update_and_the_lead_sees_who_has_answered(weekly: ChatClub) -> None:
     weekly.jump_to("09-04 10:00")
 
-    weekly.presses("Kim", weekly.chats("Kim", "Two benches and a shelf"), "Post it")
-    weekly.presses("Lee", weekly.find_sent(QUESTION)[0].card, "No news")
+    weekly.presses("Kim", weekly.chats("Kim", "Two benches and a shelf"), "Post")
+    weekly.presses("Lee", weekly.find_sent(QUESTION)[0].card, "Nothing to report")
 
-    answers = read_view(weekly.presses("Jo", weekly.chats("Jo", "show woodwork"), "Who answered"))
+    answers = read_view(weekly.presses("Jo", weekly.chats("Jo", "show woodwork"), "See who answered"))
     assert "2 of 3" in answers
     assert "Kim, Lee" in answers
     assert "Two benches" in weekly.says("Jo", "updates woodwork")
@@ -131,7 +132,7 @@ def test_asking_once_needs_no_meeting_and_speaks_of_no_report(club: ChatClub) ->
     club.confirms("Jo", "ask for news woodwork")
     club.settle()
 
-    requests = club.find_sent("Any news")
+    requests = club.find_sent("Any updates")
     assert sorted(one.user for one in requests) == ["Kim", "Lee"]
     assert "report" not in requests[0].text
 
@@ -159,7 +160,7 @@ def test_a_lead_of_two_groups_picks_one_and_keeps_the_schedule(club: ChatClub) -
 def test_a_refused_rhythm_leads_to_the_form_with_the_other_words(club: ChatClub) -> None:
     refusal = club.chats("Jo", f"ask for news woodwork every day 9:00 {QUESTION}")
 
-    club.submits("Jo", as_form(club.presses("Jo", refusal, "Ask regularly")))
+    club.submits("Jo", as_form(club.presses("Jo", refusal, "Set a schedule")))
 
     assert read_schedules(club) == [f"1-week 04 09:00 {QUESTION}"]
 
@@ -179,7 +180,7 @@ def test_a_new_day_keeps_the_question(weekly: ChatClub) -> None:
 def test_the_next_request_is_listed_right_after_the_last_one(weekly: ChatClub) -> None:
     weekly.jump_to("09-04 11:00")
 
-    assert "Fri, 11 Sept: Any news for Woodwork?" in read_view(weekly.chats("Kim", "reminders"))
+    assert "Fri, 11 Sept: Any updates for Woodwork?" in read_view(weekly.chats("Kim", "reminders"))
 
 
 def test_the_requests_go_on_without_the_name_of_a_former_lead(weekly: ChatClub) -> None:
@@ -189,4 +190,4 @@ def test_the_requests_go_on_without_the_name_of_a_former_lead(weekly: ChatClub) 
     weekly.jump_to("09-04 10:00")
 
     assert "04 10:00 Jo" in list_asked(weekly)
-    assert "I ask Woodwork every Friday." in weekly.find_sent(QUESTION)[0].text
+    assert "Woodwork receives an update request every Friday." in weekly.find_sent(QUESTION)[0].text

@@ -51,12 +51,12 @@ def test_nobody_has_a_standing_or_is_missed_as_an_organisation(club: Club) -> No
 
     assert "Ben" not in reads(club, "Ana", "show woodwork")
     assert club.do(list_groups_with_standing) == []
-    assert "does not use that" in reads(club, "Ana", "standing woodwork")
+    assert "is not available in this community" in reads(club, "Ana", "standing woodwork")
 
 
 def test_the_first_mandate_brings_mandates_and_endorsement(club: Club) -> None:
     club.says("Ana", "update woodwork: The lathe works.")
-    assert "Mandate" not in reads(club, "Ana", "show woodwork everything")
+    assert "mandate" not in reads(club, "Ana", "show woodwork everything").casefold()
     assert "not endorsed" not in reads(club, "Ana", "show woodwork everything")
 
     form = open_form(club, "Ana", "amend woodwork")
@@ -69,7 +69,7 @@ def test_the_first_mandate_brings_mandates_and_endorsement(club: Club) -> None:
 
 
 def test_nobody_proposes_a_group(club: Club) -> None:
-    assert "does not use that" in reads(club, "Ben", "propose Garden")
+    assert "is not available in this community" in reads(club, "Ben", "propose Garden")
 
 
 def test_a_secretary_plans_a_meeting_in_chat_without_a_calendar(club: Club) -> None:

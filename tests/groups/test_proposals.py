@@ -34,13 +34,15 @@ def cash(tx: Transaction) -> Group:
 
 
 def proposed(office: Timely) -> Timely:
-    assert "I have told the secretariat" in office.fills("a", "propose", FORM)
+    assert "The secretariat has been notified" in office.fills("a", "propose", FORM)
     return office
 
 
 def approved(office: Timely) -> Timely:
     proposed(office)
-    assert "It is approved" in office.says("clerk", "group “Cash and Markets” approve under “Decision 9”")
+    assert "This group has been approved" in office.says(
+        "clerk", "group “Cash and Markets” approve under “Decision 9”"
+    )
     return office
 
 
@@ -59,12 +61,14 @@ def test_a_proposed_group_is_listed_as_such_and_takes_nobody(delegates: Timely) 
 
     assert "Cash and Markets | working group | proposed | 0" in delegates.reads("b", "groups")
     for words in ("join cash-and-markets", "join “espèces et marchés”"):
-        assert "is only proposed" in delegates.reads("b", words)
+        assert "is still awaiting approval" in delegates.reads("b", words)
     shown = delegates.reads("b", "mandate cash-and-markets")
-    assert "This is only proposed." in shown
+    assert "This mandate is a draft and has not been adopted yet." in shown
     assert "2. Agree on a standard" in shown
     assert "[group cash-and-markets approve]" in delegates.told("clerk")
-    assert "is only proposed" in delegates.reads("clerk", "adopt cash-and-markets under “Decision 9”")
+    assert "is still awaiting approval" in delegates.reads(
+        "clerk", "adopt cash-and-markets under “Decision 9”"
+    )
 
 
 def test_approval_founds_it_with_the_mandate_that_was_proposed(delegates: Timely) -> None:
@@ -82,7 +86,7 @@ def test_approval_founds_it_with_the_mandate_that_was_proposed(delegates: Timely
     assert (mandate.version, mandate.decision) == (1, "Decision 9")
     assert mandate.charter.start.isoformat() == "2026-09-01"
     assert delegates.do(lambda tx: tx.mandates.get_draft(found.id)) is None
-    assert "It is approved and can be joined." in delegates.told("a")
+    assert "This group has been approved and is open to new members." in delegates.told("a")
 
 
 def test_whoever_joins_in_the_first_two_weeks_is_a_founder_and_the_third_makes_it_active(
@@ -113,7 +117,7 @@ def test_whoever_joins_in_the_first_two_weeks_is_a_founder_and_the_third_makes_i
 def test_a_name_of_another_group_in_any_language_is_refused(delegates: Timely, said: dict[str, str]) -> None:
     before = len(delegates.do(lambda tx: tx.groups.all()))
 
-    assert "is a name of another group already" in " ".join(
+    assert "is already used by another group" in " ".join(
         delegates.fills("a", "propose", {**FORM, **said}).split('","')
     )
     assert len(delegates.do(lambda tx: tx.groups.all())) == before
@@ -122,7 +126,7 @@ def test_a_name_of_another_group_in_any_language_is_refused(delegates: Timely, s
 def test_a_proposal_takes_its_names_too(delegates: Timely) -> None:
     proposed(delegates)
     for said in (FORM, {**FORM, "name": "Other", "name-fr": "ESPECES et marchés"}):
-        assert "name of another group already" in delegates.fills("b", "propose", said)
+        assert "already used by another group" in delegates.fills("b", "propose", said)
 
     delegates.fills("b", "propose", {**FORM, "name": "Cash and: Markets", "name-fr": ""})
     assert "cash-and-markets-2" in {g.slug for g in delegates.do(lambda tx: tx.groups.all())}
@@ -131,12 +135,12 @@ def test_a_proposal_takes_its_names_too(delegates: Timely) -> None:
 @pytest.mark.parametrize(
     ("said", "words"),
     [
-        ({"name": "!!!"}, "cannot be typed"),
-        ({"name": "x" * 61}, "A name has at most"),
-        ({"name": "a b c d e f g h i"}, "A name has at most"),
-        ({"kind": "plenary"}, "cannot be proposed"),
+        ({"name": "!!!"}, "would not be able to type it"),
+        ({"name": "x" * 61}, "A name can have up to"),
+        ({"name": "a b c d e f g h i"}, "A name can have up to"),
+        ({"kind": "plenary"}, "cannot propose a group of type"),
         ({"end": "2026-01-01"}, "cannot end before"),
-        ({"end": "never"}, "as a date"),
+        ({"end": "never"}, "is not a valid date"),
     ],
 )
 def test_what_cannot_be_a_group_is_refused(delegates: Timely, said: dict[str, str], words: str) -> None:
@@ -154,7 +158,7 @@ def test_an_information_sharing_group_needs_a_name_only(delegates: Timely, kind:
 def test_the_mandate_of_an_information_sharing_group_is_not_dropped_silently(delegates: Timely) -> None:
     answer = delegates.fills("a", "propose", {**FORM, "kind": "information"})
 
-    assert "Only working groups have objectives" in answer
+    assert "Only working groups can have objectives" in answer
     assert "Group proposed" not in answer
 
 
@@ -180,7 +184,7 @@ def test_the_typed_objective_of_an_information_sharing_group_is_kept_in_a_form(d
 
 def test_a_proposal_is_declined_with_a_reason(delegates: Timely) -> None:
     proposed(delegates)
-    assert "Say why you do not approve it" in delegates.says(
+    assert "Give a reason for rejecting it" in delegates.says(
         "clerk", "group cash-and-markets close under “Decision 9”"
     )
     delegates.confirms("clerk", "group cash-and-markets close under “Decision 9” because “Training does it.”")
@@ -230,4 +234,4 @@ def test_the_empty_form_says_what_a_working_group_needs(timely: Timely) -> None:
 
     form = as_form(timely.chats_form("Sam", "propose"))
 
-    assert "A working group also needs objectives, a purpose and an end." in write_words(form.intro)
+    assert "A working group also needs objectives, a purpose and an end date." in write_words(form.intro)

@@ -52,7 +52,7 @@ def test_the_author_and_the_first_words_are_the_notification_and_no_heading(room
     assert STORY.strip() in repr(in_slack["blocks"])
 
 
-@pytest.mark.parametrize(("lines", "labels"), [(15, ["Reply"]), (16, ["Reply", "Read all"])])
+@pytest.mark.parametrize(("lines", "labels"), [(15, ["Reply"]), (16, ["Reply", "Read more"])])
 def test_a_channel_shows_fifteen_lines(room: Room, lines: int, labels: list[str]) -> None:
     room.says("ana", "update training: " + "\n".join(f"- Depot {n}" for n in range(1, lines + 1)))
 
@@ -78,7 +78,7 @@ def test_read_all_shows_one_update_whole_and_leads_to_its_replies(room: Room) ->
 def test_channel_and_lists_count_the_replies(room: Room) -> None:
     room.says("ana", "update training: We need a reviewer.")
     for name, text in (("bob", "I can."), ("lead", "So can I.")):
-        assert "Your reply is posted" in room.says(name, f"reply update 1 {text}")
+        assert "Your reply has been posted" in room.says(name, f"reply update 1 {text}")
 
     assert words(room.shown("update:1").body)[-1] == "2 replies"
     assert "So can I." in repr(room.office.presses("lead", room.office.chats("lead", "updates"), "2 replies"))
@@ -89,8 +89,8 @@ def test_read_all_goes_on_in_parts_if_one_message_is_too_small(room: Room) -> No
     room.says("ana", "update training: " + "\n".join(f"- w{n}" for n in range(400)))
 
     parts = [room.office.chats("lead", room.shown("update:1").buttons[-1])]
-    while "Read on" in list_labels(parts[-1]):
-        parts.append(room.office.presses("lead", parts[-1], "Read on"))
+    while "Continue reading" in list_labels(parts[-1]):
+        parts.append(room.office.presses("lead", parts[-1], "Continue reading"))
 
     drawn = repr([render_message(card, Place("T1", WORDS))["blocks"] for card in parts])
     assert re.findall(r"\bw(\d+)", drawn) == [str(n) for n in range(400)]
@@ -127,8 +127,8 @@ def test_no_platform_has_to_cut_a_list_of_long_updates(room: Room, text: str) ->
             render_home(card, place),
             render_view(card, Reader("UTC", ""), WORDS),
         )
-        assert "the end is missing" not in repr(drawn), command
-        assert {"Older news", "Read all"} & set(list_labels(card)), command
+        assert "the end was cut off" not in repr(drawn), command
+        assert {"Older updates", "Read more"} & set(list_labels(card)), command
 
 
 @pytest.mark.slow
@@ -139,8 +139,8 @@ def test_older_updates_lead_through_all_of_a_group_once(room: Room) -> None:
         room.says("ana", f"update procurement: Step elsewhere, {number}.")
 
     pages = [room.office.chats("lead", "updates training")]
-    while "Older news" in list_labels(pages[-1]):
-        pages.append(room.office.presses("lead", pages[-1], "Older news"))
+    while "Older updates" in list_labels(pages[-1]):
+        pages.append(room.office.presses("lead", pages[-1], "Older updates"))
 
     steps = [text[:6] for page in pages for text in words(page.body) if text.startswith("Step")]
     assert steps == [f"Step {number}" for number in reversed(range(8))]
@@ -158,10 +158,10 @@ def test_updates_are_read_page_by_page(room: Room) -> None:
     assert "Step 3 of" in first
     assert "Step 2 of" not in first
     assert "Elsewhere" not in first
-    assert "Older news" in first
+    assert "Older updates" in first
     assert "Step 2 of" in older
-    assert "Older news" not in older
-    assert "is not the number of an update" in room.says("bob", "updates training before long")
+    assert "Older updates" not in older
+    assert "is not a valid update number" in room.says("bob", "updates training before long")
 
 
 def test_an_old_button_for_all_of_a_report_shows_that_report(room: Room) -> None:
@@ -177,7 +177,7 @@ def test_keep_it_puts_the_update_back_in_place_of_the_question(room: Room) -> No
     posted = room.office.chats("ana", "update training: Tested in Dakar.")
     question = room.office.presses("ana", posted, "Withdraw")
 
-    kept = room.office.presses("ana", question, "Keep it")
+    kept = room.office.presses("ana", question, "Do not withdraw")
 
     assert "Tested in Dakar." in words(kept.body)
     assert list_labels(kept) == ["Reply", "Edit", "Withdraw"]

@@ -53,7 +53,7 @@ def test_a_report_without_news_keeps_everything_else(
     send(room, "lead", text="Nothing to report", **fields)
 
     assert list_stored(room) == [stored]
-    assert send(room, "lead").view.title == "Nothing changed"
+    assert send(room, "lead").view.title == "No changes were made"
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ def test_a_line_asks_before_it_discards_a_draft_or_a_report(room: Room, line: st
 
     assert GOMA in lines(question.view)
     assert list_texts(room) == [GOMA]
-    assert "report sent" in room.office.agrees("lead", question).view.title
+    assert "report has been sent" in room.office.agrees("lead", question).view.title
     assert GOMA not in list_texts(room)
 
 
@@ -88,10 +88,10 @@ def test_a_yes_does_not_delete_a_draft_that_was_changed_after_the_question(room:
 
 def test_editing_a_report_asks_only_if_there_is_a_draft(room: Room) -> None:
     send(room, "lead", state="on-track", text="First.")
-    assert "report sent" in room.says("lead", "edit 1 Second.")
+    assert "report has been sent" in room.says("lead", "edit 1 Second.")
     send(room, "eve", text=GOMA, keep="yes")
 
-    assert "instead of Training’s draft" in room.says("lead", "edit 1 Third.")
+    assert "instead of Training’s saved draft" in room.says("lead", "edit 1 Third.")
     assert list_texts(room) == [GOMA, "Second."]
 
 
@@ -102,7 +102,7 @@ def test_an_older_form_shows_the_newer_text_and_replaces_it_only_on_request(room
 
     both = as_form(save_form(room.office, "lead", older, state="on-track", text="More later.").view)
 
-    assert all(words in lines(both) for words in ("eve saved it", GOMA, "More later."))
+    assert all(words in lines(both) for words in ("eve saved changes on", GOMA, "More later."))
     assert list_texts(room) == [GOMA]
     save_form(room.office, "lead", both)
     assert list_texts(room) == ["More later."]
@@ -122,7 +122,7 @@ def test_a_new_update_does_not_stop_a_form_that_is_open(room: Room) -> None:
     form = open_form(room.office, "lead", "report training")
     room.says("ana", "update We met again.")
 
-    assert "report sent" in save_form(room.office, "lead", form, state="on-track").view.title
+    assert "report has been sent" in save_form(room.office, "lead", form, state="on-track").view.title
 
 
 @pytest.mark.parametrize("line", ["report training We met.", "report-from training update 1"])

@@ -66,8 +66,8 @@ def test_only_the_updates_since_the_last_meeting_are_offered(room: Room) -> None
 
     form = lines(open_form(room.office, "lead", "report training"))
 
-    assert "1 update since" in form
-    assert "What you write becomes public with the minutes." in form
+    assert "1 update posted since" in form
+    assert "What you write will be made public with the minutes." in form
     assert "autumn" in repr(open_form(room.office, "lead", "report training"))
     assert "spring" not in repr(open_form(room.office, "lead", "report training"))
 
@@ -104,7 +104,7 @@ def test_an_update_that_is_used_as_the_report_is_not_attached_as_well(room: Room
     sent = save_form(room.office, "lead", as_form(room.office.chats_form("lead", offer)), state="on-track")
 
     assert list_texts(room) == []
-    assert "visitors" not in lines(sent.view)
+    assert "shown to the public" not in lines(sent.view)
 
 
 def test_a_state_alone_is_a_report_and_nothing_to_report_has_no_updates(room: Room) -> None:
@@ -212,10 +212,10 @@ def test_the_lead_hears_of_a_copy_of_an_update_that_is_gone(
 
     told = tell_of_copies(room)
     assert list(told) == ["lead"]
-    assert told["lead"].title == "Training’s report repeats update 1"
+    assert told["lead"].title == "Training’s report contains text from update 1"
     assert "555" not in lines(told["lead"])
-    form = as_form(room.office.presses("lead", told["lead"], "Change the report"))
-    assert "Take those words out." in lines(form)
+    form = as_form(room.office.presses("lead", told["lead"], "Edit report"))
+    assert "Remove that text." in lines(form)
     assert read_untouched(form)["text"] == COPY
     send(room, text="All is well.")
     assert room.office.shows("lead", "update-copied", 1, room.office.now) is None
@@ -232,7 +232,7 @@ def test_a_copy_that_was_taken_out_is_not_among_the_earlier_versions(room: Room)
 
     history = room.says("bob", "history 2")
     assert "555" not in history
-    assert "It repeats an update that is hidden or withdrawn." in history
+    assert "This version is not shown because it contains text from a hidden or withdrawn update." in history
     assert "We have a guard." in history
 
 
@@ -260,12 +260,12 @@ def test_a_draft_that_repeats_a_hidden_update_cannot_be_sent(room: Room) -> None
 
 def test_the_lead_hears_of_a_copy_in_the_report_for_a_past_meeting(room: Room) -> None:
     room.says("ana", f"update training {GUARD}")
-    assert "visitors will not read it" in lines(send(room, state="on-track", text=COPY).view)
+    assert "it will not be shown to the public" in lines(send(room, state="on-track", text=COPY).view)
     room.begins(room.first)
 
     room.office.confirms("clerk", "hide update 1 It is private.")
 
-    assert "you can only take down the whole report" in lines(expect(tell_of_copies(room).get("lead")))
+    assert "the report can only be withdrawn, not edited" in lines(expect(tell_of_copies(room).get("lead")))
 
 
 def test_nobody_hears_of_a_hidden_update_that_was_not_copied(room: Room) -> None:
@@ -286,4 +286,4 @@ def test_the_form_counts_the_updates_next_to_a_closed_menu(room: Room) -> None:
     (left_out,) = (field for field in form.inputs if field.name == "left-out")
     assert isinstance(left_out, Several)
     assert left_out.menu == "Choose updates"
-    assert left_out.hint.startswith("2 updates since")
+    assert left_out.hint.startswith("2 updates posted since")

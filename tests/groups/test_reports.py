@@ -88,10 +88,10 @@ def test_a_report_needs_only_a_state_and_copies_no_update(room: Room) -> None:
     room.says("eve", "update We can host a course.")
     request = expect(show_request(room, "update"))
     assert request.title.startswith("Training’s report is due on")
-    assert words(request.body)[0].endswith(": 2 updates. Just say how the group is doing.")
+    assert words(request.body)[0].endswith(": 2 updates. You only need to say how the group is doing.")
     assert "training" not in list_presenting(room)
 
-    assert "Say how the group is doing" in send(room)
+    assert "Select how the group is doing" in send(room)
     for _ in range(2):
         send(room, state="needs-help", request="Two more hosts", links="https://files.example.org/a")
 
@@ -99,8 +99,8 @@ def test_a_report_needs_only_a_state_and_copies_no_update(room: Room) -> None:
     assert report.text == ""
     notice = room.shown(f"update:{report.id}")
     assert notice.title == "Training’s report: needs help"
-    assert words(notice.body) == ["2 updates", "Asks the meeting for: Two more hosts"]
-    assert [button.label for button in notice.buttons] == ["Read all", "Reply"]
+    assert words(notice.body) == ["2 updates", "Request to the meeting: Two more hosts"]
+    assert [button.label for button in notice.buttons] == ["Read more", "Reply"]
     assert show_request(room, "update") is None
     assert "training" in list_presenting(room)
     assert "Report 4" in room.says("bob", "find hosts")
@@ -117,7 +117,7 @@ def test_the_facts_are_added_and_stay_as_they_were_when_the_meeting_began(room: 
     report = room.says("bob", "report training")
 
     assert "Published: The first 72 hours" in report
-    assert "1 organisation joined, 2 in all" in report
+    assert "1 organisation joined (2 in total)" in report
     assert "Later" not in report
 
 
@@ -126,7 +126,7 @@ def test_a_group_whose_organisations_are_all_new_says_only_how_many_take_part(ro
     add_eve(room, {"partnerships": Role.REPRESENTATIVE})
     room.says("clerk", "report partnerships on track: All is well.")
 
-    assert "1 organisation takes part" in room.says("bob", "report partnerships")
+    assert "1 participating organisation" in room.says("bob", "report partnerships")
 
 
 @pytest.mark.parametrize(("attended", "figure"), [(0, []), (1, ["1 call"]), (2, ["2 calls"])])
@@ -149,7 +149,7 @@ def test_a_report_counts_only_calls_at_which_somebody_was(
 def test_a_kept_draft_is_no_report_and_the_co_lead_goes_on_with_it(room: Room) -> None:
     add_eve(room, {"training": Role.COLEAD})
 
-    assert "Draft kept" in send(room, text="Half of it.", keep="yes")
+    assert "Draft saved" in send(room, text="Half of it.", keep="yes")
 
     assert list_sent(room) == []
     assert "Half of it" not in room.says("bob", "updates") + room.says("bob", "find Half")
@@ -157,15 +157,15 @@ def test_a_kept_draft_is_no_report_and_the_co_lead_goes_on_with_it(room: Room) -
 
 
 def test_the_request_for_the_report_mentions_a_kept_draft(room: Room) -> None:
-    assert "Your draft is not sent yet." not in words(expect(show_request(room, "update")).body)
+    assert "Your draft has not been sent yet." not in words(expect(show_request(room, "update")).body)
 
     send(room, text="Half of it.", keep="yes")
 
-    assert "Your draft is not sent yet." in words(expect(show_request(room, "update")).body)
+    assert "Your draft has not been sent yet." in words(expect(show_request(room, "update")).body)
 
 
 def test_a_sent_report_takes_the_place_of_its_draft(room: Room) -> None:
-    assert "Draft kept" in send(room, text="Half of it.", keep="yes")
+    assert "Draft saved" in send(room, text="Half of it.", keep="yes")
 
     room.reports("lead", "All of it.")
 
@@ -178,8 +178,8 @@ def test_a_report_changes_until_the_meeting_begins_and_keeps_its_versions(room: 
     form = open_form(room, typed="edit 1")
     room.begins(room.first)
 
-    assert "The meeting has begun" in send(room, form=form, state="on-track", text="Third.")
-    assert "The meeting has begun" in room.says("lead", "edit 1 Third.")
+    assert "The meeting has started" in send(room, form=form, state="on-track", text="Third.")
+    assert "The meeting has started" in room.says("lead", "edit 1 Third.")
     assert [(report.text, report.state) for report in list_sent(room)] == [("Second.", ReportState.STALLED)]
     assert "First." in room.says("bob", "history 1")
 
@@ -233,7 +233,7 @@ def test_a_lead_who_posts_an_update_after_being_asked_is_offered_it_as_the_repor
 
     assert read_draft(form) == "We met twice."
     assert list_sent(room) == []
-    assert "Use as the report" not in room.says("ana", "update We met too.")
+    assert "Use as report" not in room.says("ana", "update We met too.")
 
 
 def test_an_answer_to_the_request_is_shown_first_and_then_begins_the_report(room: Room) -> None:
@@ -242,7 +242,7 @@ def test_an_answer_to_the_request_is_shown_first_and_then_begins_the_report(room
     fields = {**dict(answer.args), answer.field: "We met twice."}
     preview = as_card(room.office.asks("lead", answer.command, Args.from_form(fields)).view)
 
-    form = as_form(room.office.presses("lead", preview, "Finish the report"))
+    form = as_form(room.office.presses("lead", preview, "Finish report"))
 
     assert "We met twice." in words(preview.body)
     assert read_draft(form) == "We met twice."
@@ -282,7 +282,7 @@ def test_a_lead_of_two_groups_chooses_the_group_that_has_nothing_to_report(room:
 def test_a_lead_of_two_groups_must_name_the_group_of_a_typed_report(room: Room) -> None:
     room.office.joins("lead", Role.LEAD, group="procurement")
 
-    assert "I find no group" in room.says("lead", "report on track: We met.")
+    assert "No group called" in room.says("lead", "report on track: We met.")
     assert list_sent(room) == []
 
 
@@ -324,7 +324,7 @@ def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: 
     send(room, "clerk", state="stalled")
 
     assert list_sent(room)[0].kind is UpdateKind.ENTERED
-    assert "The secretariat entered this report for the group." in words(room.shown("update:1").body)
+    assert "The secretariat entered this report on behalf of the group." in words(room.shown("update:1").body)
     assert list_readers(room, "report-trouble") == ["eve"]
 
 
@@ -343,7 +343,7 @@ def test_no_news_says_where_it_shows_and_does_not_replace_the_latest_news(room: 
     room.says("lead", "update training We met.")
     room.office.now += DAY
 
-    assert "“Nothing to report” with your name" in room.says("ana", "no-news training")
+    assert "“Nothing to report” next to your name" in room.says("ana", "no-news training")
 
     assert "Nothing to report." in room.says("bob", "updates training")
     for card in (room.says("bob", "show training everything"), room.says("bob", "join training")):
@@ -363,7 +363,7 @@ def test_those_who_have_not_written_for_four_weeks_are_proposed_person_by_person
 
     assert "from: bob (Blue Ridge Relief), eve (Blue River)" in words(question.body)[0]
     assert list_readers(room, "news-asked") == []
-    room.office.presses("lead", question, "Ask for news")
+    room.office.presses("lead", question, "Request updates")
     assert list_readers(room, "news-asked") == ["bob", "eve"]
 
 
@@ -371,7 +371,7 @@ def test_a_lead_chooses_people_and_adds_a_sentence(room: Room) -> None:
     add_eve(room, {"training": Role.REPRESENTATIVE})
     room.says("ana", "update We met.")
     room.office.now += DAY
-    form = as_form(room.office.presses("lead", expect(show_request(room, "update")), "Ask for news"))
+    form = as_form(room.office.presses("lead", expect(show_request(room, "update")), "Request updates"))
     people = next(field for field in form.inputs if isinstance(field, Several))
     (eve, _), (ana, _) = people.options
     assert people.values == (eve,)
@@ -383,7 +383,7 @@ def test_a_lead_chooses_people_and_adds_a_sentence(room: Room) -> None:
     assert list_readers(room, "news-asked") == ["ana"]
     room.office.now += DAY
     (request,) = (card for kind, _, card in room.office.do(deliver) if kind == "news-asked")
-    assert request.title == "Any news from Blue Ridge Relief for Training?"
+    assert request.title == "Any updates from Blue Ridge Relief for Training?"
     assert words(request.body)[0] == "How was Goma?"
 
 
@@ -401,7 +401,7 @@ def test_only_their_own_answer_ends_the_request_to_a_person(room: Room) -> None:
 def test_each_person_is_asked_at_most_once_a_week(room: Room) -> None:
     room.office.confirms("lead", "ask for news training")
     room.office.now += 6 * DAY
-    assert "was asked for news this week" in room.says("lead", "ask for news training")
+    assert "has already been asked for updates this week" in room.says("lead", "ask for news training")
 
     add_eve(room, {"training": Role.REPRESENTATIVE})
     room.office.confirms("lead", "ask for news training")
@@ -417,7 +417,7 @@ def test_a_lead_gets_the_form_if_everybody_has_written(room: Room) -> None:
 
     form = open_form(room, typed="ask for news training")
 
-    assert words(form.intro) == ["Everybody has written in the last four weeks."]
+    assert words(form.intro) == ["Everyone has posted an update in the last four weeks."]
 
 
 def test_ten_weeks_before_a_meeting_members_are_asked_once_for_all_their_groups(room: Room) -> None:
@@ -468,7 +468,7 @@ def test_the_start_page_has_the_news_of_ones_groups_and_settings_last(room: Room
     assert {"Write an update", "Secretariat"} & {button.label for button in start.buttons} == {
         "Write an update"
     }
-    assert "Open Secretariat" in [
+    assert "Open secretariat to-do list" in [
         button.label for button in room.office.chats("clerk", "home everything").buttons
     ]
 
@@ -494,7 +494,7 @@ def test_nobody_is_asked_for_a_group_when_all_are_closed(room: Room) -> None:
 
     room.office.do(close_all)
 
-    assert "No group has a report to write" in room.office.says("ana", "report")
+    assert "No group needs to write a report" in room.office.says("ana", "report")
 
 
 def test_a_guess_of_no_news_asks_also_if_there_is_nothing_to_note(room: Room) -> None:
@@ -502,4 +502,4 @@ def test_a_guess_of_no_news_asks_also_if_there_is_nothing_to_note(room: Room) ->
 
     asked = room.office.chats("ana", "no, actually I abstain")
 
-    assert asked.title == "Answer that you have no news?"
+    assert asked.title == "Reply that you have nothing to report?"

@@ -41,15 +41,15 @@ def club(tmp_path: Path) -> Iterator[Club]:
 
 def test_a_lead_is_replaced_and_both_get_a_message(led: Timely) -> None:
     answer = led.chats("clerk", "role training member as lead")
-    question = led.presses("clerk", answer, "End lead’s role")
+    question = led.presses("clerk", answer, "Remove lead’s role")
     assert Role.LEAD in read_roles(led, "lead")
 
-    led.presses("clerk", question, "End the role")
+    led.presses("clerk", question, "Remove role")
 
     assert read_roles(led, "lead") == {Role.REPRESENTATIVE}
     assert read_roles(led, "member") == {Role.LEAD, Role.REPRESENTATIVE}
     assert led.told("lead") == "[show training]"
-    assert "You are lead of Training" in led.told("member")
+    assert "You have the lead role in Training" in led.told("member")
 
 
 @pytest.mark.parametrize(
@@ -75,13 +75,15 @@ def test_a_sentence_proposes_to_end_one_role(led: Timely, line: str) -> None:
 
 def test_a_name_that_is_a_word_is_found_before_its_role(led: Timely) -> None:
     question = led.asks("clerk", *split_command("remove lead as lead of training"), is_addressed=False)
-    assert question.view.title == "End lead’s role as lead of Training?"
+    assert question.view.title == "Remove lead’s role as lead in Training?"
 
 
 def test_a_role_that_somebody_lacks_is_not_ended(led: Timely) -> None:
-    assert "clerk is not lead of Training" in led.reads("clerk", "end role training clerk as lead")
-    assert "clerk is not in Training" in led.reads("clerk", "role training clerk as none")
-    assert "already lead" in led.reads("clerk", "role training lead as lead")
+    assert "clerk does not have the lead role in Training" in led.reads(
+        "clerk", "end role training clerk as lead"
+    )
+    assert "clerk is not a member of Training" in led.reads("clerk", "role training clerk as none")
+    assert "already has the lead" in led.reads("clerk", "role training lead as lead")
     assert read_roles(led, "clerk") == set()
 
 
@@ -104,8 +106,8 @@ def test_an_organisation_is_told_when_its_last_representative_is_removed(timely:
 
     answer = timely.reads("clerk", "role training ben as none", is_sure=True)
 
-    assert "is left out of its new votes" in answer
-    assert "It leaves the group" in timely.told("ana")
+    assert "cannot take part in the group’s future votes" in answer
+    assert "The organisation will be removed from the group" in timely.told("ana")
     assert timely.told("ben") == "[show training]"
 
 
@@ -118,23 +120,23 @@ def test_the_alternate_takes_the_place_of_a_delegate_who_observes(led: Timely) -
 
     answer = led.reads("lead", "role training ana as observer")
 
-    assert "ana has no vote in Training" in answer
-    assert "here: ben." in answer
-    assert "observers and guests do not vote" in led.reads("ana", "vote 1 no")
+    assert "ana cannot vote in Training" in answer
+    assert "In this group, ben can vote on behalf of Blue Ridge Relief." in answer
+    assert "observers and guests cannot vote" in led.reads("ana", "vote 1 no")
     assert "You voted" in led.reads("ben", "vote 1 no")
     assert led.do(lambda tx: [(b.rank, b.choice) for b in tx.ballots.of_unit(1, "o1")]) == [
         (Rank.DELEGATE, "no")
     ]
-    assert "Nobody votes for" in led.reads("lead", "role training ben as guest")
+    assert "Nobody can vote on behalf of" in led.reads("lead", "role training ben as guest")
 
 
 @pytest.mark.parametrize("role", ["observer", "guest"])
 def test_an_open_vote_keeps_its_roll_and_ballots_but_takes_no_new_one(club: Club, role: str) -> None:
     club.says("kim", "vote 1 yes")
 
-    assert "Votes already given count" in club.does("jo", f"role woodwork kim as {role}")
+    assert "Votes already cast still count" in club.does("jo", f"role woodwork kim as {role}")
 
-    assert "do not vote" in club.says("kim", "vote 1 no")
+    assert "cannot vote" in club.says("kim", "vote 1 no")
     club.open_motion("jo", "woodwork “Buy a saw?”")
     turnouts = club.do(lambda tx: [tx.ballots.turnout(number) for number in (1, 2)])
     assert [(one.eligible, one.cast) for one in turnouts] == [(3, 1), (2, 0)]
@@ -162,19 +164,19 @@ def test_the_record_verifies_after_a_voter_has_become_an_observer(club: Club) ->
 )
 def test_an_observer_does_not_get_an_open_vote_back_by_leaving(club: Club, name: str, line: str) -> None:
     club.does("jo", "role woodwork kim as observer")
-    assert "Observers and guests do not vote" in club.says("kim", "why 1")
+    assert "Observers and guests cannot vote" in club.says("kim", "why 1")
 
     club.does(name, line)
 
-    assert "do not vote" in club.says("kim", "vote 1 yes")
+    assert "cannot vote" in club.says("kim", "vote 1 yes")
 
 
 def test_an_observer_who_joins_is_a_member_again(club: Club) -> None:
     club.says("kim", "join woodwork as observer")
-    assert "do not vote" in club.says("kim", "vote 1 yes")
+    assert "cannot vote" in club.says("kim", "vote 1 yes")
     club.says("kim", "join woodwork")
     assert "You voted" in club.says("kim", "vote 1 yes")
-    assert "cannot be an observer" in club.says("jo", "join woodwork as observer")
+    assert "cannot join it as an observer" in club.says("jo", "join woodwork as observer")
 
 
 def test_groups_that_never_had_a_lead_are_one_task_and_not_proposed_for_dormancy(timely: Timely) -> None:

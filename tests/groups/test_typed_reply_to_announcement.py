@@ -43,9 +43,9 @@ def list_replies(club: ChatClub) -> list[str]:
 def test_the_first_button_replies(club: ChatClub, words: str) -> None:
     proposal = write(club, words)
 
-    assert proposal.buttons[0].label == "Post the reply"
+    assert proposal.buttons[0].label == "Post reply"
     assert "About Sam’s announcement" in read_view(proposal)
-    assert "All members can read it, with your name." in read_view(proposal)
+    assert "All members will see your reply and your name." in read_view(proposal)
     assert list_replies(club) == []
     club.chats("Kim", proposal.buttons[0])
     club.jump_to("09-01 09:20")

@@ -51,7 +51,7 @@ def test_after_four_weeks_the_delegate_and_the_lead_hear_that_the_organisation_i
 
     messages = receive(timely, "unrepresented")
     assert messages.keys() == {"ana", "dan"}
-    assert messages["ana"].title.startswith("Harbour Aid is out of Training")
+    assert messages["ana"].title.startswith("Harbour Aid has been removed from Training")
 
 
 def test_an_organisation_stays_if_somebody_represents_it_again_in_time(timely: Timely) -> None:
@@ -59,7 +59,7 @@ def test_an_organisation_stays_if_somebody_represents_it_again_in_time(timely: T
     warning = receive(timely, "unrepresented")["dan"]
     timely.later(weeks=3)
 
-    timely.presses("dan", warning, "Represent it")
+    timely.presses("dan", warning, "Represent this organisation")
 
     timely.later(weeks=1)
     assert not receive(timely, "unrepresented")

@@ -38,9 +38,12 @@ def test_a_question_says_who_reads_it(room: Room) -> None:
 
     card = preview(room, "ana", question)
 
-    assert card.title == "Ask Training?"
-    assert words(card.body) == [question, "1 person reads it. You get their replies."]
-    assert list_labels(card) == ["Post it"]
+    assert card.title == "Post this question to Training?"
+    assert words(card.body) == [
+        question,
+        "1 person will see your question, and you will receive their replies.",
+    ]
+    assert list_labels(card) == ["Post"]
 
 
 def test_a_text_for_two_groups_is_offered_to_one_after_the_other(room: Room) -> None:
@@ -62,20 +65,23 @@ def test_a_text_for_two_groups_is_offered_to_one_after_the_other(room: Room) -> 
 def test_a_text_for_two_other_groups_is_not_proposed_for_the_writers_own(room: Room) -> None:
     card = room.office.chats("ana", "update for procurement and preparedness we signed an agreement")
 
-    assert card.title == "Join Procurement and post this?"
+    assert card.title == "Join Procurement and post this message?"
 
 
 def test_a_small_word_names_no_group(room: Room) -> None:
     room.office.joins("ana", Role.REPRESENTATIVE, group="procurement")
 
-    assert preview(room, "ana", "for once, the kits are here").title == "Post this update to which group?"
+    assert (
+        preview(room, "ana", "for once, the kits are here").title
+        == "Which group do you want to post this update to?"
+    )
 
 
 def test_one_press_joins_and_posts(room: Room) -> None:
     room.office.chats("lead", "follow training", channel="C1")
 
     card = room.office.chats("bob", f"update {NEWS}", channel="C1")
-    assert [card.title, *words(card.body)] == ["Join Training and post this?", NEWS]
+    assert [card.title, *words(card.body)] == ["Join Training and post this message?", NEWS]
     assert list_labels(card)[:2] == ["Join and post", "Edit"]
     assert list_posted(room) == []
 
@@ -87,7 +93,7 @@ def test_one_press_joins_and_posts(room: Room) -> None:
 def test_somebody_in_no_group_chooses_one_and_keeps_the_text(room: Room) -> None:
     room.office.member("eva")
     card = room.office.chats("eva", f"update {NEWS}")
-    assert [card.title, *words(card.body)] == ["Join a group and post this?", NEWS]
+    assert [card.title, *words(card.body)] == ["Join a group and post this update?", NEWS]
 
     room.office.chats("eva", card.buttons[list_labels(card).index("Training")])
 
@@ -102,14 +108,16 @@ def test_the_form_and_the_menu_of_a_message_lead_into_a_group(room: Room) -> Non
     assert "Join and post" in room.office.fills("eva", "update", {"group": "training", "text": NEWS})
 
     from_menu = replace(room.office.last, id="menu", origin="chat:1", author=room.office.last.identity)
-    assert "Join a group and post this?" in room.office.gets(offer_as_update(from_menu, Written(NEWS, ())))
+    assert "Join a group and post this update?" in room.office.gets(
+        offer_as_update(from_menu, Written(NEWS, ()))
+    )
 
 
 def test_an_old_button_joins_no_group_that_its_writer_has_left(room: Room) -> None:
     card = preview(room, "ana", NEWS)
     room.office.does("ana", "leave training")
 
-    assert room.office.chats("ana", card.buttons[0]).title == "Join Training and post this?"
+    assert room.office.chats("ana", card.buttons[0]).title == "Join Training and post this message?"
     assert list_posted(room) == []
 
 
@@ -117,7 +125,10 @@ def test_an_old_button_joins_no_group_that_its_writer_has_left(room: Room) -> No
 def test_a_text_waits_until_its_writer_is_confirmed(joinable: Timely, line: str) -> None:
     text = line.removeprefix("update training: ")
     waiting = joinable.chats("Nadia", line)
-    assert [waiting.title, words(waiting.body)[0]] == ["You can post this once you are confirmed", text]
+    assert [waiting.title, words(waiting.body)[0]] == [
+        "You can post this update once your membership has been confirmed",
+        text,
+    ]
     assert list_labels(waiting) == ["My organisation"]
     joinable.fills("nadia", "organisation", {"organisation": HOME})
 
@@ -125,7 +136,7 @@ def test_a_text_waits_until_its_writer_is_confirmed(joinable: Timely, line: str)
 
     joinable.later(days=1)
     told = joinable.told("Nadia")
-    assert f"{text} This is not posted yet." in told
+    assert f"{text} This update has not been posted yet." in told
     assert "[join-and-post 1 training]" in told
     assert "Posted to Training" in joinable.reads("nadia", "join-and-post 1 training")
 
@@ -157,7 +168,7 @@ def test_a_sentence_after_a_list_of_updates_can_be_a_reply(room: Room) -> None:
 def test_a_text_that_is_too_long_is_shown_back(room: Room, command: str) -> None:
     card = as_card(room.office.chats_form("ana", f"{command} First {'word ' * 700}last"))
 
-    assert card.title.startswith("Too long")
+    assert card.title.startswith("The text is too long")
     assert "word last" in " ".join(words(card.body))
     assert list_posted(room) == []
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 import subprocess
 import urllib.request
 from datetime import timedelta
@@ -89,7 +90,7 @@ def remind_of_meeting(town: Town, delegates: list[Person]) -> None:
 
     for delegate in delegates:
         told(delegate, "Are you coming to the global meeting?")
-        assert "has answered: online" in delegate.presses("Online")
+        assert re.search(r"Response from .+: online", delegate.presses("Online"))
 
 
 def download_files(town: Town) -> None:

@@ -27,7 +27,7 @@ FILE = (
     .write(NOW.date())
     .replace("groups:\n", "groups:\n  woodwork: {name: Woodwork}\n")
 )
-QUESTION = "Does this settle your objection?"
+QUESTION = "Does this resolve your objection?"
 
 
 class ReviewingClub(ChatClub):
@@ -75,7 +75,7 @@ class ReviewingClub(ChatClub):
 
     def answer_objections(self, *names: str) -> datetime:
         """Sends corrections that answer the objections of these people, and returns when that was."""
-        assert "The corrections are sent" in self.tick(self.open_question(), *names)
+        assert "The corrections have been sent" in self.tick(self.open_question(), *names)
         sent_at = self.now
         self.settle()
         return sent_at

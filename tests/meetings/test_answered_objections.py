@@ -50,7 +50,7 @@ def test_a_suggestion_comes_before_an_objection_and_is_a_comment(club: Reviewing
         assert "Comment" not in labels
 
     form = as_form(club.presses("Kim", ready.card, "Suggest a correction"))
-    assert "does not hold up the minutes" in read_view(form)
+    assert "does not delay the minutes" in read_view(form)
     club.submits("Kim", form, text="My name has one m.")
     club.settle()
 
@@ -62,14 +62,14 @@ def test_silence_settles_a_ticked_objection_after_one_reminder(club: ReviewingCl
     form = club.open_question()
     assert "I was there too" in read_view(form)
     assert club.call.answers == ()
-    assert "I will ask Lee whether this settles" in read_view(club.submits("Sam", form).view)
+    assert "Lee will be asked whether the corrections resolve" in read_view(club.submits("Sam", form).view)
     club.settle()
 
     (asked,) = club.list_sent("Lee", QUESTION)
     assert "“I was there too”" in asked.text
     assert "Sam has corrected the minutes." in asked.text
-    assert "your objection counts as settled" in asked.text
-    assert list_labels(asked.card) == ["Read the minutes", "It is settled", "I still object"]
+    assert "your objection will be considered resolved" in asked.text
+    assert list_labels(asked.card) == ["Read the minutes", "Mark as resolved", "I still object"]
     assert {one.user for one in club.find_sent("minutes have 1 correction")} == {"Jo", "Kim"}
     assert QUESTION in read_view(club.chats("Lee", "home"))
 
@@ -80,16 +80,16 @@ def test_silence_settles_a_ticked_objection_after_one_reminder(club: ReviewingCl
 
     club.wait(minutes=2)
     assert not club.call.objections
-    assert "There was no answer" in club.read_now(asked).text
-    (lapsed,) = club.list_sent("Lee", "An objection counts as settled")
+    assert "No response was received" in club.read_now(asked).text
+    (lapsed,) = club.list_sent("Lee", "An objection is considered resolved")
     assert "Object" in list_labels(lapsed.card)
 
     club.wait(days=11)
     assert club.result is Result.AGREED
-    assert "Lee did not answer after the corrections" in read_view(club.chats("Kim", "result 1"))
+    assert "Lee did not respond to the corrections" in read_view(club.chats("Kim", "result 1"))
     (ready,) = club.list_sent("Kim", "minutes are ready")
-    assert "1 objection counts as settled" in club.read_now(ready).text
-    assert "no answer, so the objection counts as settled: Lee" in club.says("Sam", "result 1")
+    assert "1 objection is considered resolved" in club.read_now(ready).text
+    assert "objection from Lee considered resolved (no response)" in club.says("Sam", "result 1")
     assert not club.find_sent(STANDS)
 
 
@@ -101,8 +101,8 @@ def test_the_call_waits_past_its_own_end(club: ReviewingClub) -> None:
 
     club.wait_until(first_end + DAY)
     assert club.result is None
-    assert "can answer until" in read_view(club.chats("Kim", "vote 1"))
-    assert "Somebody objects" not in club.says("Sam", "desk")
+    assert "objected has until" in read_view(club.chats("Kim", "vote 1"))
+    assert "Someone has objected" not in club.says("Sam", "desk")
     club.wait_until(asked.at + 5 * DAY + MINUTE)
     assert (club.result, club.call.objections) == (None, ())
     club.wait(days=11)
@@ -132,7 +132,7 @@ def test_the_secretary_hears_a_day_before_the_minutes_fail(club: ReviewingClub) 
     assert warning.user == "Sam"
     assert abs(club.call.ends_at - warning.at - DAY) < MINUTE
     assert "I was there too" in warning.text
-    assert "Put it to a vote" in list_labels(warning.card)
+    assert "Put proposal to a vote" in list_labels(warning.card)
     assert club.result is Result.NOT_AGREED
 
 
@@ -141,7 +141,7 @@ def test_a_button_from_before_the_objection_ticks_nothing(club: ReviewingClub) -
 
     answer = club.asks("Sam", "note", Args.from_form({"meeting": "1", "step": "draft", "sure": "yes"}))
 
-    assert "The corrections are sent" in read_view(answer.view)
+    assert "The corrections have been sent" in read_view(answer.view)
     assert club.call.answers == ()
 
 
@@ -150,7 +150,7 @@ def test_an_old_form_does_not_tick_a_newer_objection(club: ReviewingClub) -> Non
     club.does("Lee", "retract 1")
     club.does("Lee", "object 1 And the date is wrong")
 
-    assert "I will ask" not in club.tick(form, "Lee")
+    assert "will be asked" not in club.tick(form, "Lee")
     assert club.call.answers == ()
 
 
@@ -167,26 +167,26 @@ def test_the_objector_says_that_it_is_settled(club: ReviewingClub) -> None:
     club.answer_objections("Lee")
     (asked,) = club.list_sent("Lee", QUESTION)
 
-    assert club.presses("Lee", asked.card, "It is settled").title == "Objection withdrawn"
+    assert club.presses("Lee", asked.card, "Mark as resolved").title == "Objection withdrawn"
     club.wait(days=11)
 
     assert club.list_sent("Lee", QUESTION) == [asked]
     assert club.result is Result.AGREED
-    assert "counts as settled" not in read_view(club.chats("Kim", "result 1"))
+    assert "considered resolved" not in read_view(club.chats("Kim", "result 1"))
 
 
 def test_a_kept_objection_cannot_be_ticked_again(club: ReviewingClub) -> None:
     club.answer_objections("Lee")
     (asked,) = club.list_sent("Lee", QUESTION)
 
-    assert club.presses("Lee", asked.card, "I still object").title == "You still object"
-    assert "still counts" in read_view(club.presses("Lee", asked.card, "I still object"))
+    assert club.presses("Lee", asked.card, "I still object").title == "Objection maintained"
+    assert "still stands" in read_view(club.presses("Lee", asked.card, "I still object"))
     club.settle()
     assert len(club.list_sent("Sam", STANDS)) == 1
     assert "I still object" not in list_labels(club.read_now(asked).card)
 
     club.correct()
-    assert "The corrections are sent" in club.says("Sam", "note 1 draft")
+    assert "The corrections have been sent" in club.says("Sam", "note 1 draft")
     club.wait(days=8)
     assert club.list_sent("Lee", QUESTION) == [asked]
     assert len(club.list_sent("Sam", STANDS)) == 2
@@ -205,7 +205,7 @@ def test_an_objection_that_is_kept_at_the_last_minute_leaves_time_for_a_vote(clu
 
 
 def test_only_the_objector_can_keep_it_and_only_when_asked(club: ReviewingClub) -> None:
-    assert "still counts" in read_view(club.chats("Lee", "keep-objection 1"))
+    assert "still stands" in read_view(club.chats("Lee", "keep-objection 1"))
     club.answer_objections("Lee")
 
     club.does("Kim", "keep-objection 1")
@@ -273,8 +273,11 @@ def test_the_objection_of_somebody_who_was_never_asked_stands(club: ReviewingClu
 
     club.wait_until(sent_at + 7 * DAY - MINUTE)
     assert club.result is None
-    assert not club.find_sent("If you do not answer")
-    assert f"has reached {objector} yet" in club.list_sent("Sam", STANDS)[-1].text
+    assert not club.find_sent("If you do not respond")
+    assert (
+        f"{objector} has not yet received a chat message or email about the corrections, so their "
+        "objection remains open"
+    ) in club.list_sent("Sam", STANDS)[-1].text
     club.wait(minutes=2)
     assert club.result is Result.NOT_AGREED
 
@@ -286,8 +289,8 @@ def test_an_email_counts_as_a_delivery(club: ReviewingClub) -> None:
     club.answer_objections("Jo")
 
     (asked,) = club.list_sent("Jo", QUESTION)
-    assert "If you do not answer" in asked.text
-    assert {"It is settled", "I still object"} <= {*list_labels(asked.card)}
+    assert "If you do not respond" in asked.text
+    assert {"Mark as resolved", "I still object"} <= {*list_labels(asked.card)}
     club.wait(days=5, minutes=1)
     assert [one.reason for one in club.call.lapsed] == ["I was late"]
 
@@ -314,7 +317,7 @@ def test_after_an_outage_the_objector_has_time_to_object_again(club: ReviewingCl
 
     assert club.result is None
     assert club.call.ends_at - club.now > 2 * DAY
-    assert club.list_sent("Lee", "An objection counts as settled")
+    assert club.list_sent("Lee", "An objection is considered resolved")
 
 
 def test_a_call_that_goes_on_after_a_restore_still_waits_and_ends(club: ReviewingClub) -> None:
@@ -351,5 +354,5 @@ def test_an_objection_belongs_to_its_organisation(held: HeldMeeting) -> None:
     assert set(asked) == {"Dede", "Eno"}
     assert "Dede Aid objects: “We were online.”" in read_view(asked["Dede"])
     office.does("Alba", f"keep-objection {call}")
-    assert "You still object" in office.does("Dede", f"keep-objection {call}")
+    assert "Objection maintained" in office.does("Dede", f"keep-objection {call}")
     assert QUESTION not in office.says("Eno", "home")

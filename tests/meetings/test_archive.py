@@ -10,7 +10,7 @@ from tests.rigs.room import Room
 def test_the_five_best_come_with_what_they_are_and_a_link_to_all(archive: Room) -> None:
     lines = archive.says("ana", "find custom").splitlines()
 
-    assert lines[0] == "7 found for “custom”"
+    assert lines[0] == "7 results for “custom”"
     assert lines[1::2][:5] == [
         "Les règles des Customs restent.",
         "Do we keep the customs guide?",
@@ -18,7 +18,7 @@ def test_the_five_best_come_with_what_they_are_and_a_link_to_all(archive: Room) 
         "Customs took 3 days.",
         "Customs took 2 days.",
     ]
-    assert lines[2].startswith("Decision 1.1, Rome, 2026-10-01 10:00 UTC. Decided in the room")
+    assert lines[2].startswith("Decision 1.1, Rome, 2026-10-01 10:00 UTC. Decided at the meeting")
     assert lines[4].startswith("Vote 1, Training, 2026-10-01 10:00 UTC. Closes")
     assert lines[6].endswith("Shared, not endorsed.")
     assert "endorsed" not in lines[8]
@@ -39,7 +39,7 @@ def test_the_five_best_come_with_what_they_are_and_a_link_to_all(archive: Room) 
 def test_it_is_asked_in_either_language_with_and_without_accents(archive: Room, typed: str) -> None:
     lines = archive.says("ana", typed).splitlines()
 
-    assert lines[0].startswith("1 found for")
+    assert lines[0].startswith("1 result for")
     assert lines[1] == "Les règles des Customs restent."
 
 
@@ -47,11 +47,11 @@ def test_it_is_asked_in_either_language_with_and_without_accents(archive: Room, 
 def test_finding_nothing_says_what_to_try(archive: Room, typed: str) -> None:
     answer = archive.says("ana", typed)
 
-    assert answer.startswith("Nothing found for “")
+    assert answer.startswith("No results for “")
     assert "Try fewer words" in answer
 
 
 def test_without_words_there_is_a_form_and_strangers_find_nothing(archive: Room) -> None:
-    assert "The beginning of a word is enough." in archive.says("ana", "find")
+    assert "You can type just the first few letters of a word." in archive.says("ana", "find")
     archive.office.do(lambda tx: tx.people.set(tx.people.find_by_name("bob")[0].id, organisation_id=None))
     assert "Customs" not in archive.says("bob", "find customs")

@@ -32,14 +32,14 @@ def test_a_meeting_shows_who_comes_in_the_room_and_who_online(
 ) -> None:
     shown = reads(office, "clerk", "meeting 1 everything").splitlines()
 
-    assert f"Expected in the room (1): delegate ({HOME})" in shown
+    assert f"Expected in person (1): delegate ({HOME})" in shown
     assert "Expected online (1): Ridge Relief" in shown
 
 
 def test_before_the_session_it_registers_and_asks_who_votes(
     office: Office, organisations: Mapping[str, int]
 ) -> None:
-    assert "You vote for Blue Ridge Relief." in reads(office, "delegate", "attend 1 online")
+    assert "You vote on behalf of Blue Ridge Relief." in reads(office, "delegate", "attend 1 online")
 
     assert answered(office)[organisations[HOME]] is Attendance.ONLINE
     assert there(office) == {}
@@ -60,11 +60,13 @@ def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation(
     reads(office, "colleague", "attend 1 in")
     assert answered(office)[organisations[HOME]] is Attendance.IN
 
-    assert "stays signed up" in reads(office, "colleague", "attend 1 no")
+    assert "is still signed up" in reads(office, "colleague", "attend 1 no")
 
-    assert "Your organisation said: online" in reads(office, "delegate", "meeting 1")
+    assert "Your organisation’s response: online" in reads(office, "delegate", "meeting 1")
     assert attendees(office) == {"delegate": Attendance.ONLINE}
-    assert "Only its delegate, its alternate or" in reads(office, "colleague", f"signoff 1 {HOME}")
+    assert "Only an organisation’s delegate, its alternate or" in reads(
+        office, "colleague", f"signoff 1 {HOME}"
+    )
 
 
 def test_an_organisation_whose_last_person_declines_stays_signed_up_with_nobody_expected(
@@ -74,9 +76,9 @@ def test_an_organisation_whose_last_person_declines_stays_signed_up_with_nobody_
 
     for typed in ("attend 1 no", "meeting 1"):
         answer = reads(office, "delegate", typed)
-        assert f"{HOME} is signed up, but none of its people is expected." in answer
+        assert f"{HOME} is signed up, but no one is expected to attend on its behalf." in answer
         assert ": online" not in answer
-    assert "With nobody expected" in answer
+    assert "With no attendees expected" in answer
     meeting = now_is(office)
     delegate = office.do(lambda tx: tx.people.find_by_name("delegate")[0])
     assert office.do(lambda tx: [*describe_tasks(tx, meeting, delegate, WORDS("en"))]) == []
@@ -88,8 +90,8 @@ def test_a_delegate_takes_back_the_sign_up_only_after_reading_what_it_costs(
 ) -> None:
     office.member("colleague")
     reads(office, "colleague", "attend 1 in")
-    assert "Take back sign-up" in reads(office, "delegate", "attend 1 no")
-    assert "then has no vote" in reads(office, "delegate", f"signoff 1 {HOME}")
+    assert "Cancel sign-up" in reads(office, "delegate", "attend 1 no")
+    assert "will not be able to vote" in reads(office, "delegate", f"signoff 1 {HOME}")
     assert answered(office)[organisations[HOME]] is Attendance.IN
 
     office.confirms("delegate", f"signoff 1 {HOME}")
@@ -109,7 +111,7 @@ def test_an_organisation_has_not_answered_while_somebody_who_votes_for_it_may_co
 
     reads(office, "colleague", "attend 2 no")
     assert office.do(lambda tx: tx.sign_ups.registrations(2)) == []
-    assert f"{HOME} has answered: not coming" in reads(office, "delegate", "attend 2 no")
+    assert f"Response from {HOME}: not coming" in reads(office, "delegate", "attend 2 no")
     assert answered(office) == before
 
 
@@ -129,15 +131,17 @@ def test_the_form_shows_who_votes_now_and_a_delegate_names_another(
 ) -> None:
     office.member("colleague")
     form = reads(office, "delegate", "attend 1")
-    assert "Who votes for you?" in form
-    assert "delegate (votes for you now)" in form
+    assert "Who will vote for your organisation?" in form
+    assert "delegate (currently votes for your organisation)" in form
 
     assert "in the room" in reads(office, "colleague", "attend 1 in delegate delegate")  # as it is
     assert "Only the delegate of Blue Ridge Relief" in reads(
         office, "colleague", "attend 1 online delegate colleague"
     )
     assert answered(office)[organisations[HOME]] is Attendance.IN
-    assert "Who votes for you: colleague" in reads(office, "delegate", "attend 1 in delegate colleague")
+    assert "Voting on behalf of your organisation: colleague" in reads(
+        office, "delegate", "attend 1 in delegate colleague"
+    )
 
 
 def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
@@ -145,14 +149,14 @@ def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
 ) -> None:
     colleague = office.member("colleague")
     office.now = now_is(office).starts_at
-    assert "check in" in reads(office, "delegate", "meeting 1")
+    assert "Check in now" in reads(office, "delegate", "meeting 1")
 
     assert "You are checked in" in reads(office, "delegate", "attend 1 in")
     reads(office, "colleague", "attend 1 online")
     assert there(office) == {organisations[HOME]: Presence.IN}
     assert len(office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1)))) == 2
 
-    office.presses("delegate", office.chats("delegate", "attend 1 no"), "I was never here")
+    office.presses("delegate", office.chats("delegate", "attend 1 no"), "I did not attend")
     assert there(office) == {organisations[HOME]: Presence.ONLINE}
     assert office.do(lambda tx: list_people_present(tx.attendance.of_meeting(1))) == {colleague.id}
     assert answered(office)[organisations[HOME]] is Attendance.IN  # the organisation stays on the roll
@@ -164,7 +168,7 @@ def test_who_checks_in_registers_an_organisation_that_was_not(
     office.confirms("delegate", f"signoff 1 {HOME}")
     office.now = now_is(office).starts_at
 
-    assert "is signed up now" in reads(office, "delegate", "attend 1 online")
+    assert "is now signed up" in reads(office, "delegate", "attend 1 online")
 
     assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 
@@ -182,13 +186,13 @@ def test_of_two_sessions_at_once_one_is_asked_for(office: Office, organisations:
 
 
 def test_the_roll_is_called_for_several_at_once(office: Office, organisations: Mapping[str, int]) -> None:
-    assert "has not begun" in reads(office, "clerk", "attendance 1 Ridge Relief in")
+    assert "has not started yet" in reads(office, "clerk", "attendance 1 Ridge Relief in")
     office.now = now_is(office).starts_at
     assert "Ridge Relief" in reads(office, "clerk", "attendance 1")
 
     marked = reads(office, "clerk", "attendance 1 Harbour, Aid and Co, Ridge Relief in the room")
-    assert "I have also signed up Harbour, Aid and Co." in marked
-    assert "open votes" not in marked
+    assert "The following have also been signed up for the meeting: Harbour, Aid and Co." in marked
+    assert "already opened" not in marked
     assert answered(office)[organisations["Harbour, Aid and Co"]] is Attendance.IN
     assert answered(office)[organisations["Ridge Relief"]] is Attendance.ONLINE
     assert there(office) == {
@@ -196,7 +200,7 @@ def test_the_roll_is_called_for_several_at_once(office: Office, organisations: M
     }  # fmt: skip
 
     left = office.types("clerk", f"attendance 1 “#{organisations['Ridge Relief']}” as absent")
-    office.presses("clerk", left, "Was never here")
+    office.presses("clerk", left, "Remove from attendance")
     assert there(office)[organisations["Ridge Relief"]] is Presence.ABSENT
     assert "Organisations present" in reads(office, "delegate", "meeting 1")
 
@@ -205,7 +209,7 @@ def test_a_name_that_nobody_has_marks_nobody(office: Office, organisations: Mapp
     office.now = now_is(office).starts_at
 
     assert "Did you mean" in reads(office, "clerk", "attendance 1 Ridge Relief, Harbor Aid and Co in")
-    assert "does not say how" in reads(office, "clerk", "attendance 1 Ridge Relief here")
+    assert "is not an attendance status" in reads(office, "clerk", "attendance 1 Ridge Relief here")
 
     assert there(office) == {}
 
@@ -244,7 +248,9 @@ def test_a_person_who_had_declined_is_expected_once_they_are_marked(tmp_path: Pa
         club.says("clerk", f"attendance {spring.id} ana online")
 
         assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.ONLINE}
-        club.presses("clerk", club.types("clerk", f"attendance {spring.id} ana absent"), "Was never here")
+        club.presses(
+            "clerk", club.types("clerk", f"attendance {spring.id} ana absent"), "Remove from attendance"
+        )
         assert club.do(lambda tx: tx.sign_ups.answers(spring.id)) == {ana.id: Attendance.NO}
 
 
@@ -286,7 +292,7 @@ def test_a_voter_is_present_in_chat_as_in_the_minutes_also_after_a_later_roll_ca
         bot.says("ana", "vote 1 yes")
         bot.later(minutes=5)
 
-        assert "absent" in bot.does("clerk", f"attendance 1 {HOME} absent")
+        assert "Marked as having left" in bot.does("clerk", f"attendance 1 {HOME} absent")
 
         assert "Organisations present: 1" in reads(bot, "clerk", "meeting 1 everything")
 
@@ -300,10 +306,10 @@ def test_a_corrected_mark_takes_back_only_the_sign_up_that_it_made(
 
     left = office.types("clerk", f"attendance 1 Harbour, Aid and Co, Ridge Relief, {HOME} absent")
 
-    answer = read_view(office.presses("clerk", left, "Were never here"))
+    answer = read_view(office.presses("clerk", left, "Remove these attendance records"))
 
     assert answered(office) == before | {organisations["Harbour, Aid and Co"]: Attendance.NO}
-    assert "I have also taken back the sign-up of Harbour, Aid and Co." in answer
+    assert "The sign-up for Harbour, Aid and Co has also been cancelled." in answer
 
 
 def test_a_sign_up_by_a_mark_stays_once_somebody_has_checked_in(office: Office, meeting: Meeting) -> None:
@@ -312,6 +318,6 @@ def test_a_sign_up_by_a_mark_stays_once_somebody_has_checked_in(office: Office, 
     reads(office, "clerk", "attendance 1 Alba Aid in")
     reads(office, "Alba", "attend 1 in")
 
-    office.presses("clerk", office.types("clerk", "attendance 1 Alba Aid absent"), "Was never here")
+    office.presses("clerk", office.types("clerk", "attendance 1 Alba Aid absent"), "Remove from attendance")
 
     assert answered(office)[home] is Attendance.IN

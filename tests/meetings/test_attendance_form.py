@@ -85,7 +85,7 @@ def test_the_form_begins_with_those_who_have_signed_up(club: Makers) -> None:
     boxes = list_boxes(form)
     assert list(boxes)[:2] == ["Dev", "Eli"]
     assert [name for name in boxes if boxes[name]] == ["Dev", "Eli", "Jane Doe"]
-    assert "Ana · has sent an apology" in repr(form)
+    assert "Ana · sent apologies" in repr(form)
     assert list_places(club) == {}
 
     save(club, form, "Dev", "Sam")
@@ -104,7 +104,7 @@ def test_one_form_marks_a_latecomer_and_a_leaver_and_can_be_sent_twice(club: Mak
 
     assert count_here(club) == 3
     assert set(list_places(club)) == {"Sam", "Ben", "Cleo", "Ana"}
-    club.presses("Sam", answer, "Was never here")
+    club.presses("Sam", answer, "Remove from attendance")
     assert set(list_places(club)) == {"Sam", "Ben", "Ana"}
 
 
@@ -169,7 +169,7 @@ def test_an_untouched_correction_keeps_an_early_leaver_and_the_version(club: Mak
     end_meeting(club)
     minutes = club.do(lambda tx: tx.minutes.get(1))
 
-    assert save(club, open_form(club, "correct-attendance 1")).view.title == "Nothing changed"
+    assert save(club, open_form(club, "correct-attendance 1")).view.title == "No changes were made"
 
     assert club.do(lambda tx: tx.minutes.get(1)) == minutes
     assert "Cleo" in list_places(club)
@@ -182,7 +182,7 @@ def test_a_button_moves_people_between_the_room_and_online(club: Makers, line: s
     if "correct" in line:
         end_meeting(club)
 
-    save(club, press(club, open_form(club, line), "Room or online"), "Ben", how="online")
+    save(club, press(club, open_form(club, line), "Switch between in person and online"), "Ben", how="online")
 
     assert list_places(club) == {"Sam": Presence.IN, "Ben": Presence.ONLINE}
 
@@ -206,7 +206,7 @@ def test_a_coalition_ticks_people_and_counts_organisations(hall: HeldMeeting) ->
     assert count_here(office) == 3
     assert {"Nora", "Alba"} <= set(list_places(office))
 
-    office.presses("clerk", as_card(left.view), "Were never here")
+    office.presses("clerk", as_card(left.view), "Remove these attendance records")
     assert set(list_places(office)) == {"Beni", "Cora", "Dede"}
 
 
@@ -218,7 +218,7 @@ def test_a_coalition_corrects_people_and_organisations_afterwards(hall: HeldMeet
     hall.passes(days=12)
     hall.says("clerk", "note 1 draft")
     form = open_form(office, "correct-attendance 1", "clerk")
-    assert "Present because they have voted: Beni." in read_view(form)
+    assert "Counted as present because they voted: Beni." in read_view(form)
 
     save(office, form, "Nora, Dede Aid", "Dede, Dede Aid", "Zeta Aid", "Alba, Alba Aid", name="clerk")
 

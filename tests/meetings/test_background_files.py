@@ -65,7 +65,7 @@ def test_the_message_of_a_vote_has_three_links_and_no_picture(room: Room) -> Non
 
     lines = words(message.body)
     assert [line for line in lines if "📎" in line] == ["📎 plan.pdf · 84 KB", "📎 logo.png · 84 KB"]
-    assert "Read all" in lines
+    assert "Read more" in lines
     assert list_pictures(message) == []
 
 

@@ -49,7 +49,7 @@ def test_groups_that_need_help_come_first_and_those_without_a_report_last(room: 
     topics = {topic.title: topic for topic in read_briefing(room).reports}
 
     assert [topic.label for topic in topics.values()][:3] == ["Needs help", "On track", "No report"]
-    assert "1 update by its members" in str(topics["Procurement"].byline)
+    assert "1 update from group members" in str(topics["Procurement"].byline)
     assert "2 reports. Needs help: Training." in room.says("ana", "briefing")
 
 
@@ -83,7 +83,7 @@ def test_a_draft_is_in_the_briefing_only_once_it_is_handed_in(room: Room) -> Non
     room.says("lead", "motion plenary “Adopt the plan?”")
     room.says("lead", "background vote 1 It costs nothing.")
     assert read_briefing(room).votes == []
-    assert "I cannot find vote 1" in room.says("ana", "background vote 1 It costs a lot.")
+    assert "Vote 1 was not found" in room.says("ana", "background vote 1 It costs a lot.")
 
     room.says("lead", "hand in 1")
 
@@ -107,7 +107,7 @@ def test_the_background_of_a_vote_is_fixed_when_it_opens_and_goes_with_it_if_it_
     room.office.fills("chair", "background", form)
     room.says("chair", "open 1")
 
-    assert "can no longer change" in room.office.fills("chair", "background", form | {"papers": ""})
+    assert "can no longer be edited" in room.office.fills("chair", "background", form | {"papers": ""})
     assert "It is free.\nPlan (files.example.org)" in room.says("ana", "vote 1")
 
     room.office.fills("chair", "void", {"vote": "1", "reason": "Too early.", "sure": "yes"})
@@ -126,8 +126,8 @@ def test_a_paper_becomes_an_item_that_its_proposer_describes_until_the_agenda_cl
     titles = [item.title for item in room.office.do(lambda tx: list_agenda_items(tx, room.first))]
     place = titles.index("Customs delays") + 1
 
-    assert "Too late" in room.says("ana", f"background item {place} Ten days.")
-    assert "Too late" in room.says("ana", f"paper {LINK}2 Fuel prices")
+    assert "It is too late" in room.says("ana", f"background item {place} Ten days.")
+    assert "It is too late" in room.says("ana", f"paper {LINK}2 Fuel prices")
     (topic,) = read_briefing(room).items
     assert topic.background == Background("It takes nine days.", (Paper(LINK, "Customs delays"),))
 
@@ -178,7 +178,7 @@ def test_a_form_changes_the_time_of_an_item_and_proposes_no_new_one(room: Room) 
 
     answer = room.office.fills("clerk", "item", {"title": "1", "minutes": "20", "change": "yes"})
 
-    assert "The agenda is changed" in answer
+    assert "Agenda updated" in answer
     items = room.office.do(lambda tx: list_agenda_items(tx, room.first))
     assert [(item.title, item.minutes) for item in items] == [("Fleet", 20)]
 

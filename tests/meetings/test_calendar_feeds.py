@@ -22,7 +22,7 @@ def owner(office: Office, token: str) -> int | None:
 
 def test_a_new_address_ends_the_old_one_and_off_ends_all(office: Office) -> None:
     ann = office.member("ann")
-    assert "has no address yet" in reads(office, "ann", "calendar")
+    assert "You have not created a link to your personal calendar yet" in reads(office, "ann", "calendar")
 
     first = given_to(office, "ann")
     second = given_to(office, "ann")
@@ -30,25 +30,25 @@ def test_a_new_address_ends_the_old_one_and_off_ends_all(office: Office) -> None
     assert (owner(office, first), owner(office, second)) == (None, ann.id)
     shown = office.says("ann", "calendar")
     assert second not in shown
-    assert "since" in shown
-    assert "is off" in office.confirms("ann", "calendar stop")
+    assert "was created on" in shown
+    assert "is turned off" in office.confirms("ann", "calendar stop")
     assert owner(office, second) is None
-    assert "I do not understand" in reads(office, "ann", "calendar maybe")
+    assert "“maybe” is not a valid option" in reads(office, "ann", "calendar maybe")
 
 
 def test_a_new_address_asks_unless_its_button_has_a_warning_above_it(office: Office) -> None:
     ann = office.member("ann")
     first = given_to(office, "ann")
 
-    assert "Replace your calendar’s address?" in reads(office, "ann", "calendar new")
+    assert "Replace your calendar link?" in reads(office, "ann", "calendar new")
     assert owner(office, first) == ann.id
 
-    office.presses("ann", office.chats("ann", "calendar"), "New private address")
+    office.presses("ann", office.chats("ann", "calendar"), "New private link")
     assert owner(office, first) is None
 
 
 def test_who_is_not_confirmed_gets_none(office: Office) -> None:
-    assert "I do not know yet who you work for" in reads(office, "newcomer", "calendar new")
+    assert "You have not chosen your organisation yet" in reads(office, "newcomer", "calendar new")
 
 
 def events(office: Office, name: str, *, sees: bool = True) -> list[Event]:
@@ -73,7 +73,7 @@ def test_it_shows_sessions_the_closes_of_own_votes_and_own_actions(office: Offic
     assert (session.title, session.place) == ("Spring meeting: Session 1", "https://meet.test/1")
     assert vote.title == "Vote 1 closes: Shall we?"
     assert vote.ends_at is None
-    assert (action.title, action.starts_at) == ("Action due: Write it up", office.now + DAY)
+    assert (action.title, action.starts_at) == ("Action item due: Write it up", office.now + DAY)
     assert [e.uid for e in events(office, "clerk")] == [session.uid]
     (public,) = events(office, "delegate", sees=False)
     assert (public.uid, public.place, public.about) == (session.uid, "", "")
@@ -100,7 +100,7 @@ def test_an_action_stays_with_the_organisation_that_somebody_has_left(office: Of
     office.do(
         lambda tx: tx.actions.add("Write it up", ann.id, ann.organisation_id, tx.now + DAY, ann.id, None)
     )
-    assert [event.title for event in events(office, "ann")] == ["Action due: Write it up"]
+    assert [event.title for event in events(office, "ann")] == ["Action item due: Write it up"]
 
     office.do(lambda tx: tx.people.set(ann.id, organisation_id=None))
 
@@ -110,5 +110,7 @@ def test_an_action_stays_with_the_organisation_that_somebody_has_left(office: Of
 def test_a_question_gives_no_address(office: Office) -> None:
     office.member("ann")
 
-    assert "has no address yet" in repr(office.chats("ann", "Calendar new?"))
-    assert "has no address yet" in reads(office, "ann", "calendar")
+    assert "You have not created a link to your personal calendar yet" in repr(
+        office.chats("ann", "Calendar new?")
+    )
+    assert "You have not created a link to your personal calendar yet" in reads(office, "ann", "calendar")

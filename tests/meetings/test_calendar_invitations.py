@@ -149,15 +149,15 @@ def test_every_invitation_has_the_title_of_its_event_as_its_subject(post: MailOf
 
     titles = ["Autumn: Session 1", "Autumn: Session 2", "Training call: Budget"]
     assert sorted(letter.mail["Subject"] for letter in invitations) == sorted(titles * 2)
-    assert any(letter.text.startswith("The meeting has a new site") for letter in invitations)
+    assert any(letter.text.startswith("A venue has been added to the meeting") for letter in invitations)
 
 
 @pytest.mark.parametrize(("name", "line"), [("lea", PLAN), ("mia", "attend 1 in")])
 def test_an_invitation_says_how_to_stay_away(post: MailOffice, name: str, line: str) -> None:
     post.does(name, line)
     letter = post.waits("mia")[0]
-    assert "“Decline” reaches nobody." in letter.text
-    assert ("for the whole meeting" in letter.text) == (line != PLAN)
+    assert "Choosing “Decline” in your calendar does not notify anyone." in letter.text
+    assert ("response applies to the whole meeting" in letter.text) == (line != PLAN)
 
     (press,) = re.findall(r"I can’t come:\n\S+press=(\S+)", letter.text)
     command, *args = json.loads(unquote(press))
@@ -182,9 +182,9 @@ def test_somebody_whom_a_call_does_not_expect_is_not_offered_to_stay_away(post: 
 def test_one_press_in_a_chat_starts_invitations_and_another_stops_them(post: MailOffice) -> None:
     post.does("lea", PLAN)
     assert post.waits("sam") == []
-    assert "I am mailing the invitation" in press_add(post, "sam")
+    assert "The invitation is being sent to sam@example.org" in press_add(post, "sam")
     assert summarise(post.waits("sam", minutes=1)) == [("REQUEST", 0)]
-    assert "already mailed" in press_add(post, "sam")
+    assert "The invitation has already been sent to sam@example.org" in press_add(post, "sam")
     post.does("lea", "call training 2026-10-20 15:00")
     assert summarise(post.waits("sam")) == [("REQUEST", 0)]
 
@@ -226,7 +226,7 @@ def test_without_an_address_the_press_gives_the_file(post: MailOffice) -> None:
 
 @pytest.mark.parametrize("event", ["calls/9", "nonsense", "meetings/99999999999999999999999"])
 def test_a_press_for_nothing_is_refused(post: MailOffice, event: str) -> None:
-    assert "over or cancelled" in post.says("sam", f"add-to-calendar {event}")
+    assert "ended or been cancelled" in post.says("sam", f"add-to-calendar {event}")
 
 
 def test_an_invitation_waits_for_the_morning(post: MailOffice) -> None:

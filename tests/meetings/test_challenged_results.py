@@ -12,7 +12,7 @@ from tests.meetings.noting import HeldMeeting
 from tests.rigs.office import WORDS
 from tests.rigs.room import words
 
-CHALLENGED = "The result is challenged."
+CHALLENGED = "The result has been challenged."
 
 
 def read_everywhere(held: HeldMeeting) -> list[str]:

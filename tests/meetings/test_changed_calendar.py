@@ -161,7 +161,19 @@ def test_meetings_that_an_earlier_version_doubled_are_cancelled(club: Office) ->
     assert restart(club, TUESDAYS) == ["3: 10-06 18:00", "4: 11-03 18:00"]
 
 
-@pytest.mark.parametrize(("text", "news"), [(TUESDAYS, "now it begins"), (WITHOUT_CALENDAR, "is cancelled")])
+@pytest.mark.parametrize(
+    ("text", "news"),
+    [
+        (
+            TUESDAYS,
+            (
+                "Members’ meeting October 2026 has been rescheduled from 2026-10-08 18:00 UTC to "
+                "2026-10-06 18:00 UTC"
+            ),
+        ),
+        (WITHOUT_CALENDAR, "has been cancelled"),
+    ],
+)
 def test_people_who_signed_up_hear_of_it_once(club: Office, text: str, news: str) -> None:
     platform = Recorder(lambda: club.now)
     club.connect({(Platform.WEB, "web"): platform}, lambda: club.now.timestamp())  # noqa: PLW0108 - the time changes

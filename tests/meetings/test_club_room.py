@@ -78,10 +78,10 @@ def prepare_vote(club: Makers, rules: str = "plenary-motion") -> None:
 @pytest.mark.parametrize(
     ("present", "title", "screen"),
     [
-        ("", "Nobody is marked as there", "4 more are needed to decide."),
-        ("Sam", "Only 1 of 6 members is marked as there", "3 more are needed to decide."),
-        ("Sam, Ana, Ben", "Only 3 of 6 members are marked as there", "1 more is needed to decide."),
-        (QUORUM, "Ask 4 voters?", "Enough to decide."),
+        ("", "No one is marked as present", "4 more are needed for a quorum."),
+        ("Sam", "Only 1 of 6 members is marked as present", "3 more are needed for a quorum."),
+        ("Sam, Ana, Ben", "Only 3 of 6 members are marked as present", "1 more is needed for a quorum."),
+        (QUORUM, "Send the question to 4 voters?", "Quorum reached."),
     ],
 )
 def test_the_preview_agrees_with_the_screen(club: Makers, present: str, title: str, screen: str) -> None:
@@ -92,8 +92,8 @@ def test_the_preview_agrees_with_the_screen(club: Makers, present: str, title: s
 
     labels = [button.label for button in preview.buttons]
     assert preview.title == title
-    assert "Mark who is there" in labels
-    assert ("Open the vote" in labels) == (present == QUORUM)
+    assert "Take attendance" in labels
+    assert ("Open voting" in labels) == (present == QUORUM)
     assert club.do(lambda tx: describe_gathering(tx, meeting, WORDS("en")))["enough"] == screen
     assert count_votes(club) == 0
 
@@ -105,13 +105,13 @@ def test_the_question_survives_the_roll_call_and_opens_once(club: Makers) -> Non
     fields = {"question": "Which wood?", "options": "Oak\nAsh", "secret": "secret", "closes": "in 2 min"}
     preview = send(club, ask(club, ""), **fields)
 
-    preview = send(club, press(club, preview, "Mark who is there"), called="Ana")
-    assert preview.view.title == "Only 2 of 6 members are marked as there"
-    form = press(club, press(club, preview, "Mark who is there"), "Tick all signed up")
+    preview = send(club, press(club, preview, "Take attendance"), called="Ana")
+    assert preview.view.title == "Only 2 of 6 members are marked as present"
+    form = press(club, press(club, preview, "Take attendance"), "Tick everyone who signed up")
     preview = send(club, form)
     club.later(minutes=3)
     for _ in range(2):
-        assert press(club, preview, "Open the vote").view.title == "The vote is open"
+        assert press(club, preview, "Open voting").view.title == "The vote is open"
 
     vote = read(club)
     assert (len(vote.rule.units), len(vote.rule.options), vote.rule.secrecy) == (5, 2, Secrecy.SEALED)
@@ -125,18 +125,20 @@ def test_options_that_fit_no_button_are_asked_for_again(club: Makers) -> None:
     options = "\n".join(f"{number} {'oak ' * 15}wood" for number in range(20))
     preview = send(club, ask(club, ""), question="Which wood?", options=options)
 
-    preview = send(club, press(club, preview, "Mark who is there"), called=QUORUM)
+    preview = send(club, press(club, preview, "Take attendance"), called=QUORUM)
 
     assert isinstance(press(club, preview, "Ask the room").view, Form)
 
 
-@pytest.mark.parametrize(("change", "title"), [("Cleo absent", "Only 3 of 6"), ("Dev in", "Ask 5 voters?")])
+@pytest.mark.parametrize(
+    ("change", "title"), [("Cleo absent", "Only 3 of 6"), ("Dev in", "Send the question to 5 voters?")]
+)
 def test_an_old_preview_opens_nothing_if_the_room_has_changed(club: Makers, change: str, title: str) -> None:
     begin(club, QUORUM)
     preview = ask(club)
     club.does("Sam", f"attendance 1 {change}")
 
-    assert title in press(club, preview, "Open the vote").view.title
+    assert title in press(club, preview, "Open voting").view.title
     assert count_votes(club) == 0
 
 
@@ -145,7 +147,7 @@ def test_without_a_quorum_all_members_can_be_asked(club: Makers) -> None:
     preview = send(club, ask(club, ""), question="Which wood?", options="Oak\nAsh", secret="secret")
 
     draft = press(club, preview, "Ask all members")
-    press(club, draft, "Open the vote")
+    press(club, draft, "Open voting")
 
     rule = read(club).rule
     assert (rule.roll, rule.secrecy, rule.room_minutes) == (Roll.EVERYBODY, Secrecy.SEALED, 0)
@@ -174,15 +176,15 @@ def test_a_prepared_show_of_hands_needs_the_quorum_too(club: Makers) -> None:
 
 def test_the_room_learns_whom_it_has_elected(club: Makers) -> None:
     election = club.call("Treasurer", "Ana", "Ben", when=1)
-    assert "after 15 minutes on: Election: Treasurer" in club.reads("Eli", "briefing")
-    assert "15 minutes on" not in club.reads("Eli", "agenda")
+    assert "after 15 minutes: Election: Treasurer" in club.reads("Eli", "briefing")
+    assert "15 minutes:" not in club.reads("Eli", "agenda")
     begin(club, QUORUM)
     club.does("Sam", "item 2 now")
     club.vote(election, Sam="Ana", Ana="Ana", Ben="Ben", Cleo="Ana")
     club.later(minutes=15)
 
-    question = club.presses("Sam", club.chats("Sam", "agenda"), "End vote 1 in 1 min")
-    club.presses("Sam", question, "End in one minute")
+    question = club.presses("Sam", club.chats("Sam", "agenda"), "Close vote 1 in 1 min")
+    club.presses("Sam", question, "Close in one minute")
     club.later(minutes=1)
 
     assert "Ana" in club.holders().values()
@@ -192,21 +194,21 @@ def test_the_room_learns_whom_it_has_elected(club: Makers) -> None:
 def test_a_vote_ends_after_its_minutes_and_a_notice(club: Makers, own: str, minutes: int) -> None:
     club.load(f"{FILE}more_profiles: {{plenary-motion: {{{own}}}}}\n")
     prepare_vote(club)
-    assert f"after {minutes} minutes on:" in club.reads("Eli", "briefing")
+    assert f"after {minutes} minutes:" in club.reads("Eli", "briefing")
     begin(club, QUORUM)
     club.does("Sam", "item 2 now")
-    assert "The meeting can end this vote" in read_ballot(club)
+    assert "This vote can be closed during the meeting once it has been open for" in read_ballot(club)
     for name in PEOPLE[:3]:
         club.does(name, "vote 1 yes")
     club.later(minutes=minutes - 1)
-    assert "cannot end yet" in club.reads("Sam", CLOSE)
+    assert "cannot be closed yet" in club.reads("Sam", CLOSE)
     club.later(minutes=1)
 
-    assert "too few have voted" in club.reads("Sam", CLOSE)
+    assert "There are not yet enough votes" in club.reads("Sam", CLOSE)
     club.does("Sam", CLOSE)
 
-    assert "last minute" in read_ballot(club)
-    assert "cannot end any sooner" in club.reads("Sam", CLOSE)
+    assert "Voting closes in less than a minute" in read_ballot(club)
+    assert "cannot be closed any earlier" in club.reads("Sam", CLOSE)
     club.does("Eli", "vote 1 no")
     club.later(minutes=1)
     assert read(club).result is Result.PASSED
@@ -214,7 +216,7 @@ def test_a_vote_ends_after_its_minutes_and_a_notice(club: Makers, own: str, minu
 
 @pytest.mark.parametrize(
     ("step", "answer"),
-    [("attendance 1 Cleo absent", "3 of the 4 needed"), ("end the meeting", "cannot close early")],
+    [("attendance 1 Cleo absent", "3 of the 4 needed"), ("end the meeting", "cannot be closed early")],
 )
 def test_only_a_running_meeting_with_its_quorum_ends_a_vote(club: Makers, step: str, answer: str) -> None:
     prepare_vote(club)
@@ -244,12 +246,12 @@ def test_an_endorsement_and_a_vote_by_mail_keep_their_time(club: Makers) -> None
 def test_other_rules_keep_their_time(club: Makers, own: str) -> None:
     club.load(f"{FILE}more_profiles: {{own: {{name: Own, body: plenary, {own}}}}}\n")
     prepare_vote(club, "own")
-    assert "can end" not in club.reads("Eli", "agenda")
+    assert "can be closed" not in club.reads("Eli", "agenda")
     begin(club, QUORUM)
     club.does("Sam", "item 2 now")
     club.later(minutes=16)
 
-    assert "cannot close early" in club.reads("Sam", CLOSE)
+    assert "cannot be closed early" in club.reads("Sam", CLOSE)
 
 
 def test_a_vote_that_was_open_before_its_item_keeps_its_time(club: Makers) -> None:
@@ -259,15 +261,20 @@ def test_a_vote_that_was_open_before_its_item_keeps_its_time(club: Makers) -> No
     club.does("Sam", "item 2 now")
     club.later(minutes=16)
 
-    assert "cannot close early" in club.reads("Sam", CLOSE)
-    assert "can end" not in read_ballot(club)
+    assert "cannot be closed early" in club.reads("Sam", CLOSE)
+    assert "can be closed" not in read_ballot(club)
 
 
 @pytest.mark.parametrize(
     ("rules", "present", "item", "warning"),
     [
-        ("show-of-hands", QUORUM, 1, "Members who arrive after it opens cannot vote."),
-        ("own", QUORUM, 1, "Those who sign up for the meeting after it opens cannot vote."),
+        ("show-of-hands", QUORUM, 1, "Members who arrive after the vote opens will not be able to vote."),
+        (
+            "own",
+            QUORUM,
+            1,
+            "People who sign up for the meeting after the vote opens will not be able to vote.",
+        ),
         ("show-of-hands", QUORUM, 2, ""),
         ("show-of-hands", ", ".join(PEOPLE), 1, ""),
         ("plenary-motion", QUORUM, 1, ""),
@@ -304,5 +311,5 @@ def test_the_preview_names_those_in_the_room_who_get_no_ballot(club: Makers) -> 
 
     preview = ask(club)
 
-    assert "4 get a message now. I cannot reach Maud." in read_view(preview.view)
-    assert press(club, preview, "Open the vote").view.title == "The vote is open"
+    assert "4 people will be notified now. Maud cannot be reached." in read_view(preview.view)
+    assert press(club, preview, "Open voting").view.title == "The vote is open"

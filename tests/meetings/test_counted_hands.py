@@ -51,14 +51,17 @@ def read_minutes(club: Makers) -> str:
 
 
 def test_the_form_says_who_is_present_and_what_the_quorum_is(club: Makers) -> None:
-    assert "Attendance was not taken. The quorum is 4 hands." in read_view(open_form(club, "Sam"))
+    assert "Attendance was not taken. A show of hands needs at least 4 votes to reach quorum." in read_view(
+        open_form(club, "Sam")
+    )
     mark(club)
 
     for line in ("decide 1", "item-decision 1"):
         form = open_form(club, "Sam", line)
         assert "5 members are present. The quorum is 4." in read_view(form)
         assert [field.label for field in form.inputs][-5:] == [
-            "What was proposed?", "Hands for", "Hands against", "Abstentions", "Needs two thirds",
+            "Proposal", "Votes for (show of hands)", "Votes against (show of hands)",
+            "Abstentions", "Two-thirds majority required",
         ]  # fmt: skip
 
 
@@ -79,7 +82,7 @@ def test_hands_are_counted_like_a_vote_of_the_room(club: Makers, hands: str, box
     answer = read_reply(record(club, "Sam", hands, two_thirds=box))
 
     assert f"{outcome}: {TOUR}" in answer
-    assert ("It needed two thirds." in answer) is bool(box)
+    assert ("A two-thirds majority was required." in answer) is bool(box)
     assert read_minutes(club).count("It needed two thirds.") == (2 if box else 0)
     assert "without a vote" not in answer
 
@@ -102,8 +105,8 @@ def test_a_rejected_proposal_reads_rejected_everywhere(club: Makers) -> None:
     minutes = read_minutes(club)
     assert f"{TOUR} | Rejected by counted hands: 1 for, 3 against, 1 abstained." in minutes
     assert (
-        f"{REJECTED}\nVote by counted hands: 1 for, 3 against, 1 abstained. "
-        "5 members were present. The quorum was 4.\n"
+        f"{REJECTED}\nVote by counted hands: 1 for, 3 against, 1 abstained. 5 members were present. "
+        "The quorum was 4.\n"
     ) in minutes
     assert "Agreed" not in minutes
 
@@ -111,15 +114,15 @@ def test_a_rejected_proposal_reads_rejected_everywhere(club: Makers) -> None:
 @pytest.mark.parametrize(
     ("hands", "box", "reason"),
     [
-        ("3//", "", "need all three numbers"),
-        ("3/1/", "", "need all three numbers"),
-        ("//", "yes", "need all three numbers"),
-        ("0/0/0", "", "All three numbers are 0."),
+        ("3//", "", "needs all three numbers"),
+        ("3/1/", "", "needs all three numbers"),
+        ("//", "yes", "needs all three numbers"),
+        ("0/0/0", "", "The three vote counts cannot all be 0."),
         *(
-            (f"{word}/1/0", "", "is not a number of hands")
+            (f"{word}/1/0", "", "is not a valid number of votes")
             for word in ("-1", "2.5", "all", "3 1", "²", "9" * 40)
         ),
-        ("3/2/1", "", "more hands (6) than voters present (5)"),
+        ("3/2/1", "", "more votes (6) than there are voters present (5)"),
     ],
 )
 def test_wrong_numbers_are_refused_and_the_text_is_kept(
@@ -146,8 +149,10 @@ def test_typed_numbers_stay_text(club: Makers, text: str) -> None:
 
 
 def test_without_attendance_the_hands_count_against_all_members(club: Makers) -> None:
-    assert "more hands (7) than members who can vote (6)" in read_reply(record(club, "Sam", "7/0/0"))
-    assert "Record this with too few hands?" in read_reply(record(club, "Sam", "2/0/0"))
+    assert "more votes (7) than there are members who can vote (6)" in read_reply(
+        record(club, "Sam", "7/0/0")
+    )
+    assert "Record this result even though too few people voted?" in read_reply(record(club, "Sam", "2/0/0"))
 
     answer = read_reply(record(club, "Sam", "3/1/0"))
 
@@ -175,7 +180,7 @@ def test_without_rules_for_the_room_the_usual_motion_or_a_simple_majority_applie
 def test_too_few_hands_of_those_present_decide_nothing(club: Makers) -> None:
     mark(club)
     question = record(club, "Sam", "2/0/0")
-    assert "At least 3 hands were needed in all." in read_reply(question)
+    assert "At least 3 votes were needed in total." in read_reply(question)
     assert list_recorded(club) == []
 
     assert f"Not decided: {TOUR}" in read_reply(club.agrees("Sam", question))
@@ -204,8 +209,8 @@ def test_a_decision_keeps_its_count_when_people_leave(club: Makers) -> None:
     record(club, "Sam", "3/2/0")
     mark(club, "Cleo, Dev", "absent")
 
-    assert "than voters present (3)" in read_reply(record(club, "Sam", "3/2/0"))
-    assert "Record this without a quorum?" in read_reply(record(club, "Sam", None))
+    assert "than there are voters present (3)" in read_reply(record(club, "Sam", "3/2/0"))
+    assert "Record this decision without a quorum?" in read_reply(record(club, "Sam", None))
     assert REJECTED in read_reply(correct(club, "Sam", "1.1", "2/3/0"))
     assert [entry.headcount for entry in list_recorded(club)] == [Headcount(5, 4)]
 
@@ -237,14 +242,14 @@ def test_a_decision_without_a_count_gets_no_remark(club: Makers) -> None:
 def test_hands_are_corrected_added_and_removed_like_the_text(club: Makers) -> None:
     club.does("Sam", f"decide 1 “{TOUR}”")
     mark(club)
-    assert "than voters present (5)" in read_reply(correct(club, "Sam", "1.1", "6/0/0"))
+    assert "than there are voters present (5)" in read_reply(correct(club, "Sam", "1.1", "6/0/0"))
     assert correct(club, "Sam", "1.1", "1/0/0").is_question
     assert "5 members were present." in read_reply(correct(club, "Sam", "1.1", "3/2/0", two_thirds="yes"))
 
     assert "Rejected: We go to Ghent" in club.reads("Sam", "decide 1.1 We go to Ghent")
     answer = read_reply(correct(club, "Sam", "1.1", None, two_thirds=""))
     assert "Passed: We go to Ghent" in answer
-    assert "it said before: We go to Ghent · Vote by counted hands: 3 for, 2 against" in answer
+    assert "Previous text: We go to Ghent · Vote by show of hands: 3 for, 2 against" in answer
     club.does("Sam", "withdraw-decision 1.1")
     assert f"Passed: {TOUR}" in club.reads("Sam", f"decide 1.1 {TOUR}")
 
@@ -265,10 +270,10 @@ def test_it_offers_to_cancel_the_motion_in_which_nobody_has_voted(tmp_path: Path
 
         answer = submit(club, "Sam", open_form(club, "Sam", f"item-decision {number}"), "1/4/0", text=TOUR)
 
-        assert "Nobody has voted in vote 1: Go on tour?" in read_reply(answer)
+        assert "No one has taken part in vote 1: Go on tour?" in read_reply(answer)
         assert club.do(lambda tx: read_vote(tx, 1)).state is (VoteState.OPEN if is_open else VoteState.DRAFT)
         question = club.presses("Sam", as_card(answer.view), "Cancel vote 1")
-        club.presses("Sam", question, "Cancel the vote")
+        club.presses("Sam", question, "Cancel vote")
         assert club.do(lambda tx: read_vote(tx, 1)).state is VoteState.VOID
         assert REJECTED in read_minutes(club)
 

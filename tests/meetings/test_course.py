@@ -85,7 +85,7 @@ def test_after_going_back_the_item_that_was_left_comes_again(
 def test_only_those_who_lead_a_meeting_under_way_take_it_on(room: Room) -> None:
     room.says("lead", "item “Fleet” of training")
 
-    assert "Rome is not under way" in room.says("chair", "item 1 now")
+    assert "Rome is not in progress" in room.says("chair", "item 1 now")
     room.begins(room.first)
     assert "can do that" in room.says("lead", "item 1 now")
     room.office.now = room.first.ends_at + timedelta(minutes=50)  # the meeting takes longer than planned
@@ -129,7 +129,7 @@ def test_an_older_next_skips_nothing_after_the_room_has_gone_back(at_fleet: Room
 def test_the_answer_to_a_note_leads_on(at_fleet: Room) -> None:
     card = at_fleet.office.chats("chair", "discussion: The trucks are old.")
 
-    assert card.title == "Noted under 1. Fleet"
+    assert card.title == "Saved under agenda item 1: Fleet"
     assert "The trucks are old." in words(card.body)
     assert [button.label for button in card.buttons[:3]] == ["Next: Fuel", "Add a note", "Ask the room"]
     assert not card.is_step

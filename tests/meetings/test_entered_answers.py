@@ -33,7 +33,7 @@ def list_registered(office: Office) -> list[Attendance]:
 
 
 def test_one_form_signs_several_people_up_and_tells_each_once(club: Makers) -> None:
-    form = as_form(club.presses("Sam", club.chats("Sam", "participants 1"), "Enter a sign-up"))
+    form = as_form(club.presses("Sam", club.chats("Sam", "participants 1"), "Sign someone up"))
     boxes = {label: value for value, label in form.inputs[0].options}  # type: ignore[union-attr]
     fields = {
         "meeting": "1",
@@ -42,7 +42,7 @@ def test_one_form_signs_several_people_up_and_tells_each_once(club: Makers) -> N
     }
 
     for _ in range(2):
-        assert "Signed up, online: Ana, Ben, Sam" in club.fills("Sam", "enter-sign-up", fields)
+        assert "Signed up (online): Ana, Ben, Sam" in club.fills("Sam", "enter-sign-up", fields)
 
     assert "Expected online (3): Ana, Ben, Sam" in read(club.chats("Eli", "meeting 1"))
     assert sorted(name for kind, name, _ in club.do(deliver) if kind == "answer-entered") == ["Ana", "Ben"]
@@ -52,7 +52,7 @@ def test_the_person_can_change_an_entered_apology(club: Makers) -> None:
     club.does("Ana", "attend 1 in")
     club.does("Sam", "enter-apology 1 Ana")
     (notice,) = (card for kind, _, card in club.do(deliver) if kind == "answer-entered")
-    assert notice.title == "The secretariat has entered your apology"
+    assert notice.title == "The secretariat has recorded your apologies"
     assert [button.label for button in notice.buttons] == ["In the room", "Online"]
     assert "Apologies (1): Ana" in read(club.chats("Eli", "participants"))
 
@@ -65,13 +65,13 @@ def test_the_person_can_change_an_entered_apology(club: Makers) -> None:
 @pytest.mark.parametrize(
     ("line", "refusal"),
     [
-        ("enter-sign-up 1 Ana, Zed", "I know nobody called “Zed”"),
+        ("enter-sign-up 1 Ana, Zed", "No one called “Zed” was found"),
         ("enter-sign-up 1 Ana, Stranger", "Stranger is not a confirmed member"),
-        ("enter-sign-up 1 Ana as no", "is not a way to attend"),
-        ("enter-sign-up 1 Ana no", "is not a way to attend"),
+        ("enter-sign-up 1 Ana as no", "is not one of the attendance options"),
+        ("enter-sign-up 1 Ana no", "is not one of the attendance options"),
         ("enter-apology 1 ,", "Enter at least one name"),
-        ("enter-apology 9 Ana", "cannot find meeting 9"),
-        ("withdraw-apology 1 Ana", "No apology was entered for Ana"),
+        ("enter-apology 9 Ana", "Meeting 9 was not found"),
+        ("withdraw-apology 1 Ana", "There are no apologies to withdraw for Ana"),
     ],
 )
 def test_a_list_with_a_mistake_saves_nothing(club: Makers, line: str, refusal: str) -> None:
@@ -99,14 +99,14 @@ def test_the_last_word_says_how_people_come_also_after_a_choice(club: Makers) ->
     club.members("Paul King", "Paul Roe")
     question = club.chats("Sam", "enter-sign-up 1 Ana, Paul online")
 
-    assert club.chats("Sam", question.buttons[0]).title == "Signed up, online: Ana, Paul King"
+    assert club.chats("Sam", question.buttons[0]).title == "Signed up (online): Ana, Paul King"
 
 
 def test_somebody_who_is_present_gets_no_apology(club: Makers) -> None:
     club.now = club.meeting.starts_at
     club.does("Sam", "attendance 1 Ana in")
 
-    assert "Marked as present: Ana" in club.says("Sam", "enter-apology 1 Ben, Ana")
+    assert "Already marked as present: Ana" in club.says("Sam", "enter-apology 1 Ben, Ana")
     assert not list_notices(club)
 
 
@@ -114,7 +114,7 @@ def test_the_form_for_an_apology_offers_nobody_who_is_present(club: Makers) -> N
     club.now = club.meeting.starts_at
     club.does("Sam", "attendance 1 Ana in")
 
-    form = as_form(club.presses("Sam", club.chats("Sam", "participants 1"), "Enter an apology"))
+    form = as_form(club.presses("Sam", club.chats("Sam", "participants 1"), "Record apologies"))
 
     (boxes,) = form.inputs
     assert isinstance(boxes, Several)
@@ -130,7 +130,7 @@ def test_an_apology_never_signs_an_organisation_off(office: Office, meeting: Mee
 
     assert list_registered(office) == [Attendance.IN]
     shown = read(office.chats("Sue", "participants 1"))
-    assert "With nobody expected (1): Blue Ridge Relief" in shown
+    assert "With no attendees expected (1): Blue Ridge Relief" in shown
     assert "Apologies (2): delegate (Blue Ridge Relief), Nora (Harbour Aid)" in shown
 
 
@@ -142,7 +142,7 @@ def test_a_sign_up_for_a_colleague_is_not_that_of_the_secretary(office: Office, 
     office.does("Sue", "enter-sign-up 1 Nora")
 
     assert list_registered(office) == [Attendance.IN]
-    assert "Expected in the room (1): Nora (Blue Ridge Relief)" in read(office.chats("Sue", "meeting 1"))
+    assert "Expected in person (1): Nora (Blue Ridge Relief)" in read(office.chats("Sue", "meeting 1"))
 
 
 def test_a_clubs_minutes_list_an_apology_once_and_not_if_the_person_came(club: Makers) -> None:
@@ -162,7 +162,7 @@ def test_a_late_apology_reaches_the_draft_and_can_be_undone(minuted: HeldMeeting
 
     assert "Apologies: Dede (Dede Aid)\n" in read(minuted.edition())
     assert "Apologies: 1\n" in read(minuted.edition(Edition.PUBLIC))
-    assert "entered your apology" in list_notices(minuted.office)["Dede"]
+    assert "recorded your apologies" in list_notices(minuted.office)["Dede"]
     assert set(list_registered(minuted.office)) == {Attendance.IN}
     minuted.office.presses("clerk", receipt, "Undo")
     assert "Apologies" not in read(minuted.edition())
@@ -173,7 +173,7 @@ def test_an_apology_is_a_correction_of_minutes_that_were_sent_round(held: HeldMe
     held.circulate()
     sent = held.note().latest
 
-    assert "not sent yet" in read_answer(held.office, "enter-apology 1 Dede")
+    assert "not been sent yet" in read_answer(held.office, "enter-apology 1 Dede")
     assert held.note().latest == sent
     held.office.does("clerk", "note 1 draft" if is_sent else "discard-corrections 1")
 

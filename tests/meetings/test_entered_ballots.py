@@ -27,7 +27,7 @@ pytestmark = pytest.mark.slow
 
 FIVE = "Sam, Ana, Ben, Cleo, Maud"
 SEVEN = f"{FIVE}, Dev, Noor"
-LIMIT = "You have reached the limit"
+LIMIT = "You cannot enter any more ballots"
 CLOSE = "close 1 “The room has voted”"
 ENTER = "Enter a ballot"
 
@@ -110,8 +110,8 @@ def test_the_button_opens_a_form_with_those_who_still_have_to_vote(club: Makers)
     assert len(form.inputs) == 2
     fields = read_untouched(form) | {"organisation": "Maud", "choice": "b"}
     answer = club.asks("Sam", form.command, Args.from_form(fields)).view
-    assert answer.title == "Entered for Maud: Ash"
-    assert "I cannot reach Maud" in read_view(answer)
+    assert answer.title == "Ballot entered for Maud: Ash"
+    assert "Maud cannot be notified" in read_view(answer)
     assert list_ballots(club) == [("a", False), ("b", True)]
 
 
@@ -144,7 +144,7 @@ def test_two_secretaries_share_one_limit(club: Makers) -> None:
     club.does("Sam", "ballot 1 Maud yes")
 
     assert LIMIT in refuse(club, "ballot 1 Noor yes", "Ana")
-    assert "must submit their own" in refuse(club, "ballot 1 Sam yes", "Ana")
+    assert "must cast their own vote" in refuse(club, "ballot 1 Sam yes", "Ana")
     club.does("Sam", "ballot 1 Noor yes")
 
 
@@ -159,7 +159,7 @@ def test_people_marked_after_the_opening_raise_the_limit_only_by_their_own_act(
     answer = refuse(club, "ballot 1 Maud yes")
 
     assert LIMIT in answer
-    assert "Counted as present: 5. Members whom you marked after the vote opened" in answer
+    assert "Members counted as present: 5. Anyone you marked as present after the vote opened" in answer
     club.does("Dev", proof)
     club.does("Eli", proof)
     club.does("Sam", "ballot 1 Maud yes")
@@ -201,7 +201,7 @@ def test_she_cannot_change_entered_ballots_once_too_many_have_left(club: Makers)
     ("line", "answer"),
     [
         ("ballot 1 Eli yes", "Eli is not marked as present"),
-        ("ballot 1 Sam yes", "must submit their own"),
+        ("ballot 1 Sam yes", "must cast their own vote"),
         ("ballot 1 Ana no", "Ana has already voted"),
         ("ballot 1 Maud perhaps", "is not one of the options"),
     ],
@@ -223,11 +223,11 @@ def test_the_buttons_under_a_mistyped_choice_do_not_cast_her_own_ballot(club: Ma
 
 def test_it_needs_attendance_and_a_running_meeting(club: Makers) -> None:
     open_at_item(club, "")
-    assert "No other member who is present" in refuse(club, "ballot 1 Maud yes")
+    assert "no other members present" in refuse(club, "ballot 1 Maud yes")
     club.does("Sam", f"attendance 1 {SEVEN} in")
     club.does("Sam", "end the meeting")
 
-    assert "only enter ballots during a meeting" in refuse(club, "ballot 1 Maud yes")
+    assert "only enter ballots for vote 1 during a meeting" in refuse(club, "ballot 1 Maud yes")
 
 
 def test_the_vote_waits_for_its_notice_and_the_result_names_the_entered_ballots(club: Makers) -> None:
@@ -238,12 +238,12 @@ def test_the_vote_waits_for_its_notice_and_the_result_names_the_entered_ballots(
         club.does(name, "vote 1 yes")
     club.later(minutes=1)
     assert read(club).state is VoteState.OPEN
-    assert "until all have" not in read_view(
+    assert "until everyone has" not in read_view(
         club.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), ""))
     )
 
-    assert "ends in one minute" in club.does("Sam", CLOSE)
-    assert "cannot end any sooner" in club.reads("Sam", CLOSE)
+    assert "closes in one minute" in club.does("Sam", CLOSE)
+    assert "cannot be closed any earlier" in club.reads("Sam", CLOSE)
     club.later(minutes=1)
 
     vote = read(club)
@@ -274,7 +274,7 @@ def test_entering_the_same_ballot_again_changes_nothing(club: Makers) -> None:
     ask_room(club, FIVE)
 
     for _ in range(2):
-        assert "Entered for Maud: Yes" in club.does("Sam", "ballot 1 Maud yes")
+        assert "Ballot entered for Maud: Yes" in club.does("Sam", "ballot 1 Maud yes")
 
     assert club.do(lambda tx: tx.ballots.count_written(1)) == 1
 
@@ -308,7 +308,7 @@ def test_a_files_own_profiles_keep_their_rules(
 
     answer = club.reads("Sam", "ballot 1 Maud yes")
 
-    assert ("Entered for Maud" if is_taken else "cannot record votes") in answer
+    assert ("Ballot entered for Maud" if is_taken else "cannot record ballots") in answer
     assert read_stored(write_community(read_stored(text))).profiles == read_stored(text).profiles
 
 
@@ -320,8 +320,8 @@ def test_an_open_vote_keeps_its_rule_and_a_draft_gets_the_new_one(club: Makers) 
     club.does("Sam", "open 2")
 
     assert "entered_in_room" not in read(club).rule.canonical()
-    assert "cannot record votes" in refuse(club, "ballot 1 Maud yes")
-    assert "Entered for Maud" in club.does("Sam", "ballot 2 Maud yes")
+    assert "cannot record ballots" in refuse(club, "ballot 1 Maud yes")
+    assert "Ballot entered for Maud" in club.does("Sam", "ballot 2 Maud yes")
 
 
 def test_a_vote_by_mail_still_needs_the_letter(club: Makers) -> None:
@@ -350,11 +350,11 @@ def test_the_member_gets_the_notice_despite_a_pause_and_after_the_close(club: Ma
         club.does(name, "snooze 3d")
     ask_room(club, SEVEN)
     for name in ("Dev", "Cleo"):
-        assert f"{name} gets a message" in club.reads("Sam", f"ballot 1 {name} no")
+        assert f"{name} will be notified" in club.reads("Sam", f"ballot 1 {name} no")
 
     assert "your ballot: No. If you vote by" in club.told("Dev")
     club.later(minutes=10)
-    assert "your ballot: No. If that is wrong" in club.told("Cleo")
+    assert "your ballot: No. If this is a mistake" in club.told("Cleo")
 
 
 @pytest.mark.parametrize("database_url", ["postgres"], indirect=True)
@@ -393,7 +393,7 @@ def test_a_member_whose_entered_ballot_counts_cannot_be_called_absent(club: Make
     ask_room(club, FIVE)
     club.does("Sam", "ballot 1 Maud yes")
 
-    assert "Was never here" not in club.does("Sam", "attendance 1 Maud absent")
+    assert "Remove from attendance" not in club.does("Sam", "attendance 1 Maud absent")
     club.does("Sam", "meeting close")
     for line in ("attendance 1 Maud absent", "correct-attendance 1 Maud absent"):
         club.later(hours=2)
@@ -405,4 +405,4 @@ def test_a_mistaken_mark_can_go_once_the_vote_is_cancelled(club: Makers) -> None
     club.does("Sam", "ballot 1 Maud yes")
     club.does("Sam", "void 1 Maud was not here")
 
-    assert "Was never here" in club.does("Sam", "attendance 1 Maud absent")
+    assert "Remove from attendance" in club.does("Sam", "attendance 1 Maud absent")

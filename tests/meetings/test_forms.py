@@ -60,10 +60,10 @@ def open_thursday(office: Office) -> Reply:
 def test_the_form_of_a_session_names_it_and_begins_with_its_times(three_days: Office) -> None:
     form = as_form(open_thursday(three_days).view)
 
-    assert (form.title, form.submit) == ("Change Thursday’s session", "Save the session")
+    assert (form.title, form.submit) == ("Edit Thursday’s session", "Save session")
     assert read_untouched(form).items() >= {"title": "Session 3", "date": "2026-10-22 09:00-12:00"}.items()
-    assert "Rome time. 1 person gets a message" in lines(form)
-    assert [button.label for button in form.others] == ["Cancel the session"]
+    assert "Times are shown in Rome time. 1 person will be notified" in lines(form)
+    assert [button.label for button in form.others] == ["Cancel session"]
 
 
 def test_a_new_end_changes_the_session_and_gives_it_no_title(three_days: Office) -> None:
@@ -212,7 +212,7 @@ def test_a_form_saves_nothing_untouched_and_overwrites_nothing_newer(
     opened = types(three_days, opens)
     before = read_state(three_days)
 
-    assert submits(three_days, opened).view.title == "Nothing changed"
+    assert submits(three_days, opened).view.title == "No changes were made"
     assert read_state(three_days) == before
 
     three_days.does("clerk", theirs)
@@ -239,11 +239,11 @@ def test_a_correction_of_the_minutes_shows_a_newer_one_and_keeps_its_text(minute
     ("command", "values", "title"),
     [
         ("attend", {"how": "no"}, "Not coming to Autumn?"),
-        ("item", {"title": "Trucks"}, "Propose this for Autumn?"),
-        ("action", {"text": "Call", "person": "ana", "due": "in 5d"}, "Give ana this action?"),
-        ("done", {"action": "1"}, "Is this done?"),
-        ("decide", {"meeting": "1", "text": "We meet."}, "Record this as a decision of Autumn?"),
-        ("paper", {"link": "https://x.test/a", "title": "Plan"}, "Hand in this paper for Autumn?"),
+        ("item", {"title": "Trucks"}, "Propose this item for Autumn?"),
+        ("action", {"text": "Call", "person": "ana", "due": "in 5d"}, "Assign this action item to ana?"),
+        ("done", {"action": "1"}, "Mark this action item as done?"),
+        ("decide", {"meeting": "1", "text": "We meet."}, "Record this decision for Autumn?"),
+        ("paper", {"link": "https://x.test/a", "title": "Plan"}, "Submit this paper for Autumn?"),
     ],
 )
 def test_a_guess_is_proposed_in_words_and_its_button_does_it(

@@ -44,10 +44,10 @@ def test_several_guests_are_added_at_once_and_only_once(office: Office, meeting:
     ("words", "refusal"),
     [
         ("Jane Doe, Delegate", "Delegate is a member"),
-        ("Jane Doe, 12", "“12” is not a name"),
-        (f"Jane Doe, {'x' * 101}", "A name is too long"),
-        ("Jane Doe as online", "once the meeting has begun"),
-        (",".join(f"G{number}" for number in range(301)), "at most 300"),
+        ("Jane Doe, 12", "“12” is not a valid name"),
+        (f"Jane Doe, {'x' * 101}", "One of the names is too long"),
+        ("Jane Doe as online", "once the meeting has started"),
+        (",".join(f"G{number}" for number in range(301)), "up to 300"),
     ],
     ids=("member", "number", "long", "early", "many"),
 )
@@ -93,12 +93,12 @@ def test_an_erased_name_leaves_published_minutes_with_their_hash(held: HeldMeeti
     publish(held)
     published = held.note().latest.hash
     assert "Minutes" in held.says("Alba", "search Omar")
-    assert "cannot change" in held.says("clerk", "add-guests 1 Li Na")
+    assert "cannot be changed" in held.says("clerk", "add-guests 1 Li Na")
 
     question = held.office.chats("clerk", "erase-guests 1 omar said")
-    assert "Erase, did not come" not in [button.label for button in question.buttons]
+    assert "Erase and mark as absent" not in [button.label for button in question.buttons]
     assert "Omar Said" in list_names(held.office)
-    held.office.presses("clerk", question, "Erase the names")
+    held.office.presses("clerk", question, "Erase names")
     held.office.fire()
 
     assert list_names(held.office) == ["Jane Doe", ""]
@@ -124,10 +124,10 @@ def test_an_erased_name_also_leaves_the_notes_of_its_meeting(held: HeldMeeting) 
 
 def test_a_mistaken_guest_is_not_counted_after_the_erasure(minuted: HeldMeeting) -> None:
     minuted.says("clerk", "add-guests 1 Jnae Doe")
-    assert "no guest called “Jane Doe”" in minuted.says("clerk", "erase-guests 1 Jane Doe")
+    assert "No guest called “Jane Doe”" in minuted.says("clerk", "erase-guests 1 Jane Doe")
 
     question = minuted.office.chats("clerk", "erase-guests 1 Jnae Doe")
-    minuted.office.presses("clerk", question, "Erase, did not come")
+    minuted.office.presses("clerk", question, "Erase and mark as absent")
 
     assert "Guests" not in read(minuted.edition())
     assert "guest" not in read(minuted.office.chats("Alba", "participants 1")).lower()
@@ -138,7 +138,7 @@ def test_a_guest_is_a_correction_of_minutes_that_were_sent_round(held: HeldMeeti
     held.circulate()
     sent = held.note().latest
 
-    assert "not sent yet" in read_answer(held.office, "add-guests 1 Jane Doe")
+    assert "not been sent yet" in read_answer(held.office, "add-guests 1 Jane Doe")
     assert held.note().latest == sent
     held.office.does("clerk", "note 1 draft" if is_sent else "discard-corrections 1")
 

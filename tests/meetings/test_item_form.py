@@ -10,7 +10,7 @@ def test_the_form_opens_only_for_an_open_agenda(staffed: Office) -> None:
     staffed.member("ana")
     staffed.does("clerk", "meeting new “Autumn meeting” date 2026-11-02 09:00")
     staffed.does("clerk", "freeze 1")
-    assert "the agenda of Autumn meeting is closed" in staffed.says("ana", "item")
+    assert "too late to change the agenda for Autumn meeting" in staffed.says("ana", "item")
 
     staffed.does("clerk", "meeting new “Spring meeting” date 2027-03-02 09:00")
 

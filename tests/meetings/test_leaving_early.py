@@ -68,7 +68,7 @@ def end_and_read(club: Makers) -> str:
 @pytest.mark.parametrize(("name", "typed"), LEAVING)
 def test_she_leaves_the_quorum_and_stays_in_the_minutes(club: Makers, name: str, typed: str) -> None:
     for _ in range(2):
-        assert "You are not coming" not in club.does(name, typed)
+        assert "You are not attending" not in club.does(name, typed)
 
     assert "Only 3 of 6" in club.says("Sam", "ask the room “Sell the tent?”")
     assert "Cleo | in the room | in the room, left early" in club.reads("Sam", "attendance 1")
@@ -85,20 +85,20 @@ def test_she_can_come_back_and_leave_again(
     club: Makers, leaving: tuple[str, str], back: tuple[str, str]
 ) -> None:
     club.does(*leaving)
-    assert "is on: check in" in club.reads("Cleo", "meeting 1")
+    assert "is in progress. Check in now" in club.reads("Cleo", "meeting 1")
 
     club.does(*back)
     assert (count_here(club), list_leavers(club)) == (4, [])
 
     club.does(*leaving)
     assert (count_here(club), list_leavers(club)) == (3, ["Cleo"])
-    assert "is on: check in" in club.reads("Cleo", "meeting 1")
+    assert "is in progress. Check in now" in club.reads("Cleo", "meeting 1")
 
 
 def test_a_mistaken_mark_is_removed_from_the_minutes(club: Makers) -> None:
     answer = club.types("Sam", "attendance 1 Cleo absent")
 
-    club.presses("Sam", answer, "Was never here")
+    club.presses("Sam", answer, "Remove from attendance")
 
     assert (count_here(club), list_leavers(club)) == (3, [])
     assert "3 of 6 people took part" in end_and_read(club)
@@ -107,16 +107,16 @@ def test_a_mistaken_mark_is_removed_from_the_minutes(club: Makers) -> None:
 def test_a_member_cancels_their_own_check_in_but_no_mark_of_the_secretary(club: Makers) -> None:
     club.does("Dev", "attend 1 in")
 
-    club.presses("Dev", club.chats("Dev", "attend 1 no"), "I was never here")
+    club.presses("Dev", club.chats("Dev", "attend 1 no"), "I did not attend")
 
-    assert "I was never here" not in list_labels(club.chats("Cleo", "attend 1 no"))
-    assert "no check-in that you can cancel" in club.says("Cleo", "cancel-check-in 1")
+    assert "I did not attend" not in list_labels(club.chats("Cleo", "attend 1 no"))
+    assert "no check-in to cancel" in club.says("Cleo", "cancel-check-in 1")
     assert "4 of 6 people took part" in end_and_read(club)
 
 
 def test_somebody_who_was_not_marked_does_not_become_present_by_leaving(club: Makers) -> None:
-    assert "Was never here" not in list_labels(club.types("Sam", "attendance 1 Dev absent"))
-    assert "You are not coming" in club.does("Eli", "attend 1 no")
+    assert "Remove from attendance" not in list_labels(club.types("Sam", "attendance 1 Dev absent"))
+    assert "You are not attending" in club.does("Eli", "attend 1 no")
 
     assert "4 of 6 people took part" in end_and_read(club)
 
@@ -135,8 +135,8 @@ def test_an_open_vote_keeps_her_and_her_ballot_does_not_bring_her_back(
 
     assert club.do(lambda tx: tx.ballots.turnout(1).cast) == 1
     assert club.do(lambda tx: find_circumstances(tx, read_vote(tx, 1)).present) == 5
-    assert "Ask 4 voters?" in club.says("Sam", "ask the room “Buy a drill?”")
-    assert "Was never here" not in list_labels(club.types("Sam", "attendance 1 Cleo absent"))
+    assert "Send the question to 4 voters?" in club.says("Sam", "ask the room “Buy a drill?”")
+    assert "Remove from attendance" not in list_labels(club.types("Sam", "attendance 1 Cleo absent"))
 
 
 def test_a_stored_absent_of_an_earlier_release_still_means_that_she_was_not_there(club: Makers) -> None:
@@ -169,7 +169,7 @@ def test_an_organisation_leaves_with_its_last_person(hall: HeldMeeting) -> None:
 
     shown = read_view(hall.office.chats("clerk", "meeting 1 everything"))
     assert "Left early (2): Alba (Alba Aid), Nora (Alba Aid)" in shown
-    assert "2 people are here" in shown
+    assert "2 people are present" in shown
     assert len(hall.office.do(lambda tx: list_present(tx.attendance.of_meeting(1)))) == 3  # for its standing
     hall.passes(days=12)
     hall.says("clerk", "note 1 draft")

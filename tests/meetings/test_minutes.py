@@ -46,7 +46,7 @@ def state(held: HeldMeeting) -> MinutesState:
 
 
 def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeting) -> None:
-    assert "Drafted from what is recorded: version 1." in held.says("clerk", "note 1 draft")
+    assert "Version 1 has been drafted from the meeting records." in held.says("clerk", "note 1 draft")
 
     english, french = (read(held.edition(language=one)) for one in ("en", "fr"))
 
@@ -74,7 +74,7 @@ def test_it_says_what_was_recorded_and_decided_in_every_language(held: HeldMeeti
         assert held.note().latest.hash[:16] in minutes
         assert held.note().latest.hash not in minutes
         assert "%" not in minutes
-    assert "Code of the rules" not in english
+    assert "code for the rules" not in english
 
 
 def test_only_members_read_names_and_both_editions_have_one_hash(minuted: HeldMeeting) -> None:
@@ -132,8 +132,8 @@ def test_the_secretariat_is_asked_to_read_the_note_then_to_correct_it_and_to_sen
     assert card.title == "Minutes to correct: Rome"
     assert [button.label for button in card.buttons][:3] == [
         "Read the minutes",
-        "Correct it",
-        "Send it round",
+        "Correct minutes",
+        "Send for review",
     ]
     assert held.note().latest.hash not in read(card)
 
@@ -194,7 +194,7 @@ def test_an_old_form_does_not_overwrite_a_newer_correction(minuted: HeldMeeting)
 
     answer = minuted.office.fills("clerk", "correct", form | {"text-agenda": "Prices were discussed."})
 
-    assert "has changed while you were writing" in answer
+    assert "was changed while you were editing it" in answer
     assert "Fuel was discussed." in read(minuted.edition())
 
 
@@ -217,12 +217,12 @@ def test_the_form_of_a_correction_offers_the_words_without_names(minuted: HeldMe
 @pytest.mark.parametrize(
     ("words", "refused"),
     [
-        ("note 9 draft", "I cannot find meeting 9"),
+        ("note 9 draft", "Meeting 9 was not found"),
         ("note 2 draft", "There is nothing to write up yet"),
-        ("note 1 circulate", "Minutes, Rome: not written yet"),
-        ("note", "Minutes: not written yet"),
-        ("note 1 burn", "“burn” is not a step of the minutes"),
-        ("correct 1 agenda en Text", "Minutes, Rome: not written yet"),
+        ("note 1 circulate", "No minutes have been drafted for Rome yet"),
+        ("note", "No minutes have been written yet"),
+        ("note 1 burn", "“burn” is not a valid command for the minutes"),
+        ("correct 1 agenda en Text", "No minutes have been drafted for Rome yet"),
     ],
 )
 def test_what_cannot_be_noted_is_refused(held: HeldMeeting, words: str, refused: str) -> None:
@@ -233,10 +233,10 @@ def test_what_cannot_be_noted_is_refused(held: HeldMeeting, words: str, refused:
 @pytest.mark.parametrize(
     ("words", "refused"),
     [
-        ("correct 1 weather en Text", "The minutes have no part called “weather”"),
-        ("correct 1 agenda xx Text", "The minutes are not written in “xx”"),
-        (f"correct 1 agenda en {'x' * 3001}", "characters of 3000"),
-        ("note 1 publish", "It is not agreed yet, so it cannot be published"),
+        ("correct 1 weather en Text", "The minutes have no section called “weather”"),
+        ("correct 1 agenda xx Text", "The minutes are not available in “xx”"),
+        (f"correct 1 agenda en {'x' * 3001}", "characters, and the limit is 3000"),
+        ("note 1 publish", "The minutes cannot be published until they have been agreed"),
     ],
 )
 def test_what_cannot_be_corrected_or_published_is_refused(
@@ -247,26 +247,34 @@ def test_what_cannot_be_corrected_or_published_is_refused(
 
 
 def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: HeldMeeting) -> None:
-    assert "They stand unless somebody objects by" in minuted.office.confirms("clerk", "note 1 circulate")
+    assert "The minutes will be agreed unless someone objects by" in minuted.office.confirms(
+        "clerk", "note 1 circulate"
+    )
     assert state(minuted) is MinutesState.CIRCULATED
     assert minuted.told("called") == {"Alba", "Beni", "Cora", "Dede"}
-    assert "It has already been sent out" in minuted.says("clerk", "note 1 circulate")
+    assert "The minutes have already been sent for review" in minuted.says("clerk", "note 1 circulate")
 
     minuted.passes(days=10)
 
     assert state(minuted) is MinutesState.AGREED
     assert minuted.told("note") == {"clerk"}
-    assert "It is agreed as it is: version 1" in minuted.says("clerk", "note 1 draft")
+    assert "Version 1 of the minutes has already been agreed" in minuted.says("clerk", "note 1 draft")
     question = minuted.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
-    assert "can no longer change" in str(question)
+    assert "Once published, the minutes will be given a reference number and cannot be changed" in str(
+        question
+    )
     assert state(minuted) is MinutesState.AGREED
     assert "Minutes NFR 2026/1: Rome" in minuted.office.confirms("clerk", "note 1 publish")
     assert "Minutes NFR 2026/1: Rome" in read(minuted.edition())
-    assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 draft")
-    assert "It is published as NFR 2026/1 and cannot change" in minuted.says("clerk", "note 1 publish")
+    assert "The minutes have been published as NFR 2026/1 and cannot be changed" in minuted.says(
+        "clerk", "note 1 draft"
+    )
+    assert "The minutes have been published as NFR 2026/1 and cannot be changed" in minuted.says(
+        "clerk", "note 1 publish"
+    )
     assert "NFR 2026/1" in minuted.says("ana", "note")
     edit = Button("Edit", "save-notes", Args.from_names({"item": "1", EDIT: "yes"}).to_button())
-    assert "notes can no longer change" in minuted.office.chats("clerk", edit).title
+    assert "notes can no longer be edited" in minuted.office.chats("clerk", edit).title
 
 
 def test_an_objection_stops_the_clock_until_a_correction_satisfies_whoever_objected(
@@ -345,7 +353,7 @@ def test_what_is_not_agreed_is_a_draft_again_and_can_be_circulated_once_more(hel
     held.says("clerk", "note 1 draft")
     assert "Dakar" in read(held.edition())
     assert "Consensus call" not in read(held.edition())
-    assert "Sent round" in held.office.confirms("clerk", "note 1 circulate")
+    assert "The minutes have been sent" in held.office.confirms("clerk", "note 1 circulate")
     assert len(held.note().calls) == 2
     held.passes(days=10)
     assert state(held) is MinutesState.AGREED
@@ -371,7 +379,7 @@ def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(hel
     assert f"vote {motion}" in held.says("clerk", "note 1 draft")
     for line in ("note 1", "decide 1 We buy fuel.", "desk"):
         labels = {button.label for button in held.office.chats("clerk", line).buttons}
-        assert labels.isdisjoint({"Correct it", "Send the corrections"}), line
+        assert labels.isdisjoint({"Correct minutes", "Send corrections"}), line
     held.passes(days=5)
     assert state(held) is MinutesState.DRAFT
     assert "This is version 3." in held.says("clerk", "correct 1 agenda en Prices were discussed.")
@@ -441,11 +449,11 @@ def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_correc
     assert "It is open until" not in drafted
     held.says("clerk", f"correct 1 votes en Both votes were held online.\n{drafted}")
 
-    assert f"Vote {late} of this meeting is still open" in held.says("clerk", "note 1 circulate")
+    assert f"Vote {late} from this meeting is still open" in held.says("clerk", "note 1 circulate")
     for name in ("Alba", "Beni", "Cora"):
         held.says(name, f"vote {late} no")
     held.passes(days=3)
-    assert "Sent round" in held.office.confirms("clerk", "note 1 circulate")
+    assert "The minutes have been sent" in held.office.confirms("clerk", "note 1 circulate")
 
     minutes = read(held.edition())
     assert "It is open until" not in minutes
@@ -461,13 +469,13 @@ def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new
     held.circulate()
     held.passes(days=10)
     late = opens_a_late_vote(held)
-    assert f"Vote {late} of this meeting is still open" in held.says("clerk", "note 1 publish")
+    assert f"Vote {late} from this meeting is still open" in held.says("clerk", "note 1 publish")
     held.passes(days=3)
 
-    assert "A result has changed since version 1" in held.says("clerk", "note 1 publish")
-    assert "A result has changed" in held.says("clerk", "secretariat")
-    assert "The corrections are sent" in held.office.confirms("clerk", "note 1 draft")
-    assert "It is not agreed yet" in held.says("clerk", "note 1 publish")
+    assert "The result of a vote has changed since version 1" in held.says("clerk", "note 1 publish")
+    assert "The result of a vote in the minutes has changed" in held.says("clerk", "secretariat")
+    assert "The corrections have been sent" in held.office.confirms("clerk", "note 1 draft")
+    assert "until they have been agreed" in held.says("clerk", "note 1 publish")
     held.passes(days=10)
     assert "Publish the minutes" in held.says("clerk", "secretariat")
     assert "Minutes NFR 2026/1: Rome" in held.office.confirms("clerk", "note 1 publish")

@@ -20,7 +20,7 @@ def list_labels(held: HeldMeeting, name: str) -> list[str]:
 
 def test_an_action_that_is_given_after_they_were_sent_round_stays_out(held: HeldMeeting) -> None:
     held.circulate()
-    assert "Send it round first" not in held.says("clerk", "note 1 publish")
+    assert "Send the minutes for review first" not in held.says("clerk", "note 1 publish")
     held.passes(days=11)
 
     held.says("clerk", "action “Pay 5000 euros” Beni 2027-06-01")
@@ -28,7 +28,7 @@ def test_an_action_that_is_given_after_they_were_sent_round_stays_out(held: Held
 
     assert "Send the list" in read(held.edition())
     assert "5000" not in read(held.edition())
-    assert "The published minutes stay as they are." in held.says("clerk", "decide 1.1 We meet in Lomé.")
+    assert "The published minutes will not change." in held.says("clerk", "decide 1.1 We meet in Lomé.")
 
 
 def test_only_a_voter_is_offered_to_object_and_only_an_objector_to_withdraw(held: HeldMeeting) -> None:
@@ -66,11 +66,11 @@ def test_the_voters_of_the_call_can_outvote_an_objection(held: HeldMeeting) -> N
 
 def test_the_link_to_the_call_says_what_it_shows(held: HeldMeeting) -> None:
     held.circulate()
-    assert "See whether anybody objects" in held.says("Alba", "note 1")
+    assert "See whether there are objections" in held.says("Alba", "note 1")
 
     held.passes(days=11)
 
-    assert "See whether anybody objected" in held.says("Alba", "note 1")
+    assert "See whether there were objections" in held.says("Alba", "note 1")
 
 
 def test_the_call_itself_offers_only_an_objector_to_withdraw(held: HeldMeeting) -> None:
@@ -89,10 +89,10 @@ def test_minutes_that_nobody_could_agree_to_are_not_offered_to_be_sent_round(min
     minuted.passes(days=5)
     minuted.office.do(sign_off)
 
-    assert "Send it round" not in list_labels(minuted, "clerk")
-    assert "Nobody could agree to the minutes" in minuted.says("clerk", "desk")
-    assert "Mark who is there" in minuted.says("clerk", "note 1")
+    assert "Send for review" not in list_labels(minuted, "clerk")
+    assert "No one is eligible to vote on the minutes" in minuted.says("clerk", "desk")
+    assert "Take attendance" in minuted.says("clerk", "note 1")
 
     minuted.says("clerk", "attendance 1 “Alba Aid” in")
 
-    assert "Send it round" in list_labels(minuted, "clerk")
+    assert "Send for review" in list_labels(minuted, "clerk")

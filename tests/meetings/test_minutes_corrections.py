@@ -65,8 +65,8 @@ def test_voters_get_one_message_that_names_all_corrections(held: HeldMeeting) ->
     cards = [card for kind, _, card in held.office.do(deliver) if kind == "note-corrected"]
     assert len(cards) == len(DELEGATES)
     assert read(cards[0]).splitlines()[:2] == [
-        "October’s minutes have 3 corrections",
-        f"Item 1: a new action. Item {number}: the discussion. The list of participants.",
+        "The October minutes have 3 corrections",
+        f"Item 1: a new action item. Item {number}: the discussion. The list of participants.",
     ]
     minutes = read(held.edition())
     assert all(words in minutes for words in ("Petrol", "Action: Find two lawyers", "4 of 5"))
@@ -102,8 +102,8 @@ def test_an_unsent_correction_is_a_task_and_is_never_published(held: HeldMeeting
     agreed = held.note()
 
     assert not held.office.do(lambda tx: can_publish(tx, agreed))
-    assert "Send the corrections" in held.says("clerk", "desk")
-    assert "The unsent corrections will not be in them" in held.says("clerk", "note 1 publish")
+    assert "Send corrections" in held.says("clerk", "desk")
+    assert "Unsent corrections will not be included" in held.says("clerk", "note 1 publish")
     held.office.confirms("clerk", "note 1 publish")
 
     assert held.note().number
@@ -129,7 +129,10 @@ def test_corrections_after_the_agreement_start_a_new_round(held: HeldMeeting) ->
     held.office.confirms("clerk", "note 1 draft")
 
     (card,) = (card for _, name, card in held.office.do(deliver) if name == "Alba")
-    assert read(card).splitlines()[:2] == ["October’s minutes have 1 correction", "A withdrawn action."]
+    assert read(card).splitlines()[:2] == [
+        "The October minutes have 1 correction",
+        "A withdrawn action item.",
+    ]
     assert read_state(held) is MinutesState.CIRCULATED
     held.passes(days=11)
     held.office.confirms("clerk", "note 1 publish")
@@ -148,7 +151,7 @@ def test_the_wording_of_an_earlier_release_outlasts_corrections_and_publishing(h
     held.office.confirms("clerk", "note 1 publish")
 
     assert all(words in read(held.edition()) for words in ("Told by", "Carried", "Petrol"))
-    assert "Not final" not in read(held.edition())
+    assert "not final" not in read(held.edition()).lower()
 
 
 def test_no_correction_is_sent_while_a_passed_motion_is_not_final(held: HeldMeeting) -> None:

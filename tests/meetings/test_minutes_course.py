@@ -48,7 +48,7 @@ def find_place(held: HeldMeeting, title: str) -> str:
 
 def take_up(held: HeldMeeting, title: str) -> None:
     held.passes(minutes=10)
-    assert "Now in the room" in held.says("clerk", f"item {find_place(held, title)} now")
+    assert "Current agenda item" in held.says("clerk", f"item {find_place(held, title)} now")
 
 
 def note(held: HeldMeeting, title: str) -> None:

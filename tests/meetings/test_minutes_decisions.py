@@ -82,7 +82,7 @@ def test_the_form_shows_all_that_was_typed_and_other_parts_are_saved(translated:
     form = as_form(submit(translated, text, **{"text-actions": "One action."}).view)
 
     assert "Buy two forklifts" in str(form.intro)
-    assert "I have saved your other changes." in str(form.intro)
+    assert "Your other changes have been saved." in str(form.intro)
     assert "One action." in read(translated.edition())
     assert list_recorded(translated) == RECORDED
 
@@ -103,7 +103,9 @@ def test_a_deleted_line_only_offers_to_withdraw_its_decision(translated: HeldMee
     assert "We meet in Nairobi." in read(question)
     assert list_recorded(translated) == RECORDED
 
-    assert "Decision 1.1 is withdrawn." in read(translated.office.presses("clerk", question, "Withdraw"))
+    assert "Decision 1.1 has been withdrawn." in read(
+        translated.office.presses("clerk", question, "Withdraw")
+    )
 
     assert list_recorded(translated) == RECORDED[1:]
     assert "We meet" not in translated.says("Alba", "search Nairobi") + translated.says("Alba", "decisions 1")
@@ -115,7 +117,10 @@ def test_a_deleted_line_only_offers_to_withdraw_its_decision(translated: HeldMee
 def test_an_emptied_box_of_a_released_form_withdraws_nothing(minuted: HeldMeeting) -> None:
     box = {"text-decisions": "", "decisions-was": digest_text(ENGLISH[0])}
 
-    assert "own form" in minuted.office.fills("clerk", "correct", {"meeting": "1", "language": "en", **box})
+    assert (
+        "Decisions can only be edited in the decision form, so this text was not saved:"
+        in minuted.office.fills("clerk", "correct", {"meeting": "1", "language": "en", **box})
+    )
     assert list_recorded(minuted) == RECORDED[:1]
 
 
@@ -124,7 +129,7 @@ def test_a_decision_that_is_changed_during_the_round_needs_no_second_round(held:
     held.circulate()
     send(held, as_form(submit(held, f"{ENGLISH[0]}\n1.2. Buy two forklifts").view))
     question = held.office.chats("clerk", "withdraw-decision 1.1")
-    held.office.presses("clerk", held.office.presses("clerk", question, "Withdraw"), "Send the corrections")
+    held.office.presses("clerk", held.office.presses("clerk", question, "Withdraw"), "Send corrections")
     held.passes(days=10)
 
     held.office.confirms("clerk", "note 1 publish")
@@ -168,4 +173,6 @@ def test_undoing_takes_back_only_the_translation(translated: HeldMeeting, text: 
 
 @pytest.mark.parametrize("text", ["1.2. Tres carretillas", "Nos vemos en Kenia.\nTres carretillas"])
 def test_a_translation_needs_every_decision_with_its_number(translated: HeldMeeting, text: str) -> None:
-    assert "needs each decision once" in encode_reply(submit(translated, text, "es", translation="yes"))
+    assert "must include each decision exactly once" in encode_reply(
+        submit(translated, text, "es", translation="yes")
+    )

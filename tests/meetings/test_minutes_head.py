@@ -218,12 +218,12 @@ def test_the_secretary_corrects_the_chair_from_the_draft(evening: Evening) -> No
     evening.begin()
     assert "Chair: Sam." in evening.draft()
 
-    form = evening.presses("Sam", evening.chats("Sam", "read-minutes 1"), "Correct the chair")
+    form = evening.presses("Sam", evening.chats("Sam", "read-minutes 1"), "Change who chaired")
     evening.fills("Sam", form.command, {"meeting": "1", "chair": "Kim"})
 
     minutes = read_answer(evening, "read-minutes 1", "Sam")
     assert "Chair: Kim." in minutes
-    assert "Nobody has entered" not in minutes
+    assert "No chair was recorded for" not in minutes
 
 
 def test_visitors_read_the_hours_and_the_quorum_but_no_name(evening: Evening) -> None:

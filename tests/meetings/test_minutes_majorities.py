@@ -44,4 +44,4 @@ def test_a_majority_is_named_with_all_its_conditions(threshold: Threshold, words
     usual = read_stored(Path(CLUB).read_text("utf-8")).plenary_profiles[0]
     rule = replace(draft_rule(usual, (("en", "Change rule 4?"),), ()), threshold=threshold)
 
-    assert plain(say_majority(rule, WORDS("en"))) == words
+    assert plain(say_majority(rule, WORDS("en").minutes)) == words

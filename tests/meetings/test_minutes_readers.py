@@ -13,7 +13,7 @@ NOTES = "Alba Aid asked for lower prices."
 def test_a_member_is_told_that_the_minutes_are_still_a_draft(minuted: HeldMeeting, line: str) -> None:
     answer = minuted.says("Alba", line)
 
-    assert "This is still a draft. You can read it when it is sent round." in answer
+    assert "The minutes are still a draft. You can read them once they have been sent for review." in answer
     assert "Read the minutes" not in answer
 
 
@@ -50,12 +50,12 @@ def test_after_a_cancelled_call_members_keep_its_version_and_not_the_new_draft(h
 def test_find_searches_minutes_once_they_are_published(held: HeldMeeting) -> None:
     held.circulate()
     held.passes(days=11)
-    assert "Nothing found" in held.says("Alba", "find lower")
+    assert "No results" in held.says("Alba", "find lower")
 
     held.office.confirms("clerk", "note 1 publish")
 
     found = held.office.chats("Alba", "find lower")
-    assert found.title == "1 found for “lower”"
+    assert found.title == "1 result for “lower”"
     assert NOTES in read(found)
     assert "Minutes NFR 2026/1, Rome" in read(found)
     assert "http://x.test/notes/1'" in repr(found)

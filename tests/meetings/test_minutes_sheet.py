@@ -100,7 +100,7 @@ def test_links_lead_to_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: 
 
     assert "Link(text='Check this result', url='https://x.test/votes/1'" in repr(linked)
     assert read(linked).endswith("Version 1; its fingerprint is at x.test/notes/1/1.")
-    for proof in ("For: 2 of 3", note.latest.hash):
+    for proof in ("In favour: 2 of 3", note.latest.hash):
         assert proof not in read(fuel.edition()) + read(linked)
     assert f"begins with {note.latest.hash[:16]}. The secretariat has" in read(fuel.edition())
 

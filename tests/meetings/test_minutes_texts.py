@@ -50,7 +50,7 @@ def test_a_corrected_word_keeps_the_list_and_the_bold_words_in_every_language(mi
     form = open_editor(minuted, "Fuel")
     assert read_untouched(form)[DISCUSSION] == note
 
-    assert "Corrected" in save(minuted, form, {DISCUSSION: note.replace("shut", "closed")})
+    assert "Correction saved" in save(minuted, form, {DISCUSSION: note.replace("shut", "closed")})
 
     for code in ("en", "fr"):
         assert WORDS(code).prose(note.replace("shut", "closed")) in minuted.edition(language=code).body
@@ -66,7 +66,7 @@ def test_the_desk_the_chat_and_the_editor_write_one_text(held: HeldMeeting) -> N
 
     form = open_editor(held, "Fuel")
     assert read_untouched(form)[DISCUSSION] == f"{notes} From the desk."
-    assert "Corrected" in save(held, form, {DISCUSSION: "Only this."})
+    assert "Correction saved" in save(held, form, {DISCUSSION: "Only this."})
 
     assert [entry.text for entry in held.office.do(lambda tx: tx.decisions.list_notes(int(item)))] == [
         "Only this.",
@@ -110,8 +110,8 @@ def test_a_title_with_a_number_moves_no_result(minuted: HeldMeeting) -> None:
 
 
 def test_an_item_is_added_after_the_meeting(minuted: HeldMeeting) -> None:
-    form = open_editor(minuted, "A new item")
-    assert "Write something first" in save(minuted, form, {"title": "Keys"})
+    form = open_editor(minuted, "New agenda item")
+    assert "Enter some text first" in save(minuted, form, {"title": "Keys"})
 
     save(minuted, form, {"title": "Keys", DISCUSSION: "Dede asked for one."})
 
@@ -120,12 +120,12 @@ def test_an_item_is_added_after_the_meeting(minuted: HeldMeeting) -> None:
 
 def test_other_business_is_proposed_as_a_title_until_there_is_such_an_item(minuted: HeldMeeting) -> None:
     save(minuted, open_editor(minuted, "Any other business"), {"title": "Keys"})
-    form = open_editor(minuted, "A new item")
+    form = open_editor(minuted, "New agenda item")
     assert form.inputs[0].value == "Any other business"
 
     save(minuted, form, {"title": "Any other business", DISCUSSION: "Dede asked for a key."})
 
-    assert open_editor(minuted, "A new item").inputs[0].value == ""
+    assert open_editor(minuted, "New agenda item").inputs[0].value == ""
 
 
 def test_readers_get_the_original_with_a_remark_until_it_is_translated(minuted: HeldMeeting) -> None:
@@ -148,7 +148,7 @@ def test_struck_words_vanish_from_a_translation_until_it_is_saved_again(minuted:
     assert f"Somebody asked for lower prices.\n{REMARK}" in read_item(minuted, "fr")
     assert "demande des prix" not in minuted.note().latest.content
     form = open_translation(minuted, "Fuel")
-    assert "The original has changed since." in str(form)
+    assert "The original has changed since it was translated." in str(form)
     save(minuted, form, {})
     assert FRENCH in read_item(minuted, "fr")
 
@@ -178,7 +178,7 @@ def test_decisions_and_actions_are_translated_and_only_their_own_forms_change_th
 def test_an_edit_during_the_round_reaches_the_voters_and_needs_no_second_round(held: HeldMeeting) -> None:
     held.circulate()
     form = open_editor(held, "Fuel")
-    assert "stay in a draft until you send them" in str(form.intro)
+    assert "are saved as a draft until you send them" in str(form.intro)
 
     save(held, form, {DISCUSSION: "Prices were discussed."})
 
@@ -186,13 +186,13 @@ def test_an_edit_during_the_round_reaches_the_voters_and_needs_no_second_round(h
     assert held.told("note-corrected") == {"Alba", "Beni", "Cora", "Dede"}
     held.passes(days=10)
     held.office.confirms("clerk", "note 1 publish")
-    assert "cannot change" in save(held, form, {DISCUSSION: "Too late."})
+    assert "cannot be changed" in save(held, form, {DISCUSSION: "Too late."})
     assert "Prices were discussed." in read(held.edition(Edition.PUBLIC))
 
 
 def test_a_replaced_part_has_one_editor_and_a_way_back(minuted: HeldMeeting) -> None:
     answer = minuted.says("clerk", "correct 1 agenda en We **talked**.")
-    assert "later changes of notes and reports are not in it" in answer
+    assert "later changes to notes and reports" in answer
     with pytest.raises(StopIteration):
         open_editor(minuted, "Fuel")
     form = open_editor(minuted, "Agenda and discussion")

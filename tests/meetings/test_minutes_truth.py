@@ -60,11 +60,11 @@ def test_publishing_makes_an_unchallenged_result_final_and_says_so_first(held: H
     held.passes(days=10)
 
     question = held.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
-    assert "This result becomes final too" in str(question)
+    assert "The result of the following vote will also become final" in str(question)
     assert find_wait(held) is Wait.FINALITY
     held.office.confirms("clerk", "note 1 publish")
 
-    assert "Final since" in held.says("clerk", "result 1")
+    assert "became final on" in held.says("clerk", "result 1")
     assert "not final" not in read(held.edition()).lower()
 
 
@@ -74,11 +74,11 @@ def test_agreed_minutes_wait_for_a_challenge_and_go_round_again_if_it_is_upheld(
     held.passes(days=10)
 
     assert "The result of vote 1 is not final yet" in held.says("clerk", "note 1 publish")
-    assert "The minutes wait until vote 1 is final" in held.says("clerk", "note 1")
+    assert "The minutes are on hold until the result of vote 1 is final" in held.says("clerk", "note 1")
     held.office.confirms("chair", "ruling 1 upheld “The roll was wrong.”")
 
     assert find_wait(held) is Wait.NEW_VERSION
-    assert "A result has changed" in held.says("clerk", "note 1 publish")
+    assert "The result of a vote has changed" in held.says("clerk", "note 1 publish")
 
 
 def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held: HeldMeeting) -> None:
@@ -104,7 +104,7 @@ def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(
         if one.group_id == minuted.office.do(find_group).id
     )
     fields = {"meeting": "1", "passage": f"item-{item.id}", "report": "All is well."}
-    assert "Corrected" in minuted.office.fills("clerk", "edit-minutes", fields)
+    assert "Correction saved" in minuted.office.fills("clerk", "edit-minutes", fields)
     if is_replaced:
         reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
     minuted.circulate()
@@ -123,12 +123,12 @@ def test_a_report_stays_in_published_minutes_and_the_question_says_so(
 ) -> None:
     (report,) = (one for one in minuted.office.do(lambda tx: tx.updates.list_reports(1)) if one.is_report)
     line = line.format(report.id)
-    assert "Its text will be gone." in minuted.says(name, line)
+    assert "The text will be deleted." in minuted.says(name, line)
     minuted.circulate()
     minuted.passes(days=10)
     minuted.office.confirms("clerk", "note 1 publish")
 
-    assert "Its text stays in the published minutes." in minuted.says(name, line)
+    assert "The text will remain in the published minutes." in minuted.says(name, line)
     minuted.office.confirms(name, line)
     assert "All well." in read(minuted.edition())
 
@@ -179,7 +179,7 @@ def test_the_secretary_is_warned_of_a_replaced_part_before_it_goes_round(minuted
 
     question = read(minuted.office.chats("clerk", Button("", "note", ("1", "circulate"))))
 
-    assert "“Agenda and discussion” was replaced as a whole" in question
+    assert "The “Agenda and discussion” section was replaced in full" in question
 
 
 def test_an_undone_correction_needs_no_translation(minuted: HeldMeeting) -> None:
@@ -209,7 +209,7 @@ def test_one_item_is_corrected_in_a_form_that_begins_with_its_text(minuted: Held
     )
 
     assert ["Fuel is dear." in minutes for minutes in read_editions(minuted)] == [True, False, True] * 2
-    assert "no item 99" in minuted.office.fills(
+    assert "Item 99 was not found" in minuted.office.fills(
         "clerk", "correct-passage", keys | {"number": "99", "text": "A"}
     )
 
@@ -219,8 +219,8 @@ def test_voters_are_asked_to_read_the_minutes_and_may_object(held: HeldMeeting) 
 
     card = held.messages("called")["Alba"]
 
-    assert card.title == "October’s minutes are ready"
-    assert "They stand unless somebody objects by" in read(card)
+    assert card.title == "The October minutes are ready"
+    assert "The minutes will be agreed unless someone objects by" in read(card)
     assert [(button.label, button.style) for button in card.buttons] == [
         ("Read the minutes", Style.PRIMARY),
         ("Suggest a correction", Style.NORMAL),

@@ -20,7 +20,7 @@ from tests import texts
 from tests.meetings.noting import HeldMeeting
 from tests.people.club_life import SECRETARY
 from tests.released import minutes_words
-from tests.released.test_old_clubs import PACKED, OldClub
+from tests.released.old_clubs import PACKED, OldClub
 from tests.rigs.office import WORDS
 
 pytestmark = pytest.mark.slow

@@ -69,7 +69,7 @@ def test_a_coalition_needs_no_link(office: Office) -> None:
 def test_an_old_button_and_the_typed_word_work_and_the_form_keeps_them(
     club: Makers, answer: str | Button
 ) -> None:
-    assert "You join online" in read_view(club.chats("Ana", answer))
+    assert "You are attending online" in read_view(club.chats("Ana", answer))
 
     assert read_untouched(as_form(club.chats_form("Ana", open_form("attend"))))["how"] == "online"
 
@@ -80,4 +80,4 @@ def test_somebody_who_is_marked_as_online_can_be_moved_into_the_room(club: Maker
 
     form = as_form(club.chats_form("Sam", open_form("attendance")))
 
-    assert "Room or online" in [button.label for button in form.others]
+    assert "Switch between in person and online" in [button.label for button in form.others]

@@ -151,9 +151,9 @@ def test_a_chat_offers_the_steps_of_the_desk_and_at_last_the_end(hall: HeldMeeti
     last = len(hall.office.do(lambda tx: list_agenda_items(tx, hall.first)))
     card = hall.office.chats("clerk", f"item {last} now")
 
-    for label in ("Add a note", "Give an action", "Ask the room"):
+    for label in ("Add a note", "Assign action item", "Ask the room"):
         assert isinstance(hall.office.presses("clerk", card, label), Form)
-    question = hall.office.presses("clerk", card, "End the meeting")
+    question = hall.office.presses("clerk", card, "End meeting")
     assert hall.office.chats("clerk", question.buttons[0]).title == "The meeting has ended"
 
 
@@ -171,11 +171,11 @@ def test_a_challenge_waits_on_the_desk_until_there_is_a_chair_to_ask(held: HeldM
     held.office.now -= timedelta(days=6)
     held.office.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("chair")[0].id))
 
-    assert "I have told the secretariat" in held.says("Alba", "challenge 1 We could not vote.")
-    assert "The result of vote 1 is challenged" in held.office.says("clerk", "secretariat")
+    assert "The secretariat has been notified" in held.says("Alba", "challenge 1 We could not vote.")
+    assert "The result of vote 1 has been challenged" in held.office.says("clerk", "secretariat")
     held.office.does("clerk", "office bob as chair")
 
-    assert "Reject the challenge" in [button.label for button in held.messages("challenged")["bob"].buttons]
+    assert "Reject challenge" in [button.label for button in held.messages("challenged")["bob"].buttons]
 
 
 def test_a_vote_that_is_run_again_after_the_meeting_stays_under_its_item(hall: HeldMeeting) -> None:
@@ -184,10 +184,10 @@ def test_a_vote_that_is_run_again_after_the_meeting_stays_under_its_item(hall: H
     items = hall.office.do(lambda tx: list_agenda_items(tx, hall.first))
 
     hall.says("clerk", "rerun 1 People forgot to vote.")
-    assert "Run again" not in hall.says("ana", "result 1")
+    assert "This vote was rerun" not in hall.says("ana", "result 1")
     hall.office.does("clerk", "open 2")
 
-    assert "Run again as vote 2" in hall.says("ana", "result 1")
+    assert "This vote was rerun as vote 2" in hall.says("ana", "result 1")
     assert hall.office.do(lambda tx: list_agenda_items(tx, hall.first)) == items
 
 
@@ -211,12 +211,12 @@ def test_a_reason_in_a_sentence_goes_with_the_ballot_and_a_result_offers_its_cha
         hall.says(name, "vote 1 yes")
 
     proposal = hall.office.chats("Alba", "I vote no because March is too early")
-    hall.office.presses("Alba", proposal, "Vote with reason")
+    hall.office.presses("Alba", proposal, "Vote and include reason")
     hall.passes(days=6)
 
     assert "March is too early" in hall.office.says("Beni", "comments 1")
-    assert "Challenge it" in hall.says("Alba", "result 1")
-    assert "Challenge it" not in hall.says("ana", "result 1")
+    assert "Challenge result" in hall.says("Alba", "result 1")
+    assert "Challenge result" not in hall.says("ana", "result 1")
 
 
 def test_a_proposed_decision_stays_with_the_item_at_which_it_was_typed(hall: HeldMeeting) -> None:
@@ -224,6 +224,6 @@ def test_a_proposed_decision_stays_with_the_item_at_which_it_was_typed(hall: Hel
     proposal = hall.office.chats("clerk", "decide We buy two trucks")
     begin(hall, "Fuel")
 
-    hall.office.presses("clerk", proposal, "Record the decision")
+    hall.office.presses("clerk", proposal, "Record decision")
 
     assert [entry.item_id for entry in hall.office.do(lambda tx: tx.decisions.of_meeting(1))] == [fleet]

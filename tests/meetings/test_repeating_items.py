@@ -62,7 +62,7 @@ def find_place(club: Makers, meeting_id: int) -> int:
 
 
 def plan_extra_meeting(club: Makers) -> int:
-    assert "Meeting planned" in club.does("Sam", "plan-meeting Extra date 2027-05-14 18:00")
+    assert "Meeting scheduled" in club.does("Sam", "plan-meeting Extra date 2027-05-14 18:00")
     return club.do(lambda tx: tx.meetings.upcoming()[-1].id)
 
 
@@ -99,7 +99,7 @@ def test_an_item_that_is_removed_from_one_meeting_stays_away_and_goes_on(repeati
     repeating.do(lambda tx: plan_calendar(tx, list_occurrences))
     plan_extra_meeting(repeating)
 
-    assert "It still repeats at the other meetings." in repr(answer)
+    assert "This item will still repeat at other meetings." in repr(answer)
     assert count_reports(repeating) == [1, 0, 1]
 
     for _ in range(2):
@@ -159,7 +159,7 @@ def test_an_item_with_the_same_title_joins_the_series(club: Makers) -> None:
 
     assert count_reports(club) == [1, 1]
     assert not find_report(club, 2).is_waiting
-    assert "already repeats" in club.does("Sam", f"item “{REPORT}” --repeat at 2")
+    assert "already exists" in club.does("Sam", f"item “{REPORT}” --repeat at 2")
     assert count_reports(club) == [1, 1]
 
 
@@ -195,4 +195,4 @@ def test_an_election_a_proposal_and_a_usual_item_cannot_repeat(club: Makers) -> 
         if item.title != REPORT:
             form = as_form(club.asks("Sam", "time-item", Args.from_button(str(item.id))).view)
             assert "repeat" not in [field.name for field in form.inputs]
-            assert "cannot repeat" in club.does("Sam", f"item {place} --repeat")
+            assert "cannot be set to repeat" in club.does("Sam", f"item {place} --repeat")

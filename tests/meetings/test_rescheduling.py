@@ -21,7 +21,7 @@ SECOND = "2027-05-18 14:00"
 def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(office: Office) -> None:
     office.open_motion("clerk", "“global meeting” “Shall we?”")
 
-    assert "still closes" in office.confirms("clerk", f"meeting 1 date {SECOND}")
+    assert "still close on" in office.confirms("clerk", f"meeting 1 date {SECOND}")
 
     assert due(office) == [
         ("meeting-changed", "delegate"), ("open-at-move", "chair"), ("open-at-move", "other"),
@@ -32,7 +32,7 @@ def test_a_call_that_an_objection_has_stopped_is_not_said_to_close_too_early(off
     office.open_motion("clerk", "“global meeting” “Shall we?” as record-call")
     office.does("delegate", "object 1 It is too dear.")
 
-    assert "still closes" not in office.confirms("clerk", f"meeting 1 date {SECOND}")
+    assert "still close on" not in office.confirms("clerk", f"meeting 1 date {SECOND}")
 
 
 def test_where_no_vote_is_open_only_those_are_told_who_registered_or_drafted(office: Office) -> None:
@@ -108,13 +108,13 @@ def test_an_hour_keeps_the_day_and_a_length_counts_from_the_date(
 @pytest.mark.parametrize(
     ("words", "answer"),
     [
-        ("16:00", "would begin"),
-        ("16h", "Which do you mean?"),
+        ("16:00", "will start on"),
+        ("16h", "Which one do you mean?"),
         ("5:30", "2027-04-20 17:30"),
         ("Friday", "2027-04-23"),
         ("the 25th", "2027-04-25"),
         ("50 weeks earlier", "is in the past"),
-        ("not 2 days", "I cannot read"),
+        ("not 2 days", "is not a valid date"),
     ],
 )
 def test_a_meeting_with_sign_ups_does_not_move_without_a_question(

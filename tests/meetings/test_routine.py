@@ -101,7 +101,7 @@ def begin_first_item(held: HeldMeeting) -> None:
 @pytest.mark.parametrize("words", [MOTION, ENDORSEMENT])
 def test_a_vote_opens_at_the_planned_time_if_nobody_uses_the_desk(running: HeldMeeting, words: str) -> None:
     planned = find_planned_time(running, prepare(running, words))
-    assert "which Plenary opens" in running.says("Alba", "agenda 1")
+    assert "which will open automatically" in running.says("Alba", "agenda 1")
 
     assert reach(running, running.first.starts_at) is VoteState.DRAFT
     assert reach(running, planned - timedelta(seconds=1)) is VoteState.DRAFT
@@ -166,7 +166,7 @@ def test_an_endorsement_that_is_opened_ahead_waits_for_its_item(
 
     running.office.does("clerk", "open 1")
 
-    assert "I open it at the meeting." in running.office.says("clerk", "drafts 1")
+    assert "The vote will open automatically at the meeting." in running.office.says("clerk", "drafts 1")
     assert reach(running, running.first.starts_at) is VoteState.DRAFT
     assert reach(running, find_planned_time(running, item)) is VoteState.OPEN
 
@@ -187,7 +187,7 @@ def test_a_button_says_whether_it_opens_a_vote(running: HeldMeeting, words: str,
     running.begins(running.first)
     card = running.office.chats("chair", Button("", "item", (str(item),)))
 
-    running.office.presses("chair", card, "Start and open vote" if is_accepted else "Start this item")
+    running.office.presses("chair", card, "Start item and open voting" if is_accepted else "Start this item")
 
     assert read_state(running) is (VoteState.OPEN if is_accepted else VoteState.DRAFT)
 
@@ -216,7 +216,7 @@ def test_a_vote_that_cannot_open_is_left_to_people(running: HeldMeeting) -> None
 
 def test_a_result_is_final_a_full_day_after_its_notice_has_arrived(closed: HeldMeeting) -> None:
     closed.passes(days=3)
-    assert closed.messages("routine-final")["clerk"].title == "Tomorrow I make 1 result final"
+    assert closed.messages("routine-final")["clerk"].title == "1 result will become final tomorrow"
     closed.passes(hours=23)
     assert read_state(closed) is VoteState.CLOSED
     closed.passes(hours=1)
@@ -268,7 +268,7 @@ def read_step(held: HeldMeeting) -> str:
 def test_the_minutes_do_not_ask_for_a_result_that_plenary_makes_final(closed: HeldMeeting) -> None:
     closed.passes(days=1)
     assert read_state(closed) is VoteState.CLOSED, "the notice has not gone out"
-    assert read_step(closed) == "Send the minutes round"
+    assert read_step(closed) == "Send the minutes for review"
 
     closed.office.does("clerk", "hold-step final 1")
 
@@ -280,11 +280,11 @@ def test_a_kept_result_becomes_a_task_and_a_secretary_makes_it_final(closed: Hel
     closed.office.does("clerk", "hold-step final 1")
     closed.office.does("clerk", "hold-step final 1")
     closed.passes(days=2)
-    assert "1 result to make final" in read_tasks(closed)
+    assert "1 result is ready to be made final" in read_tasks(closed)
     closed.office.confirms("clerk", "certify 1")
     assert read_state(closed) is VoteState.CERTIFIED
-    assert "1 result to make final" not in read_tasks(closed)
-    assert "Nothing is left to do" in closed.says("clerk", "hold-step final 1")
+    assert "1 result is ready to be made final" not in read_tasks(closed)
+    assert "No further action is needed" in closed.says("clerk", "hold-step final 1")
 
 
 def test_an_old_notice_offers_no_result_of_a_cancelled_vote(closed: HeldMeeting) -> None:
@@ -309,7 +309,7 @@ def test_one_notice_names_several_results_and_a_challenge_stops_only_its_own(run
         running.says(name, "vote 2 yes")
     running.passes(days=5)
     running.passes(days=4)
-    assert running.messages("routine-final")["clerk"].title == "Tomorrow I make 2 results final"
+    assert running.messages("routine-final")["clerk"].title == "2 results will become final tomorrow"
     running.passes(hours=12)
     running.office.does("Alba", "challenge 1 We could not vote.")
     running.passes(hours=13)
@@ -343,8 +343,8 @@ def test_an_endorsement_follows_its_meeting_to_a_later_day(running: HeldMeeting)
 def test_the_draft_of_an_endorsement_names_the_month_of_its_meeting(running: HeldMeeting) -> None:
     draft = running.office.chats("clerk", f"motion plenary {ENDORSEMENT}")
 
-    assert f"The global meeting votes in {running.first.starts_at:%B}." in write_words(draft.body)
-    assert "Quorum: more than 1/2 of those who can vote." in write_words(draft.body)
+    assert f"The global meeting will vote in {running.first.starts_at:%B}." in write_words(draft.body)
+    assert "Quorum: more than 1/2 of eligible voters." in write_words(draft.body)
 
 
 def test_a_cancelled_meeting_gets_no_minutes(running: HeldMeeting) -> None:
@@ -371,7 +371,7 @@ def agreed(closed: HeldMeeting) -> HeldMeeting:
 
 def test_kept_minutes_become_a_task_and_a_secretary_publishes_them(agreed: HeldMeeting) -> None:
     assert "Publish" not in read_tasks(agreed)
-    assert read_step(agreed) == "I publish the minutes"
+    assert read_step(agreed) == "The minutes will be published automatically"
     agreed.office.does("clerk", "hold-step publish 1")
     agreed.passes(days=2)
     assert read_step(agreed) == "Publish the minutes"
@@ -385,7 +385,7 @@ def test_minutes_that_change_during_the_notice_go_round_again_and_get_a_new_one(
     assert agreed.office.do(lambda tx: tx.decisions.of_meeting(1))
     agreed.passes(days=2)
     assert agreed.note().number is None
-    assert "Send the corrections" in read_tasks(agreed)
+    assert "Send corrections" in read_tasks(agreed)
     agreed.office.confirms("clerk", "note 1 draft")
     agreed.passes(days=15)
     assert agreed.told("routine-publish") == {"clerk"}
@@ -401,12 +401,12 @@ def test_the_notice_is_taken_back_at_once_if_a_decision_is_added(agreed: HeldMee
     agreed.passes(minutes=1)
 
     assert not agreed.office.do(lambda tx: tx.routine.list_notices())
-    assert "The corrections are not sent yet" in str(agreed.office.do(deliver))
+    assert "The corrections have not been sent yet" in str(agreed.office.do(deliver))
 
 
 def test_a_correction_holds_up_publishing_until_it_is_discarded(agreed: HeldMeeting) -> None:
     agreed.passes(hours=23)
-    assert "not sent yet" in agreed.says("clerk", "correct 1 agenda en Other words.")
+    assert "not been sent yet" in agreed.says("clerk", "correct 1 agenda en Other words.")
     agreed.passes(days=2)
     assert agreed.note().number is None
     agreed.office.confirms("clerk", "discard-corrections 1")
@@ -420,7 +420,7 @@ def test_a_correction_holds_up_publishing_until_it_is_discarded(agreed: HeldMeet
 def test_the_secretary_is_asked_to_send_the_minutes_round_once_a_result_is_final(closed: HeldMeeting) -> None:
     assert closed.told("routine-final")
     closed.passes(days=1)
-    assert "Send it round" in repr(closed.messages(MinutesStepDue.name)["clerk"])
+    assert "Send for review" in repr(closed.messages(MinutesStepDue.name)["clerk"])
 
 
 def test_a_secretary_who_has_not_got_the_draft_yet_is_not_told_twice(closed: HeldMeeting) -> None:
@@ -437,7 +437,7 @@ def test_a_proposed_endorsement_is_one_task(running: HeldMeeting) -> None:
 
     tasks = read_tasks(running)
 
-    assert "proposes “Endorse it?”" in tasks
+    assert "has proposed “Endorse it?”" in tasks
     assert "vote to open" not in tasks
 
 
@@ -446,7 +446,7 @@ def test_the_draft_of_a_motion_for_a_meeting_says_that_its_close_follows_its_ope
 ) -> None:
     prepare(running)
 
-    assert " after it opens; " in running.office.says("clerk", "drafts 1 everything")
+    assert " after the vote opens (" in running.office.says("clerk", "drafts 1 everything")
 
 
 def test_a_member_who_is_named_as_chair_is_offered_the_office(running: HeldMeeting) -> None:
@@ -455,7 +455,7 @@ def test_a_member_who_is_named_as_chair_is_offered_the_office(running: HeldMeeti
 
     def list_buttons(tx: Transaction) -> list[Button]:
         tasks = list_meeting_tasks(tx, read_meeting(tx, 1), WORDS("en"))
-        return [task.buttons[0] for task in tasks if task.title.startswith("Alba chairs")]
+        return [task.buttons[0] for task in tasks if task.title.startswith("Alba is chairing")]
 
     (button,) = running.office.do(list_buttons)
     running.office.does("clerk", " ".join((button.command, *button.args)))
@@ -468,11 +468,11 @@ def test_a_member_who_is_named_as_chair_is_offered_the_office(running: HeldMeeti
 def test_an_objection_to_the_minutes_is_a_task_until_it_is_withdrawn(closed: HeldMeeting) -> None:
     closed.circulate()
     call = closed.note().calls[-1]
-    assert "objects" not in read_tasks(closed)
+    assert "objected" not in read_tasks(closed)
 
     closed.says("Dede", f"object {call} We were online.")
-    assert "Somebody objects to the minutes" in read_tasks(closed)
+    assert "Someone has objected to the minutes" in read_tasks(closed)
     assert "We were online." in read_tasks(closed)
 
     closed.office.does("Dede", f"retract {call}")
-    assert "objects" not in read_tasks(closed)
+    assert "objected" not in read_tasks(closed)

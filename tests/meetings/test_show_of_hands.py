@@ -28,8 +28,8 @@ def is_open(hall: HeldMeeting) -> bool:
 
 
 def test_it_cannot_close_while_one_organisation_has_not_voted(hall: HeldMeeting) -> None:
-    assert "Close vote 1" not in hall.says("chair", "agenda")
-    assert "Missing: 1." in hall.says("chair", "close 1 Time is short.")
+    assert "Close vote 1" not in hall.says("chair", "agenda").splitlines()
+    assert "Votes outstanding: 1." in hall.says("chair", "close 1 Time is short.")
     assert is_open(hall)
 
 
@@ -48,25 +48,25 @@ def test_it_also_waits_for_an_organisation_that_is_not_checked_in(hall: HeldMeet
     hall.says("clerk", "attendance 1 Dede Aid absent")
     hall.passes(minutes=2)
 
-    assert "Missing: 1." in hall.says("chair", "close 1 Time is short.")
+    assert "Votes outstanding: 1." in hall.says("chair", "close 1 Time is short.")
 
 
 def test_the_chair_ends_it_with_a_minutes_notice(hall: HeldMeeting) -> None:
     hall.passes(minutes=2)
     hall.told("vote")
-    assert "End vote 1" not in hall.says("Alba", "agenda")
+    assert "Close vote 1" not in hall.says("Alba", "agenda")
 
-    question = hall.office.presses("chair", hall.office.chats("chair", "agenda"), "End vote 1 in 1 min")
-    assert hall.office.chats("chair", question.buttons[0]).title == "Vote 1 ends in one minute"
+    question = hall.office.presses("chair", hall.office.chats("chair", "agenda"), "Close vote 1 in 1 min")
+    assert hall.office.chats("chair", question.buttons[0]).title == "Vote 1 closes in one minute"
 
     hall.passes(seconds=59)
     assert not hall.told("opening")
-    assert "End vote 1" not in hall.says("chair", "agenda")
-    assert "It closes" in hall.says("chair", "close 1 Time is short."), "a second notice adds no time"
+    assert "Close vote 1" not in hall.says("chair", "agenda")
+    assert "Voting closes" in hall.says("chair", "close 1 Time is short."), "a second notice adds no time"
     assert "You voted" in hall.says("Cora", "vote 1 no")
     hall.passes(seconds=1)
     assert not is_open(hall)
-    assert "given one last minute" in hall.says("Alba", "result 1")
+    assert "one-minute warning given" in hall.says("Alba", "result 1")
 
 
 def test_the_record_has_the_new_close(hall: HeldMeeting) -> None:
@@ -86,11 +86,11 @@ def test_the_record_has_the_new_close(hall: HeldMeeting) -> None:
 
 def test_the_chair_reads_who_has_come_too_late_for_it(hall: HeldMeeting) -> None:
     hall.office.do(lambda tx: tx.organisations.add("Late Aid", "ngo", votes=True))
-    late = "Not in vote 1, which has already opened: Late Aid."
+    late = "Vote 1 has already opened, so the following cannot take part: Late Aid."
 
     assert late in hall.says("clerk", "attendance 1 Dede Aid, Late Aid in")
     assert late in repr(hall.office.chats("chair", "agenda")).replace("', '", "")
-    assert "Not in vote" not in hall.says("clerk", "attendance 1 Late Aid absent")
+    assert "has already opened" not in hall.says("clerk", "attendance 1 Late Aid absent")
 
 
 def test_going_on_takes_nobodys_vote_away(hall: HeldMeeting) -> None:
@@ -99,6 +99,6 @@ def test_going_on_takes_nobodys_vote_away(hall: HeldMeeting) -> None:
     answer = hall.says("chair", "item 1 now")
 
     assert "Now: " in answer
-    assert "End vote 1 in 1 min" in repr(hall.office.chats("chair", "item 1 now"))
+    assert "Close vote 1 in 1 min" in repr(hall.office.chats("chair", "item 1 now"))
 
     assert is_open(hall)

@@ -34,7 +34,9 @@ def held(office: Office) -> HeldMeeting:
 def test_the_first_button_adds_the_note(held: HeldMeeting, mark: str, text: str) -> None:
     proposal = held.office.chats("clerk", mark + text)
 
-    assert held.office.chats("clerk", proposal.buttons[0]).title.startswith("Noted under 1.")
+    assert held.office.chats("clerk", proposal.buttons[0]).title.startswith(
+        "Saved under agenda item 1: Opening and adoption of the agenda"
+    )
     entries = held.office.do(lambda tx: tx.decisions.of_meeting(held.first.id))
     assert [entry.text for entry in entries] == [text]
 
@@ -49,4 +51,4 @@ def test_the_first_button_adds_the_note(held: HeldMeeting, mark: str, text: str)
     ],
 )
 def test_commands_and_the_words_of_others_are_no_notes(held: HeldMeeting, who: str, line: str) -> None:
-    assert held.office.chats_form(who, line).title != "Note this for the minutes?"
+    assert held.office.chats_form(who, line).title != "Save this note for the minutes?"

@@ -164,7 +164,7 @@ def test_a_session_that_is_named_as_the_page_names_it_is_not_added_a_second_time
 def test_a_meeting_is_planned_for_a_possible_number_of_days(room: Room, days: str) -> None:
     fields = {"title": "Lima", "date": "2027-05-14 09:00", "days": days}
 
-    assert "not a number of days" in room.office.fills("clerk", "plan-meeting", fields)
+    assert "not a valid number of days" in room.office.fills("clerk", "plan-meeting", fields)
 
 
 def test_a_dormant_group_has_no_item_and_owes_no_report(room: Room) -> None:

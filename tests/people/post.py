@@ -7,7 +7,8 @@ from dataclasses import dataclass, field
 from bot.domain.people.people import Member
 from bot.people.cards.claims import ClaimConfirmed
 from bot.ports import Address, Deferred
-from bot.views import Card, plain
+from bot.views import Card, write_words
+from tests.rigs.finding import code_in
 from tests.rigs.office import Office
 
 
@@ -52,8 +53,7 @@ class Post:
 
     def code(self) -> str:
         _, card = self.mailbox.taken[0]
-        words = plain(card.body[0].spans)  # type: ignore[union-attr]
-        return words.partition("mail ")[2].partition(" ")[0]
+        return code_in(write_words(card.body))
 
     def prove(self, address: str) -> None:
         """Ana gives this address and enters the code that she gets there."""

@@ -62,7 +62,7 @@ def test_somebody_who_has_signed_up_with_both_accounts_comes_once_after_linking_
 
 def test_an_unlinked_account_is_no_second_member(club: Club) -> None:
     ana = link(club)
-    club.presses("U1", club.chats("U1", "unlink"), "Unlink it")
+    club.presses("U1", club.chats("U1", "unlink"), "Unlink account")
     club.writes("U1")
 
     alone = find_member(club, "U1")
@@ -82,14 +82,14 @@ def test_an_invitation_makes_one_member(club: Club, is_listed: bool, is_guest: b
 
     answer = club.writes("U1", "link ABCDE-FGHJK", may_be_guest=is_guest)  # type: ignore[arg-type]
 
-    assert "your invitation worked" in answer
+    assert "have accepted the invitation" in answer
     (own,) = club.do(lambda tx: tx.organisations.all())
     assert (find_member(club, "U1").organisation_id, own.name) == (own.id, "Ana Reyes")
 
 
 def test_an_invitation_brings_back_a_member_whom_unlinking_has_signed_out(club: Club) -> None:
     ana = link(club)
-    club.presses("U1", club.chats("U1", "unlink"), "Unlink it")
+    club.presses("U1", club.chats("U1", "unlink"), "Unlink account")
     club.member("sol", "secretary")
 
     club.writes("U2", f"link {code_in(club.says('sol', f'invite #{ana.id}'))}", name="Ana")

@@ -88,11 +88,11 @@ def test_the_preview_offers_to_add_people_until_a_secretary_has_decided(club: Ne
     card = club.chats("Sam", MOTION)
 
     first, second = write_words(card.body).splitlines()
-    assert first.startswith("The 2 members decide, until ")
-    assert second == "1 more person in the channel is not a member yet, and cannot vote."
-    assert [button.label for button in card.buttons[:3]] == ["Add them first", "Open the vote", "Edit"]
+    assert first.startswith("All 2 members can vote. Voting will be open until ")
+    assert second == "1 other person in the channel is not a member yet and cannot vote."
+    assert [button.label for button in card.buttons[:3]] == ["Add these people first", "Open voting", "Edit"]
     club.send(fields)
-    assert club.chats("Sam", "drafts 1").buttons[0].label == "Open the vote"
+    assert club.chats("Sam", "drafts 1").buttons[0].label == "Open voting"
 
 
 def test_a_form_decides_once_and_only_about_the_people_that_it_showed(club: NewClub) -> None:
@@ -100,8 +100,8 @@ def test_a_form_decides_once_and_only_about_the_people_that_it_showed(club: NewC
     club.slack.channels["C1"].append("Cleo")
     assert club.list_offered(hours=6) == ["Ana", "Ben", "Cleo"]
 
-    assert "I have added 1 member" in club.send(fields)
-    assert "I have added nobody" in club.send(fields)
+    assert "1 member added" in club.send(fields)
+    assert "No members were added" in club.send(fields)
 
     assert club.do(count_voting_members) == 2
     assert club.list_offered(days=100) == ["Cleo"]
@@ -137,7 +137,7 @@ def test_people_who_go_while_the_form_is_open_are_not_added(club: NewClub) -> No
     club.do(lambda tx: note_account(tx, IdentityKey(*HERE, "Ben"), is_closed=True))
 
     assert club.list_offered(hours=6) == []
-    assert "I have added nobody" in club.send(fields)
+    assert "No members were added" in club.send(fields)
 
 
 def test_an_invited_member_gets_their_account_and_no_second_vote(club: NewClub) -> None:
@@ -153,7 +153,7 @@ def test_an_invited_member_gets_their_account_and_no_second_vote(club: NewClub) 
 def test_lookups_go_on_after_a_failure_and_the_preview_says_that_they_are_not_done(club: NewClub) -> None:
     club.slack.fails_at = "Ben"
     assert club.list_offered() == ["Ana"]
-    assert "still looking up" in write_words(club.chats("Sam", MOTION).body)
+    assert "The list of people in the channel is still loading" in write_words(club.chats("Sam", MOTION).body)
 
     club.slack.fails_at = ""
 
@@ -172,4 +172,4 @@ def test_an_open_vote_keeps_its_voters(club: NewClub) -> None:
 def test_a_private_or_unknown_conversation_is_refused(club: NewClub, channel: str) -> None:
     reply = club.asks("Sam", "enrol-channel", Args.from_button(channel))
 
-    assert reply.view.title.startswith("I know no channel")
+    assert reply.view.title.startswith("No channel was found")

@@ -136,8 +136,11 @@ def test_the_secretary_is_asked_once_however_often_the_platform_says_so(scene: S
 
     (question,) = scene.list_questions()
     assert question.user == "Sam"
-    assert question.text == f"{QUESTION}\nThe Slack account is closed. Ivy was in Woodwork."
-    assert _list_labels(question.card) == ["Yes, has left", "Invite by mail"]
+    assert (
+        question.text
+        == f"{QUESTION}\nThis person’s Slack account has been closed. Ivy was a member of Woodwork."
+    )
+    assert _list_labels(question.card) == ["Yes, they have left", "Invite by email"]
     assert scene.is_on_desk()
 
 
@@ -167,7 +170,7 @@ def test_an_unlinked_account_keeps_no_browser_and_no_link(scene: Scene) -> None:
     assert "signed out" in str(question)
     assert scene.is_signed_in(own)
 
-    office.presses("Ivy", question, "Unlink it")
+    office.presses("Ivy", question, "Unlink account")
 
     assert not scene.is_signed_in(own)
     assert scene.is_signed_in(other)
@@ -186,7 +189,7 @@ def test_only_new_votes_leave_the_person_out(scene: Scene) -> None:
 def test_one_press_records_the_departure(scene: Scene) -> None:
     scene.close()
 
-    answer = scene.office.presses("Sam", scene.read_question(), "Yes, has left")
+    answer = scene.office.presses("Sam", scene.read_question(), "Yes, they have left")
 
     assert answer.title == "Ivy has left the community"
     assert (scene.read_question().title, scene.read_question().buttons) == ("Ivy has left", [])
@@ -196,9 +199,9 @@ def test_one_press_records_the_departure(scene: Scene) -> None:
 def test_somebody_who_is_invited_by_mail_counts_signs_in_and_gets_mail(scene: Scene) -> None:
     scene.close()
 
-    scene.office.presses("Sam", scene.read_question(), "Invite by mail")
+    scene.office.presses("Sam", scene.read_question(), "Invite by email")
 
-    assert scene.read_question().title == "Ivy stays"
+    assert scene.read_question().title == "Ivy is still a member"
     assert not scene.is_on_desk()
     (invitation,) = scene.mail.sent
     assert invitation.user == ADDRESS
@@ -212,9 +215,9 @@ def test_somebody_who_is_invited_by_mail_counts_signs_in_and_gets_mail(scene: Sc
 
 def test_the_invitation_can_go_to_another_address_at_once(scene: Scene) -> None:
     scene.close()
-    answer = scene.office.presses("Sam", scene.read_question(), "Invite by mail")
+    answer = scene.office.presses("Sam", scene.read_question(), "Invite by email")
     scene.tick()
-    form = scene.office.presses("Sam", answer, "Use another address")
+    form = scene.office.presses("Sam", answer, "Use another email address")
 
     scene.office.fills("Sam", form.command, {**read_untouched(form), "mail": "ivy@home.example.org"})
     scene.tick()
@@ -229,7 +232,7 @@ def test_without_an_address_the_button_asks_for_one(scene: Scene) -> None:
     scene.office.do(lambda tx: tx.people.set(scene.ivy.id, mail=""))
     scene.close()
 
-    form = scene.office.presses("Sam", scene.read_question(), "Invite by mail")
+    form = scene.office.presses("Sam", scene.read_question(), "Invite by email")
 
     assert isinstance(form, Form)
     assert [one.name for one in form.inputs] == ["mail"]
@@ -259,9 +262,9 @@ def test_somebody_with_another_way_in_goes_on_voting_and_can_stay(scene: Scene, 
     scene.close()
     assert scene.list_roll(scene.open_vote()) == ["Ivy", "Sam"]
 
-    scene.office.presses("Sam", scene.read_question(), "No, stays")
+    scene.office.presses("Sam", scene.read_question(), "No, still a member")
 
-    assert scene.read_question().title == "Ivy stays"
+    assert scene.read_question().title == "Ivy is still a member"
     assert not scene.is_on_desk()
 
 
@@ -273,7 +276,7 @@ def test_two_closed_accounts_of_one_person_are_one_question(scene: Scene) -> Non
 
     scene.close(teams)
 
-    assert _list_labels(scene.read_question()) == ["Yes, has left", "Invite by mail"]
+    assert _list_labels(scene.read_question()) == ["Yes, they have left", "Invite by email"]
     assert scene.list_roll(scene.open_vote()) == ["Sam"]
 
 
@@ -286,7 +289,7 @@ def test_an_account_that_comes_back_ends_the_question(scene: Scene, sign: str) -
     else:
         scene.close(is_closed=False)
 
-    assert scene.read_question().title == "Ivy stays"
+    assert scene.read_question().title == "Ivy is still a member"
     assert not scene.is_on_desk()
     assert scene.list_roll(scene.open_vote()) == ["Ivy", "Sam"]
     scene.office.now += timedelta(hours=1)
@@ -367,7 +370,7 @@ def test_a_platform_that_does_not_answer_closes_no_account(scene: Scene, trouble
     assert not scene.is_on_desk()
 
 
-@pytest.mark.parametrize("label", ["Yes, has left", "Invite by mail"])
+@pytest.mark.parametrize("label", ["Yes, they have left", "Invite by email"])
 def test_both_answers_work_for_a_delegate_and_the_organisation_keeps_its_vote(
     tmp_path: Path, label: str
 ) -> None:

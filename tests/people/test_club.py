@@ -70,7 +70,7 @@ def test_not_coming_takes_the_sign_up_back(club: Club) -> None:
     answer = read(club, "Ana", "attend 1 no")
 
     assert not is_coming(club, "Ana")
-    assert answer[0] == "You are not coming."
+    assert answer[0] == "You are not attending."
     assert [line for line in answer if "Ana" in line] == []
 
 
@@ -78,7 +78,7 @@ def test_nobody_is_asked_who_votes_for_them_or_can_name_somebody(club: Club) -> 
     form = as_form(club.asks("Ana", "attend", Args.from_button("1")).view)
 
     assert [field.name for field in form.inputs] == ["how"]
-    assert "Everybody votes for themselves" in club.says("Sol", "attend 1 in delegate Ana")
+    assert "everyone votes on their own behalf" in club.says("Sol", "attend 1 in delegate Ana")
     assert not is_coming(club, "Sol")
 
 
@@ -86,8 +86,8 @@ def test_somebody_who_is_away_hears_of_no_stand_in(club: Club) -> None:
     answer = club.does("Ana", "away until 2026-09-10")
 
     assert club.do(lambda tx: tx.people.find_by_name("Ana")[0].find_absence_end(tx.now))
-    assert "nobody else can vote" not in answer
-    assert "I have told" not in answer
+    assert "no one else can vote" not in answer
+    assert "been notified" not in answer
 
 
 def test_somebody_who_has_left_leaves_no_vacancy(club: Club) -> None:
@@ -122,7 +122,7 @@ def test_a_name_in_a_sentence_is_a_person(club: Club) -> None:
 
     answer = read(club, "Sol", "I think Kim Novak should lead woodwork")
 
-    assert answer[0] == "Make Kim Novak lead in Woodwork?"
+    assert answer[0] == "Give Kim Novak the lead role in Woodwork?"
 
 
 @pytest.mark.slow
@@ -137,8 +137,8 @@ def test_the_page_of_people_lists_each_once_and_finds_them(club: Club) -> None:
 
     assert len([line for line in list_page_lines(everybody.text) if line.startswith("Ana ")]) == 1
     assert "2 people" in list_page_lines(everybody.text)
-    assert found.text.count(">Correct<") == 1
-    assert "I find nobody called “zed”." in nobody.text
+    assert found.text.count(">Make a correction<") == 1
+    assert "No one called “zed” was found." in nobody.text
     assert own.statuses == (404,)
 
 
@@ -183,8 +183,8 @@ def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(c
     club.joins("Ana", Role.LEAD, group="woodwork")
     draft = club.chats("Ana", "motion plenary “Buy a lathe?”")
 
-    answer = "\n".join(list_lines(club.presses("Ana", draft, "Put it on the agenda")))
+    answer = "\n".join(list_lines(club.presses("Ana", draft, "Add vote to agenda")))
 
-    assert "It is proposed for the agenda of Autumn meeting." in answer
-    assert "The 3 members decide, until" in answer
+    assert "The vote has been proposed for the agenda of Autumn meeting." in answer
+    assert "All 3 members can vote. Voting will be open until" in answer
     assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.next())) == []

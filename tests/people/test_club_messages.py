@@ -35,7 +35,7 @@ def test_the_last_reminders_come_with_the_briefing(club: NewClub, hour: int) -> 
 
     texts = [sent.text for sent in club.platform.sent if sent.user == SECRETARY]
     (briefing,) = (text for text in texts if "Briefing for" in text)
-    assert "Missing before" in briefing
+    assert "Still needed before" in briefing
     assert "Are you coming" in briefing
 
 

@@ -155,7 +155,7 @@ def test_a_new_club_is_quiet_and_reads_of_nothing_that_it_does_not_use(tmp_path:
     reminder_count = to_secretary.count("The members’ meeting is tomorrow")
     assert reminder_count == 3
     assert WEEKS < len(to_secretary) - reminder_count <= 1.75 * WEEKS, to_secretary
-    assert not [title for title in to_secretary if title.endswith(("are ready", "are published"))]
+    assert not [title for title in to_secretary if title.endswith(("are ready", "have been published"))]
     assert len([number for number in published if number]) == 2
 
 
@@ -170,7 +170,7 @@ def test_visitors_and_other_tools_get_no_names(club: LivelyClub) -> None:
         minutes = client.send(Request("GET", "/notes/1"), member, "public").text
 
     assert "Veto of a member: “We need it.”" in list_page_lines(seen["/notes/1"])
-    assert "Veto of a member: “We need it.”" in list_page_lines(seen["/votes/4"])
+    assert "Vetoed by a member: “We need it.”" in list_page_lines(seen["/votes/4"])
     assert "The lathe is repaired." in seen["/api/v1/updates"]
     assert [(address, name) for address, text in seen.items() for name in NAMES if name in text] == []
     lines = list_page_lines(minutes)

@@ -83,8 +83,11 @@ def list_messages(club: ChatClub, name: str) -> list[str]:
 def test_a_secretary_sees_three_forms_and_a_member_their_own_settings(club: ChatClub) -> None:
     card = club.chats("Sam", "settings")
 
-    assert [button.label for button in card.buttons] == ["Meetings", "Reminders", "Votes", "My own"]
-    assert "invitation 11 days before, reports 4 days, briefing 3 days" in read_view(card)
+    assert [button.label for button in card.buttons] == ["Meetings", "Reminders", "Votes", "My settings"]
+    assert (
+        "invitation sent 11 days before the meeting, reports due 4 days before, briefing sent 3 days before"
+        in read_view(card)
+    )
     assert club.chats("Kim", "settings") == club.chats("Kim", "me")
 
 
@@ -92,9 +95,9 @@ def test_the_preview_has_real_dates_and_changes_nothing(club: ChatClub) -> None:
     text = read_view(preview(club, "meetings", weekday="1").view)
     wait(club)
 
-    assert text.startswith("Meet on the second Tuesday of each month?")
-    assert "Thu, 8 Oct moves to Tue, 13 Oct" in text
-    assert "invitation goes out on Fri, 2 Oct" in text
+    assert text.startswith("Hold meetings on the second Tuesday of each month?")
+    assert "Thu, 8 Oct will be moved to Tue, 13 Oct" in text
+    assert "invitation will be sent on Fri, 2 Oct" in text
     assert list_meetings(club) == ["10-08 18:00", "11-12 18:00"]
     assert not club.platform.sent
 
@@ -108,7 +111,7 @@ def test_several_changes_make_one_message_and_survive_a_restart(club: ChatClub) 
     assert list_meetings(club) == ["10-13 19:30 School hall", "11-10 19:30 School hall"]
     for name in ("Kim", "Lee"):
         (message,) = list_messages(club, name)
-        assert "second Tuesday of each month, at 19:30" in message
+        assert "second Tuesday of each month at 19:30" in message
         assert "1 of 4 (at least 1/4)" in message
         assert "changed for" not in message
 
@@ -126,7 +129,10 @@ def test_nobody_hears_of_a_change_that_is_undone_at_once(club: ChatClub) -> None
     [
         (FILE.replace('"18:00"', '"19:00"'), "at 19:00"),
         (FILE + "votes: {open_for: 7 days}", "open for 7 days"),
-        (FILE + "more_profiles: {group-decision: {window: 3d}}", "changed for: Group decision."),
+        (
+            FILE + "more_profiles: {group-decision: {window: 3d}}",
+            "changed for these types of vote: Group decision.",
+        ),
     ],
     ids=["hour", "days", "profile"],
 )
@@ -170,13 +176,13 @@ def test_the_invitation_comes_with_the_new_notice(club: ChatClub) -> None:
 
 
 def test_a_long_list_of_reminders_says_that_more_follow(club: ChatClub) -> None:
-    assert "More follow" not in read_view(club.chats("Kim", "reminders"))
+    assert "More reminders are scheduled for later dates" not in read_view(club.chats("Kim", "reminders"))
 
     change(club, "meetings", rhythm="weeks:1", weekday="0")
 
     text = read_view(club.chats("Sam", "reminders"))
-    assert "A reminder to send the report" in text
-    assert "More follow after these." in text
+    assert "A report is due" in text
+    assert "More reminders are scheduled for later dates." in text
 
 
 def test_a_wish_to_change_the_meeting_is_offered_the_regular_meetings(club: ChatClub) -> None:
@@ -184,11 +190,11 @@ def test_a_wish_to_change_the_meeting_is_offered_the_regular_meetings(club: Chat
     assert "[Regular meetings]" not in read_view(club.chats("Kim", "change the meeting details"))
 
 
-def test_a_place_that_is_too_long_is_called_a_place(club: ChatClub) -> None:
+def test_a_place_that_is_too_long_is_called_a_location(club: ChatClub) -> None:
     reply = preview(club, "meetings", place="x" * 121)
 
     assert (reply.refused, reply.about) == (True, "place")
-    assert "The place is too long: 121 characters of 120" in read_view(reply.view)
+    assert "The location is too long (121 characters, maximum 120)" in read_view(reply.view)
 
 
 @pytest.mark.parametrize("notice", ["14", "10"])
@@ -222,8 +228,8 @@ def test_no_deadline_moves_into_the_past(club: ChatClub) -> None:
 
     text = read_view(preview(club, "reminders", reports="9", briefing="8").view)
 
-    assert "Thu, 8 Oct: reports by Sun, 4 Oct, briefing on Mon, 5 Oct" in text
-    assert "Thu, 12 Nov: reports by Tue, 3 Nov, briefing on Wed, 4 Nov" in text
+    assert "Thu, 8 Oct, reports are due by Sun, 4 Oct and the briefing will be sent on Mon, 5 Oct" in text
+    assert "Thu, 12 Nov, reports are due by Tue, 3 Nov and the briefing will be sent on Wed, 4 Nov" in text
 
 
 @pytest.mark.parametrize(
@@ -265,7 +271,7 @@ def test_a_value_holds_until_the_file_changes_its_key(club: ChatClub) -> None:
     change(club, "meetings", weekday="1", at="19:30")
     restart(club, FILE.replace("lasts: 2h", "lasts: 3h"))
     assert list_meetings(club)[0] == "10-13 19:30"
-    assert not club.find_sent("has replaced")
+    assert not club.find_sent("has overridden")
 
     edited = FILE.replace('"18:00"', '"17:00"')
     lines = club.do(lambda tx: describe_loading(tx, read_stored(edited), edited))
@@ -277,7 +283,7 @@ def test_a_value_holds_until_the_file_changes_its_key(club: ChatClub) -> None:
         in lines
     )
     assert list_meetings(club)[0] == "10-13 17:00"
-    assert [one.user for one in club.find_sent("now decides this: Hour")] == ["Sam"]
+    assert [one.user for one in club.find_sent("now overrides these settings: Start time")] == ["Sam"]
 
 
 def test_the_file_wins_a_conflict_and_the_form_then_names_it(club: ChatClub) -> None:
@@ -287,7 +293,7 @@ def test_the_file_wins_a_conflict_and_the_form_then_names_it(club: ChatClub) -> 
     restart(club, FILE + OWN_QUORUM)
 
     assert (read(club, Setting.QUORUM), read(club, Setting.OPEN_FOR)) == ("at least 1/3", "7d")
-    assert [one.user for one in club.find_sent("now decides this: Quorum")] == ["Sam"]
+    assert [one.user for one in club.find_sent("now overrides these settings: Quorum")] == ["Sam"]
     form = as_form(club.chats_form("Sam", "set-votes"))
     assert [field.name for field in form.inputs] == ["open_for"]
     assert "community.yaml" in read_view(form)
@@ -312,12 +318,12 @@ def test_a_vote_can_need_two_thirds(club: ChatClub) -> None:
     club.submits("Sam", as_form(club.chats_form("Sam", "redraft 1")), question="Change article 4?")
     club.does("Sam", "open 1")
     wait(club)
-    assert "by two thirds" in list_messages(club, "Kim")[-1]
+    assert "can vote (two-thirds majority required)" in list_messages(club, "Kim")[-1]
     for name, choice in {"Sam": "yes", "Jo": "yes", "Kim": "yes", "Lee": "no", "Max": "no"}.items():
         club.says(name, f"vote 1 {choice}")
     wait(club)
 
-    assert "Rejected. 3 for, 2 against, 0 abstained. It needed two thirds." in club.read_all()
+    assert "Rejected. 3 for, 2 against, 0 abstained. A two-thirds majority was required." in club.read_all()
 
 
 @pytest.mark.parametrize("language", ["en", "fr", "es"])
@@ -331,23 +337,31 @@ def test_a_week_has_seven_days_in_every_language(tmp_path: Path, language: str) 
 
 @pytest.mark.parametrize(
     ("quorum", "words"),
-    [("at least 1/2", "in the room can open if 2 members are there"), ("5", "no vote could pass yet")],
+    [
+        ("at least 1/2", "in the room can be opened if at least 2 members are present"),
+        ("5", "no vote could pass yet"),
+    ],
 )
 def test_the_preview_says_what_a_quorum_means(club: ChatClub, quorum: str, words: str) -> None:
     assert words in read_view(preview(club, "votes", quorum=quorum).view)
 
 
 def test_the_settings_say_if_other_votes_have_another_quorum(club: ChatClub) -> None:
-    assert "another quorum" not in read_view(club.chats("Sam", "settings"))
+    assert "a different quorum" not in read_view(club.chats("Sam", "settings"))
 
     restart(club, FILE + OWN_QUORUM)
 
-    assert "These have another quorum" in read_view(club.chats("Sam", "settings"))
+    assert "These types of vote have a different quorum" in read_view(club.chats("Sam", "settings"))
 
 
 def test_a_new_day_says_that_it_skips_a_date_only_if_it_does(club: ChatClub) -> None:
-    assert "I skip" in read_view(preview(club, "meetings", weekday="0", week="1").view)
-    assert "I skip" not in read_view(preview(club, "meetings", weekday="0", week="4").view)
+    assert "Earlier dates are skipped because they leave too little time to send the invitation" in read_view(
+        preview(club, "meetings", weekday="0", week="1").view
+    )
+    assert (
+        "Earlier dates are skipped because they leave too little time to send the invitation"
+        not in read_view(preview(club, "meetings", weekday="0", week="4").view)
+    )
 
 
 def test_a_new_day_warns_of_a_short_notice_and_calls_no_reminder_an_invitation(club: ChatClub) -> None:
@@ -355,12 +369,15 @@ def test_a_new_day_warns_of_a_short_notice_and_calls_no_reminder_an_invitation(c
 
     text = read_view(preview(club, "meetings", weekday="1", week="1").view)
 
-    assert "Thu, 8 Oct moves to Tue, 6 Oct" in text
-    assert "less than your usual notice of 11 days" in text
-    assert "The next invitation goes out on Fri, 23 Oct" in text
+    assert "Thu, 8 Oct will be moved to Tue, 6 Oct" in text
+    assert "less than the usual notice of 11 days" in text
+    assert "The next invitation will be sent on Fri, 23 Oct" in text
 
 
 def test_the_preview_says_if_the_meetings_are_too_close_for_the_days(club: ChatClub) -> None:
     text = read_view(preview(club, "reminders", notice="60", reports="50", briefing="40").view)
 
-    assert "The meeting before it is too close" in text
+    assert (
+        "These deadlines cannot apply to the meeting above because it is too soon after the previous meeting"
+        in text
+    )

@@ -27,7 +27,7 @@ def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admi
 def test_what_somebody_has_said_of_themselves_slack_does_not_change(admitted: Office) -> None:
     admitted.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
     admitted.writes("U1", name="bea", zone="Europe/Rome", mail="bea@x.example")
-    assert "Others see you as " in admitted.writes("U1", "name: Bea Slow")
+    assert "Your name is shown to others as " in admitted.writes("U1", "name: Bea Slow")
 
     answer = admitted.writes("U1", name="bea 🌴", zone="Asia/Manila", mail="bea@y.example")
 
@@ -39,13 +39,13 @@ def test_what_somebody_has_said_of_themselves_slack_does_not_change(admitted: Of
 def test_the_secretariat_corrects_an_entry_and_sees_it(admitted: Office) -> None:
     admitted.writes("U1", name="bea", zone="Europe/Rome", mail="bea@x.example")
     form = admitted.says("sol", "person bea@x.example")
-    assert "Correct an entry" in form
+    assert "Edit profile" in form
 
     answer = admitted.says("sol", "person bea@x.example name “Bea Slow” zone Manila")
 
     assert "Bea Slow" in answer
     assert "Asia/Manila" in admitted.writes("U1", name="b.", zone="Europe/Paris")
-    assert "not a mail address" in admitted.says("sol", "person Bea mail bea")
+    assert "not a valid email address" in admitted.says("sol", "person Bea mail bea")
     assert "Only " in admitted.writes("U1", "person bea@x.example name Eve")
 
 
@@ -131,12 +131,12 @@ def test_a_form_begins_with_what_is_stored(
 @pytest.mark.parametrize(
     ("typed", "answer"),
     [
-        ("office me as chair", "You hold the office: chair, secretary."),
-        ("seat sag-chair me", "You now hold the seat Chair (global coordinator)"),
-        ("role training me as lead", "You are lead of Training"),
+        ("office me as chair", "You now hold this office: chair, secretary."),
+        ("seat sag-chair me", "You now hold the seat “Chair (global coordinator)”"),
+        ("role training me as lead", "You have the lead role in Training"),
         (
             "delegate “Blue Ridge Relief” me",
-            "You vote for Blue Ridge Relief",
+            "You vote on behalf of Blue Ridge Relief",
         ),
     ],
 )
@@ -151,5 +151,5 @@ def test_people_of_two_organisations_are_not_offered_as_one(staffed: Office, lin
 
     answer = staffed.says("clerk", line)
 
-    assert "confirmed for two organisations" in answer
+    assert "belong to different organisations" in answer
     assert "Same person" not in answer

@@ -29,11 +29,11 @@ def _open_vote(directory: Timely) -> None:
 
 
 def test_only_the_secretariat_sees_and_finds_addresses(directory: Timely) -> None:
-    assert f"1 person of 1 organisation {HOME} · ana · Training" in directory.reads("ana", "people")
+    assert f"1 person from 1 organisation {HOME} · ana · Training" in directory.reads("ana", "people")
     assert "ana · delegate · Training" in directory.reads("ana", "people blue")
 
     assert "secret@" not in directory.says("ana", f"people {HOME}") + directory.says("ana", "people ana")
-    assert "I find nobody" in directory.reads("ana", "people secret@example")
+    assert "No person or organisation called" in directory.reads("ana", "people secret@example")
     assert "secret@example.org" in directory.reads("clerk", f"people {HOME}")
     assert "secret@example.org" in directory.reads("clerk", "people secret@")
 
@@ -42,16 +42,16 @@ def test_the_secretariat_adds_the_organisation_of_a_newcomer_with_one_press(dire
     directory.says("nadia", "join training")
     assert (
         _names_unlisted(directory, "nadia", "Atlas Aid").title
-        == "You will join Training once Atlas Aid is added"
+        == "You will join Training once Atlas Aid has been added to the community"
     )
     assert _listed(directory) == [HOME]
-    assert "Nobody is waiting" in directory.reads("ana", "claims")
+    assert "No one is awaiting confirmation" in directory.reads("ana", "claims")
 
     add, other, _ = directory.chats("clerk", "claims").buttons
     assert isinstance(directory.chats_form("clerk", other), Form)
     assert (add.label, _listed(directory)) == ("Add Atlas Aid", [HOME])
 
-    assert "NGO · votes in groups and at the meeting" in "".join(map(str, directory.chats("clerk", add).body))
+    assert "NGO · can vote in groups and at meetings" in "".join(map(str, directory.chats("clerk", add).body))
     assert "Groups: Training" in directory.reads("nadia", "people Atlas Aid")
 
 
@@ -61,7 +61,7 @@ def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_l
     _names_unlisted(directory, "nadia", "Atlas Aid")
     _names_unlisted(directory, "omar", "Otter Trust")
     question = directory.chats("clerk", directory.chats("clerk", "claims").buttons[2])
-    directory.presses("clerk", question, "Refuse the claim")
+    directory.presses("clerk", question, "Decline request")
     assert directory.do(lambda tx: len(tx.organisations.by_id())) == 2
 
     directory.says("clerk", "add organisation OTTER Trust as academia")
@@ -74,8 +74,8 @@ def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_l
     [
         ({"unlisted": "Blue Ridge"}, "Did you mean"),
         ({"unlisted": "Atlas Aid", "organisation": HOME}, "Which one do you work for?"),
-        ({"unlisted": "=1+1"}, "cannot show this name"),
-        ({"unlisted": "x" * 1000}, "cannot show this name"),
+        ({"unlisted": "=1+1"}, "This name cannot be used"),
+        ({"unlisted": "x" * 1000}, "This name cannot be used"),
     ],
 )
 def test_a_doubtful_name_reaches_nobody(directory: Timely, fields: dict[str, str], answer: str) -> None:
@@ -92,10 +92,10 @@ def test_old_results_keep_the_old_name_which_still_finds_the_organisation(direct
     result = directory.says("ana", "result 1")
     assert (HOME in result, "Blue River" in result) == (True, False)
     assert "Blue River" in directory.reads("clerk", f"delegates {HOME}")
-    assert "0 organisations would be new" in re.sub(
+    assert "0 organisations will be added" in re.sub(
         r'","', "", directory.says("clerk", f"load name,class\n{HOME},ngo")
     )
-    assert "already has this name" in directory.reads("clerk", f"add organisation {HOME} as ngo")
+    assert "This name is already used by" in directory.reads("clerk", f"add organisation {HOME} as ngo")
 
 
 def test_ending_a_membership_asks_first_and_keeps_what_was_voted(directory: Timely) -> None:
@@ -108,23 +108,25 @@ def test_ending_a_membership_asks_first_and_keeps_what_was_voted(directory: Time
     directory.chats("clerk", question.buttons[0])
 
     assert _listed(directory) == []
-    assert "groups have ended" in directory.told("ana")
-    assert "does not work" in directory.reads("bo", f"link {code}")
+    assert "group memberships have ended" in directory.told("ana")
+    assert "This code is not valid" in directory.reads("bo", f"link {code}")
     assert "Nobody represents" not in directory.reads("clerk", "show training")
     directory.later(days=6)
     assert HOME in directory.says("clerk", "result 1")
-    assert "is added" in directory.reads("clerk", f"add organisation {HOME} as ngo")
+    assert "has been added" in directory.reads("clerk", f"add organisation {HOME} as ngo")
 
 
 def test_a_membership_on_which_others_depend_is_not_ended(directory: Timely) -> None:
     directory.do(lambda tx: branch(tx, "Branch", directory.home(tx)))
-    assert "End their membership first: Branch" in directory.reads("clerk", f"end membership {HOME} yes")
+    assert "End the membership of these organisations first: Branch" in directory.reads(
+        "clerk", f"end membership {HOME} yes"
+    )
 
     directory.says("clerk", "end membership Branch yes")
     directory.do(
         lambda tx: tx.people.set(tx.people.find_by_name("clerk")[0].id, organisation_id=directory.home(tx).id)
     )
-    assert "last secretary" in directory.reads("clerk", f"end membership {HOME} yes")
+    assert "only remaining secretary" in directory.reads("clerk", f"end membership {HOME} yes")
     assert _listed(directory) == [HOME]
 
 
@@ -144,13 +146,13 @@ def test_an_action_whose_owner_has_left_goes_to_the_secretariat(directory: Timel
     directory.says("clerk", "left ana yes")
 
     assert "[reassign 1]" in directory.told("clerk")
-    assert "1 action has no owner" in directory.reads("clerk", "desk")
+    assert "1 action item has no owner" in directory.reads("clerk", "desk")
     for _ in range(19):
         directory.later(days=1)
         assert "[done 1]" not in directory.told("ana")
 
-    assert "not confirmed" in directory.reads("clerk", "reassign 1 ana")
-    assert "not confirmed" in directory.reads("clerk", "action “Call the port” ana in 5d")
+    assert "has not yet been confirmed" in directory.reads("clerk", "reassign 1 ana")
+    assert "has not yet been confirmed" in directory.reads("clerk", "action “Call the port” ana in 5d")
     directory.says("clerk", "reassign 1 bo")
     assert "[done 1]" in directory.told("bo")
     assert "no owner" not in directory.reads("clerk", "desk")
@@ -165,14 +167,14 @@ def test_an_action_names_its_last_owner_until_they_are_erased(directory: Timely)
     directory.do(lambda tx: tx.erasures.request(owner.id, owner.id, tx.now))
     directory.forget()
 
-    assert "no owner, until" in directory.reads("clerk", "actions")
+    assert "no owner, due" in directory.reads("clerk", "actions")
 
 
 def test_the_person_for_whom_an_organisation_is_added_votes_for_it(staffed: Office) -> None:
     staffed.do(lambda tx: add_person(tx, "nadia", None))
     staffed.says("nadia", "join training")
     staffed.says("nadia", "organisation unlisted “Sahel Bridge”")
-    assert "is its delegate" in staffed.does("clerk", "confirm nadia as ngo")
+    assert "is the organisation’s delegate" in staffed.does("clerk", "confirm nadia as ngo")
     number = staffed.open_motion("clerk", "training “Buy a lathe?”")
 
     staffed.says("nadia", f"vote {number} yes")

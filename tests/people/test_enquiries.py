@@ -22,7 +22,7 @@ def test_the_secretariat_gets_the_words_once_and_its_reply_comes_back(office: Of
     clerk, ana = office.member("Clerk", "secretary"), office.member("Ana")
 
     for _ in range(2):
-        assert "passed this on" in office.says("Ana", "contact Is there parking?")
+        assert "Your message has been sent" in office.says("Ana", "contact Is there parking?")
     (message,) = list_messages(office, "enquiry", clerk)
     assert "Is there parking?" in repr(message)
 
@@ -44,4 +44,4 @@ def test_nobody_writes_more_than_five_times_a_day_without_a_reply(office: Office
 
     answers = [office.says("Ana", f"contact Question {number}") for number in range(6)]
 
-    assert ["passed this on" in answer for answer in answers] == [True] * 5 + [False]
+    assert ["Your message has been sent" in answer for answer in answers] == [True] * 5 + [False]

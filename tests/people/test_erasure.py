@@ -91,7 +91,7 @@ def test_who_changes_their_mind_stays(office: Office) -> None:
 def test_the_last_secretary_stays(office: Office) -> None:
     office.member(PEOPLE[0], "secretary")
 
-    assert "last secretary" in office.says(PEOPLE[0], "forget me yes")
+    assert "only remaining secretary" in office.says(PEOPLE[0], "forget me yes")
 
 
 def _erase(office: Office, name: str) -> None:

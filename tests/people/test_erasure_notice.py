@@ -9,7 +9,7 @@ from bot.domain.people.people import Platform
 from tests.rigs.office import Office
 
 
-@pytest.mark.parametrize(("tenant", "labels"), [("T1", ["Keep me", "What is kept"]), ("T9", [])])
+@pytest.mark.parametrize(("tenant", "labels"), [("T1", ["Cancel erasure", "View my data"]), ("T9", [])])
 def test_it_has_buttons_only_where_they_work(office: Office, tenant: str, labels: list[str]) -> None:
     office.member("clerk", "secretary")
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))

@@ -33,17 +33,19 @@ def test_the_commands_that_help_names_are_done_as_they_are_typed(
     for command in dict.fromkeys((*commands, *for_role)):
         reply = people.asks(name, *split_command(command))
         if command == WORDS(language).name("verb", "certify"):  # no result waits for it here
-            assert f"{reply.view.title}." == WORDS(language).words("There is no vote for this right now.")
+            assert f"{reply.view.title}." == WORDS(language).words(
+                "There are no votes to choose from at the moment."
+            )
         else:
             assert not reply.refused, (command, reply.view)
 
 
 def test_a_command_lists_its_other_names_if_it_has_any(people: Office) -> None:
-    assert "Also called" not in people.says("member", "help freeze")
+    assert "Other names for this command" not in people.says("member", "help freeze")
 
     people.says("member", "language fr")
     shown = str(people.presses("member", people.chats("member", "aide agenda"), "Détails"))
-    assert "Aussi appelée" in shown
+    assert "Autres noms de cette commande" in shown
     assert "agenda, odj" in shown
 
 
@@ -58,7 +60,7 @@ def test_every_command_is_explained_under_one_subject(people: Office) -> None:
 
 
 def test_a_command_is_found_by_what_it_does(people: Office) -> None:
-    reply = people.asks("member", "help", Args.from_form({"about": "time vote"}))
+    reply = people.asks("member", "help", Args.from_form({"about": "deadline vote"}))
 
     assert _explained(reply) == ["extend"]
 

@@ -67,7 +67,7 @@ def test_a_workspace_of_another_organisation_gives_nobody_a_mandate_and_the_secr
     listed.writes("U1", name="Ana Reyes", mail=ANA)
     (prompt,) = _asked_whether_same(listed)
     card = listed.do(lambda tx: encode_reply(Reply(_card(tx, prompt))))
-    assert "writes from a workspace of" in card
+    assert "uses a workspace that belongs to" in card
     listed.says("sol", f"same #{prompt.subject_id} as #{prompt.data} yes")
     assert HARBOUR in listed.writes("U1", name="Ana Reyes", mail=ANA)
 
@@ -117,7 +117,7 @@ def test_the_secretariat_reads_why_two_accounts_cannot_be_joined(listed: Office)
     listed.do(lambda tx: tx.people.set(second.id, organisation_id=other.id))
 
     card = listed.do(lambda tx: _card(tx, prompt))
-    assert "confirmed for two organisations" in str(card)
+    assert "belong to different organisations" in str(card)
     assert not card.buttons
 
 
@@ -146,7 +146,7 @@ def test_somebody_with_another_account_is_joined_by_the_secretariat_only(listed:
 
     shown = listed.says("sol", f"same #{second.id} as #{delegate(listed).id}")
     assert "Ana on her phone" in shown
-    assert "one entry" in listed.says("sol", f"same #{second.id} as #{delegate(listed).id} yes")
+    assert "a single profile" in listed.says("sol", f"same #{second.id} as #{delegate(listed).id} yes")
 
     assert HARBOUR in listed.writes("U2", "me", name="Ana on her phone", mail=ANA)
     assert len(called(listed, "Ana")) == 1
@@ -155,7 +155,7 @@ def test_somebody_with_another_account_is_joined_by_the_secretariat_only(listed:
 def test_whoever_is_invited_again_is_the_same_person(listed: Office) -> None:
     for user, words in (("U1", "Ana Reyes"), ("U2", f"A. Reyes {ANA}")):
         answer = listed.says("sol", f"invite “{HARBOUR}” {words}")
-        assert "keeps every role" in answer
+        assert "will keep all their roles" in answer
         listed.writes(user, f"link {code_in(answer)}")
 
     assert len(listed.do(lambda tx: tx.accounts.of_member(_find_voter(tx).id))) == 2
@@ -167,8 +167,8 @@ def test_an_invitation_sent_again_replaces_the_earlier_code(listed: Office, agai
     first = code_in(listed.says("sol", f"invite “{HARBOUR}” Mia Roth"))
     answer = listed.says("sol", f"invite “{HARBOUR}” {again}")
 
-    assert "The earlier code no longer works." in answer
-    assert "does not work" in listed.writes("U8", f"link {first}")
+    assert "The previous code no longer works." in answer
+    assert "This code is not valid" in listed.writes("U8", f"link {first}")
     assert HARBOUR in listed.writes("U8", f"link {code_in(answer)}")
     assert HARBOUR in listed.writes("U9", f"link {other}")
 
@@ -229,7 +229,7 @@ def test_people_of_two_organisations_stay_two(listed: Office) -> None:
 
     answer = listed.says("sol", f"same #{called(listed, 'ana')[0].id} as #{delegate(listed).id} yes")
 
-    assert "two organisations" in answer
+    assert "different organisations" in answer
     assert platforms(listed, delegate(listed)) == set()
 
 
@@ -248,7 +248,7 @@ def test_an_unused_code_for_a_secretary_does_not_stop_invitations(listed: Office
     payload = {"organisation": None, "name": "Sol", "mail": "", "role": "secretary"}  # of `invite-secretary`
     listed.do(lambda tx: tx.codes.issue("AAAAA-AAAAA", "invitation", payload, tx.now + timedelta(days=1)))
 
-    assert "Give this code" in listed.says("sol", f"invite “{HARBOUR}” Zoe Hart zoe@example.org")
+    assert "Share this code" in listed.says("sol", f"invite “{HARBOUR}” Zoe Hart zoe@example.org")
 
 
 def test_a_link_that_waits_for_its_confirmation_is_on_the_to_do_list(listed: Office) -> None:

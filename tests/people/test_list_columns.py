@@ -30,14 +30,14 @@ EXPORTED = {
     "seán o'neill": "sean@example.org",
     "hana van dijk": "hana@example.org",
 }
-NGOS = {"Class for all that have none": "ngo"}
+NGOS = {"Default category": "ngo"}
 ANSWERS = {
     "01c": {"Full name": "fullname"},
     "05o": NGOS,
     "09o": NGOS,
     "11c": {"Full name": "Nickname"},
     "14c": {"First name": "Prénom adhérent", "Last name": "Nom adhérent"},
-    "18o": {"Delegate": "Focal point", "“INGO” means": "ngo"},
+    "18o": {"Delegate": "Focal point", "Meaning of “INGO”": "ngo"},
     "23o": {"Full name": "Your name", "Organisation": "Your organisation", **NGOS},
     "25o": NGOS,
 }
@@ -92,8 +92,8 @@ def test_the_addresses_are_found_without_a_question(club: Club, text: str) -> No
 def test_other_words_in_an_unknown_column_of_addresses_stop_nothing(club: Club) -> None:
     preview = load(club, "Name,Contact\nPriya Nair,p@example.org\nJon Berg,+353 1 555")
 
-    assert "The addresses are from the column “Contact”" in preview
-    assert "Line 3: `+353 1 555` is no mail address" in preview
+    assert "Email addresses are taken from the “Contact” column" in preview
+    assert "Line 3: `+353 1 555` is not a valid email address" in preview
     assert list_people(club) == BOTH | {"Jon Berg": ""}
 
 
@@ -111,11 +111,11 @@ def test_other_words_in_an_unknown_column_of_addresses_stop_nothing(club: Club) 
         ),
         (
             "Who,Email,Role\nPriya Nair,p@example.org,Boss\nJon Berg,j@example.org,",
-            {"Full name": "Who", "“Boss” means": "lead"},
+            {"Full name": "Who", "Meaning of “Boss”": "lead"},
         ),
         (
             "Name,Email,Email\nPriya Nair,,p@example.org\nJon Berg,,j@example.org",
-            {"Mail address": "Email (3)"},
+            {"Email address": "Email (3)"},
         ),
     ],
 )
@@ -137,10 +137,10 @@ def test_a_chosen_full_name_replaces_the_first_name(club: Club) -> None:
 
 def test_a_group_is_nobodys_name(club: Club) -> None:
     lines = "p@example.org,Boats\nj@example.org,Boats"
-    answered = choose(club, show(club, lines), {"Full name": "No column", "Groups": "Boats"})
+    answered = choose(club, show(club, lines), {"Full name": "Do not import", "Groups": "Boats"})
 
-    assert "1 group would be new: Boats" in read(answered)
-    assert "1 group would be new: Boats" in load(club, f"Email,Group\n{lines}")
+    assert "1 group will be created: Boats" in read(answered)
+    assert "1 group will be created: Boats" in load(club, f"Email,Group\n{lines}")
     assert set(list_people(club)) == set(BOTH.values())
 
 

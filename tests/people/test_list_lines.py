@@ -80,7 +80,9 @@ def test_names_stay_whole_and_an_address_alone_is_a_person(club: Club) -> None:
 
 def test_recipients_can_be_typed_and_a_wrong_address_is_reported(club: Club) -> None:
     assert "Berg, Jon" in club.says("clerk", "load Priya Nair <p@example.org>; Berg, Jon <j@example.org>")
-    assert "is no mail address" in read(show(club, "Priya Nair <p@example.org>; Jon Berg <j@example>"))
+    assert "is not a valid email address" in read(
+        show(club, "Priya Nair <p@example.org>; Jon Berg <j@example>")
+    )
 
 
 STRAYS = (
@@ -116,9 +118,9 @@ def test_every_line_is_loaded_or_named(club: Club) -> None:
 
 def test_a_line_that_is_left_out_can_be_loaded_and_the_other_way_round(club: Club) -> None:
     preview = show(club, "Name,Email\nPriya Nair,p@example.org\nCher,\nName,Email\nOld Friends,")
-    assert "Line 3: `Cher` does not look like a name; left out" in read(preview)
+    assert "Line 3: `Cher` does not look like a name – skipped" in read(preview)
 
-    again = send(club, preview, {"Line “Cher”": "load", "Line “Old Friends”": "none"})
+    again = send(club, preview, {"Line containing “Cher”": "load", "Line containing “Old Friends”": "none"})
     send(club, as_form(again.view))
 
     assert list_people(club) == {"Priya Nair": "p@example.org", "Cher": ""}
@@ -132,18 +134,20 @@ def test_a_preview_with_lines_left_out_is_loaded_with_one_press(club: Club, head
 
 
 def test_the_secretary_can_say_that_the_first_line_names_the_columns(club: Club) -> None:
-    again = send(club, show(club, "Our People\nPriya Nair"), {"Line “Our People”": "headings"})
+    again = send(club, show(club, "Our People\nPriya Nair"), {"Line containing “Our People”": "headings"})
     send(club, as_form(again.view))
 
     assert list_people(club) == {"Priya Nair": ""}
 
 
 def test_namesakes_without_addresses_are_named(club: Club) -> None:
-    assert "Line 2: `Jon Berg` is on line 1 already" in load(club, "Jon Berg\nJon Berg")
+    assert "Line 2: `Jon Berg` already appears on line 1 –" in load(club, "Jon Berg\nJon Berg")
 
 
 def test_of_a_couple_only_the_first_has_the_address_in_any_later_list(club: Club) -> None:
-    assert "only `Priya Nair` gets mail there and can sign in with it" in load(club, COUPLE)
+    assert "only `Priya Nair` will receive emails at this address and be able to sign in with it" in load(
+        club, COUPLE
+    )
 
     for text in (
         COUPLE,
@@ -153,14 +157,14 @@ def test_of_a_couple_only_the_first_has_the_address_in_any_later_list(club: Club
         load(club, text)
         assert list_people(club) == {"Priya Nair": "nairs@example.org", "Raj Nair": ""}
     club.does("clerk", "person “Raj Nair” mail raj@example.org")
-    assert "0 people would be new" in load(club, COUPLE)
+    assert "0 people will be added" in load(club, COUPLE)
 
 
 @pytest.mark.parametrize(("answer", "count"), [("Priya Nair", 1), ("+", 2)])
 def test_another_name_for_a_known_address_is_asked_about(club: Club, answer: str, count: int) -> None:
     load(club, "Priya Nair,nairs@example.org")
     preview = show(club, "Raj Nair,nairs@example.org")
-    assert "`Raj Nair` has the address of `Priya Nair`; counted as one person" in read(preview)
+    assert "`Raj Nair` has the same email address as `Priya Nair` – counted as one person" in read(preview)
 
     view = send(club, preview, {preview.inputs[0].label: answer}).view
     if isinstance(view, Form):

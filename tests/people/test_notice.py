@@ -54,7 +54,7 @@ def test_a_later_meeting_gets_its_notice_too(
     club: ChatClub, weeks: int, days: int, later: int, late_by: timedelta
 ) -> None:
     change(club, "meetings", rhythm=f"weeks:{weeks}")
-    assert f"invitation {days} days before" in change(club, "reminders", notice=str(days))
+    assert f"invitation sent {days} days before" in change(club, "reminders", notice=str(days))
     start = club.do(lambda tx: tx.meetings.upcoming()[1].starts_at) + timedelta(weeks=later)
 
     run_until(club, start, late_by)

@@ -33,18 +33,18 @@ def test_the_default_observer_votes_nowhere_but_open_votes_keep_their_voters(tmp
     (tmp_path / "quay.yaml").write_text(FILE + CLASSES % "no")
     with Timely(tmp_path, str(tmp_path / "quay.yaml")) as town:
         add_delegates(town)
-        assert "Watch, which can vote here" in town.reads("olga", "join docks")
-        assert "votes in groups only" in town.reads("olga", "me")
+        assert "Watch, which can vote in this group" in town.reads("olga", "join docks")
+        assert "can vote in groups only" in town.reads("olga", "me")
         town.open_motion("clerk", "docks “Question 1?”")
 
         town.do(lambda tx: tx.load_community(read_community(FILE, "quay.yaml"), FILE))
         town.open_motion("clerk", "docks “Question 2?”")
 
         assert "You voted" in town.reads("olga", "vote 1 yes")
-        assert "Watch has no vote" in town.reads("olga", "vote 2 yes")
-        assert "Watch has no vote" in town.reads("olga", "why 2")
-        assert "You vote for" not in town.reads("olga", "help") + town.reads("olga", "welcome")
-        assert "has no vote" in town.says("clerk", "load name,class\nLook,observer")
+        assert "Watch has no voting rights" in town.reads("olga", "vote 2 yes")
+        assert "Watch has no voting rights" in town.reads("olga", "why 2")
+        assert "You vote on behalf of" not in town.reads("olga", "help") + town.reads("olga", "welcome")
+        assert "cannot vote" in town.says("clerk", "load name,class\nLook,observer")
 
         town.says("clerk", "rename Watch as member")
         town.open_motion("clerk", "docks “Question 3?”")

@@ -50,7 +50,7 @@ def test_my_data_counts_my_kept_files_and_links_to_the_latest(office: Office) ->
 
     summary = office.chats(ANA, "my data")
 
-    assert "4 files of yours are kept." in words(summary.body)
+    assert "You have 4 stored files." in words(summary.body)
     assert "and 1 more" in words(summary.body)
     assert list_links(summary) == [f"http://x.test{file.path}" for file in posted[3:0:-1]]
 
@@ -58,8 +58,8 @@ def test_my_data_counts_my_kept_files_and_links_to_the_latest(office: Office) ->
 def test_the_question_before_an_erasure_says_that_files_stay(office: Office) -> None:
     post(office, "plan.pdf")
 
-    assert "Posted files stay" in office.says(ANA, "forget me")
-    assert "Posted files stay" not in office.says("Bo Lind", "forget me")
+    assert "Files that were posted will be kept unchanged" in office.says(ANA, "forget me")
+    assert "Files that were posted will be kept unchanged" not in office.says("Bo Lind", "forget me")
 
 
 def test_an_erasure_keeps_posted_files_without_the_name_and_the_link(office: Office) -> None:
@@ -92,7 +92,7 @@ def test_the_secretariat_gets_a_list_that_names_nobody_and_follows_removals(offi
     told = erase_ana(office)
 
     assert [*told] == ["clerk"]
-    assert told["clerk"].title == "A former member has left 2 files"
+    assert told["clerk"].title == "2 files from a former member are still stored"
     assert f"📎 plan.pdf · 84 KB · File {second.id}" in words(told["clerk"].body)
     assert "Reyes" not in repr(told["clerk"])
     assert first.secret not in repr(told["clerk"])
@@ -125,7 +125,7 @@ def test_a_merge_moves_the_files(office: Office) -> None:
 
     office.do(lambda tx: merge_members(tx._sql, gone.member_id, kept.member_id))
 
-    assert "2 files of yours are kept." in words(office.chats("Bo Lind", "my data").body)
+    assert "You have 2 stored files." in words(office.chats("Bo Lind", "my data").body)
 
 
 def test_posted_files_do_not_expire(office: Office) -> None:

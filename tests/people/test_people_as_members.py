@@ -133,7 +133,7 @@ def test_a_member_who_asks_to_join_is_not_refused(club: Club) -> None:
 
     answer = club.asks("Ana", *split_command("organisation"))
 
-    assert answer.view.title.startswith("You are a member already")
+    assert answer.view.title.startswith("You are already a member")
     assert not answer.refused
 
 
@@ -156,15 +156,15 @@ def test_confirming_all_confirms_those_whom_the_question_has_named(club: Club) -
     assert again.view.title == "Confirm 3 people?"
     assert find(club, "Gus").organisation_id is None
 
-    assert club.agrees("clerk", again).view.title == "3 people are confirmed"
+    assert club.agrees("clerk", again).view.title == "3 people confirmed"
     assert club.do(lambda tx: tx.claims.list_open()) == []
 
 
 def test_somebody_who_is_invited_twice_is_one_member(club: Club) -> None:
     answers = [club.says("clerk", "invite Mia Park mia@example.org") for _ in range(2)]
 
-    assert "mailing the invitation to" in answers[0]
-    assert "earlier code no longer works" in answers[1]
+    assert "The invitation is being sent to" in answers[0]
+    assert "previous code no longer works" in answers[1]
     assert [member.name for member in club.do(lambda tx: tx.people.list_all_confirmed())] == [
         "clerk",
         "Mia Park",
@@ -293,7 +293,7 @@ def test_a_guest_who_is_given_a_seat_is_a_member(club: Club) -> None:
 
 
 def test_a_name_that_differs_only_in_a_blank_is_taken(club: Club) -> None:
-    assert "another group already" in club.says("clerk", "new group “Wood work” with clerk")
+    assert "already used by another group" in club.says("clerk", "new group “Wood work” with clerk")
 
 
 def test_a_group_is_renamed_and_closed_in_the_obvious_words_and_then_takes_no_update(club: Club) -> None:
@@ -320,5 +320,5 @@ def test_somebody_who_cannot_write_to_the_secretariat_is_not_offered_to(club: Cl
     for line in ("organisation", "votes"):
         answer = club.writes("U9", line, tenant="T-OTHER", name="Una")
 
-        assert "not confirmed yet" in answer
-        assert "Write to the secretariat" not in answer
+        assert "awaiting confirmation" in answer
+        assert "Contact the secretariat" not in answer

@@ -76,9 +76,9 @@ def count_people(office: Office) -> int:
 def test_several_lines_are_one_person_with_all_their_roles(staffed: Office) -> None:
     preview = load(staffed, TEAM)
 
-    assert "3 people would be new" in preview
-    assert "1 group would be new: Drones" in preview
-    assert "No delegate is named for: Harbour Aid\n" in preview + "\n"
+    assert "3 people will be added" in preview
+    assert "1 group will be created: Drones" in preview
+    assert "No delegate is listed for: Harbour Aid\n" in preview + "\n"
     ada = {"delegate", "training representative", "drones lead", "drones representative"}
     assert list_roles(staffed, "Ada") == ada
     assert list_roles(staffed, "ben@example.org") == {"alternate", "drones observer", "training observer"}
@@ -106,8 +106,8 @@ def test_the_same_list_again_changes_nothing(staffed: Office) -> None:
 
     preview = load(staffed, TEAM)
 
-    assert "0 people would be new" in preview
-    assert "3 people are known already" in preview
+    assert "0 people will be added" in preview
+    assert "3 people are already in Plenary" in preview
     assert "Line" not in preview
     assert staffed.do(read_state) == before
 
@@ -125,13 +125,19 @@ def test_known_people_and_organisations_need_only_address_and_name(staffed: Offi
 @pytest.mark.parametrize(
     ("line", "note"),
     [
-        ("Ada Alder,Harbour Aid,,ada@example.org,Training,lead", "`Ada Alder` belongs to `Otter Logistics`"),
-        ("Dan Dogwood,,,dan@example.org,Training,", "a person without an organisation; left out"),
-        ("Ben Birch,Otter Logistics,,,,delegate", "`Ada Alder` has this role already"),
-        ("Ben Birch,Otter Logistics,,,,lead", "a role without a group"),
-        (",Otter Logistics,,,Training,", "a group or role without a person"),
-        ("Ben Birch,Otter Logistics,,,sag,member", "nobody can join"),
-        (f"Ben Birch,Otter Logistics,,,{'Very ' * 13}long,", "too long or too odd for a group’s name"),
+        (
+            "Ada Alder,Harbour Aid,,ada@example.org,Training,lead",
+            r"`Ada Alder` already belongs to another organisation \(`Otter Logistics`\)",
+        ),
+        ("Dan Dogwood,,,dan@example.org,Training,", "a person is listed without an organisation – skipped"),
+        ("Ben Birch,Otter Logistics,,,,delegate", "`Ada Alder` already has this role"),
+        ("Ben Birch,Otter Logistics,,,,lead", "a role is listed without a group"),
+        (",Otter Logistics,,,Training,", "a group or role is listed without a person"),
+        (
+            "Ben Birch,Otter Logistics,,,sag,member",
+            "`Strategic Advisory Group` is not open for people to join",
+        ),
+        (f"Ben Birch,Otter Logistics,,,{'Very ' * 13}long,", "too long or is not a valid group name"),
     ],
 )
 def test_a_line_that_cannot_be_followed_is_named_and_changes_nothing(
@@ -181,28 +187,28 @@ def test_a_newcomer_is_confirmed_unless_another_organisation_gives_the_address(
 
     preview = load(staffed, f"{HEAD}Ada Alder,Otter Logistics,ngo,ada@example.org,,delegate")
 
-    assert ("another organisation’s workspace" if is_foreign else "would be confirmed: Ada Alder") in preview
+    assert ("another organisation’s workspace" if is_foreign else "will be confirmed: Ada Alder") in preview
     assert list_roles(staffed, "Ada") == (set() if is_foreign else {"delegate"})
 
 
 def test_the_secretary_says_which_column_is_which_and_what_words_mean(staffed: Office) -> None:
     refused = show(staffed, "Who,Works at,Sort,Job\nAda Alder,Otter,National NGO,Boss")
-    columns = {"Full name": "1", "Organisation": "2", "Class": "3"}
+    columns = {"Full name": "1", "Organisation": "2", "Category": "3"}
 
     words = as_form(send(staffed, refused, {**columns, "Role": "4"}).view)
-    preview = as_form(send(staffed, words, {"“Boss” means": "delegate"}).view)
+    preview = as_form(send(staffed, words, {"Meaning of “Boss”": "delegate"}).view)
 
     assert count_people(staffed) == 1
-    again = as_form(send(staffed, preview, {"“National NGO” means": "academia"}).view)
-    assert send(staffed, again).view.title == "List loaded"
+    again = as_form(send(staffed, preview, {"Meaning of “National NGO”": "academia"}).view)
+    assert send(staffed, again).view.title == "List imported"
     assert list_roles(staffed, "Ada") == {"delegate"}
     assert staffed.do(lambda tx: tx.organisations.find_by_name("Otter").kind) == "academia"
 
 
 def test_a_column_can_be_left_out_in_the_preview(staffed: Office) -> None:
-    again = as_form(send(staffed, show(staffed, LIST), {"Mail address": "none"}).view)
+    again = as_form(send(staffed, show(staffed, LIST), {"Email address": "none"}).view)
 
-    assert "Columns left out: Email" in read(again)
+    assert "Skipped columns: Email" in read(again)
     assert count_people(staffed) == 1
 
 
@@ -210,10 +216,10 @@ def test_lines_with_problems_are_left_out_only_on_request_and_named(staffed: Off
     lines = "Dan Dogwood,Harbour Aid,dan@,ngo\nFay Fir,Harbour Aid,,un"
     refused = show(staffed, LIST + lines)
 
-    assert "nothing was changed" in read(refused)
-    preview = as_form(send(staffed, refused, {"Leave out the lines with problems": "yes"}).view)
-    assert "Line 5: `dan@` is no mail address; left out" in read(preview)
-    assert "Line 6: `Harbour Aid` is described differently on line 4" in read(preview)
+    assert "The list could not be imported" in read(refused)
+    preview = as_form(send(staffed, refused, {"Skip lines with errors": "yes"}).view)
+    assert "Line 5: `dan@` is not a valid email address – skipped" in read(preview)
+    assert "Line 6: `Harbour Aid` is also listed on line 4 with different details" in read(preview)
     send(staffed, preview)
     assert count_people(staffed) == 4
 
@@ -246,7 +252,7 @@ def test_a_name_that_is_nearly_another_is_asked_about(
     reply = send(staffed, unanswered, {question.label: question.options[0 if is_same else 1][0]})
     reply = send(staffed, as_form(reply.view)) if is_same else reply
 
-    assert reply.view.title == "List loaded"
+    assert reply.view.title == "List imported"
     assert staffed.do(count_named) == before + (not is_same)
 
 
@@ -264,9 +270,11 @@ def test_a_club_enrols_the_people_of_a_list_and_speaks_only_of_people(club: Club
         "Ben Birch",
         "clerk",
     ]
-    assert "0 people would be new" in load(club, text)
+    assert "0 people will be added" in load(club, text)
     refused = (show(club, ""), show(club, "Who\nAda"), show(club, "Name,Role\nAda,Boss"))
-    assert not re.search("organi[sz]|delegate|class|mandate", repr((preview, loaded, refused)), re.IGNORECASE)
+    assert not re.search(
+        "organi[sz]|delegate|class|categor|mandate", repr((preview, loaded, refused)), re.IGNORECASE
+    )
 
 
 def test_somebody_who_has_left_a_club_stays_out(club: Club) -> None:

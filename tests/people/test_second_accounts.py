@@ -30,11 +30,11 @@ from tests.rigs.recorder import Recorder
 
 ADDRESS = "mei@example.org"
 TENANT = "tenant-1"
-OFFER = "I can email a code there"
-WAITING = "The secretariat has to check"
-TASK = "1 Teams account waits to be linked"
-LINKED = "Both accounts are yours now"
-WRONG = "This code does not work"
+OFFER = "I can email a code to that address"
+WAITING = "The secretariat needs to confirm"
+TASK = "1 Teams account needs to be linked"
+LINKED = "Both accounts are now linked to you"
+WRONG = "This code is not valid"
 NEWS = "We have trained forty drivers in Goma this week."
 UPDATE = f"update {NEWS}"
 _REQUESTS = count()
@@ -126,7 +126,7 @@ def test_the_offer_says_nothing_about_the_member_and_the_secretariat_is_left_alo
         assert OFFER in answer
         assert HOME not in answer
         assert "mei" not in answer.replace(ADDRESS, "")
-    assert "See the next step" in account.says("timezone Europe/Rome")
+    assert "See next step" in account.says("timezone Europe/Rome")
     assert not list_code_mails(post)
     assert "Newcomer" not in post.says("sol", "desk") + list_sent(post, chat)
 
@@ -173,7 +173,7 @@ def test_the_code_works_as_people_type_it_and_is_never_stored(
 def test_times_are_not_taken_for_a_code(post: MailOffice) -> None:
     account = Account(post)
     code = get_code(post, account)
-    assert "once you are confirmed" in account.says("update Formation de 10h30-11h30")
+    assert "once your membership has been confirmed" in account.says("update Formation de 10h30-11h30")
 
     account.says(code)
 
@@ -193,7 +193,7 @@ def test_the_held_update_is_offered_at_once_also_at_night(post: MailOffice, chat
     account.says(UPDATE)
     post.now += timedelta(hours=14)
     code = get_code(post, account)
-    assert "once you are confirmed" not in account.says("ab3de fg4jk")
+    assert "once your membership has been confirmed" not in account.says("ab3de fg4jk")
     assert NEWS not in list_sent(post, chat)
 
     account.says(code)
@@ -230,7 +230,10 @@ def test_the_code_ends_after_ten_minutes_or_with_the_next_one(post: MailOffice) 
     assert "Email me a code" in answer
 
 
-@pytest.mark.parametrize(("tries", "answer"), [(4, LINKED), (5, "too many wrong tries")])
+@pytest.mark.parametrize(
+    ("tries", "answer"),
+    [(4, LINKED), (5, "Your code no longer works because of too many incorrect attempts")],
+)
 def test_five_wrong_tries_end_the_code(post: MailOffice, tries: int, answer: str) -> None:
     account = Account(post)
     code = get_code(post, account)
@@ -248,11 +251,11 @@ def test_a_member_gets_three_emails_at_most_and_then_the_secretariat_decides(pos
         assert "A code is on its way" in account.asks_for_code()
     post.now += timedelta(minutes=3)
 
-    assert "I cannot email a code" in accounts[0].asks_for_code()
+    assert "A code cannot be emailed" in accounts[0].asks_for_code()
 
     assert len(list_code_mails(post)) == 3
     assert WAITING in accounts[0].says("home")
-    assert "3 Teams accounts wait" in post.says("sol", "desk")
+    assert "3 Teams accounts need" in post.says("sol", "desk")
     assert LINKED in accounts[2].says(code)
 
 
@@ -289,10 +292,10 @@ def test_no_code_is_offered_and_the_secretariat_is_asked(
     assert WAITING in account.says("home")
 
     assert WAITING in account.says(UPDATE)
-    assert "I cannot email a code" in account.asks_for_code()
+    assert "A code cannot be emailed" in account.asks_for_code()
     assert not list_code_mails(post)
     assert TASK in post.says("sol", "desk")
-    assert "Newcomer U1 writes from Teams (contoso)" in list_sent(post, chat)
+    assert "Newcomer U1 is using Plenary from Teams (contoso)" in list_sent(post, chat)
 
 
 @pytest.mark.parametrize("obstacle", OBSTACLES)
@@ -326,7 +329,7 @@ def test_without_a_mail_server_it_is_a_task(office: Office) -> None:
     account = Account(office)
 
     assert WAITING in account.says("home")
-    assert "I cannot email a code" in account.asks_for_code()
+    assert "A code cannot be emailed" in account.asks_for_code()
     assert TASK in office.says("sol", "desk")
 
 
@@ -350,15 +353,15 @@ def test_a_secretary_declines(post: MailOffice, chat: Recorder) -> None:
     post.do(_drop_proof)
     account = Account(post)
     account.says("home")
-    button = find_button(post, "Two people")
+    button = find_button(post, "Not the same person")
 
     post.asks("sol", button.command, Args.from_button(*button.args))
 
-    assert "has not linked this account" in list_sent(post, chat)
+    assert "The secretariat has decided not to link your accounts" in list_sent(post, chat)
     assert TASK not in post.says("sol", "desk")
     post.do(lambda tx: tx.mailboxes.confirm(find_mei(tx).id, ADDRESS))
     assert "Which organisation do you work for?" in account.says("home")
-    assert "I cannot email a code" in account.asks_for_code()
+    assert "A code cannot be emailed" in account.asks_for_code()
 
 
 def test_in_a_club_she_is_a_member_at_once_and_gets_the_offer_too(tmp_path: Path) -> None:

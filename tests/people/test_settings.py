@@ -22,7 +22,7 @@ def read_ana(office: Office) -> Member:
         ("name", {"name": "Ana Reyes"}, "Change my name"),
         ("language", {"language": "fr"}, "Changer de langue"),
         ("timezone", {"zone": "Nairobi"}, "Change my time zone"),
-        ("away", {"until": "3d"}, "Save my absence"),
+        ("away", {"until": "3d"}, "Save away dates"),
         ("snooze", {"until": "3d"}, "Pause reminders"),
         ("quiet", {"hours": "22:00-06:00"}, "Save quiet hours"),
         ("fewer", {}, "Fewer messages"),
@@ -84,15 +84,15 @@ def test_a_form_changes_nothing_untouched_and_overwrites_nothing_newer(
     directory.says(who, first)
     form = as_form(directory.asks(who, command, Args.from_names({**keys, EDIT: "yes"})).view)
     assert all(read_untouched(form)[name] for name in mine)
-    assert save(directory, who, form).view.title == "Nothing changed"
+    assert save(directory, who, form).view.title == "No changes were made"
     directory.says(who, newer)
 
-    assert as_form(save(directory, who, form, **mine).view).submit == "Replace it with mine"
+    assert as_form(save(directory, who, form, **mine).view).submit == "Save my version"
 
 
 def test_a_planned_absence_is_changed_in_its_form(directory: Timely) -> None:
     plan = directory.chats("ana", "away from 2026-09-10 until 2026-09-20")
-    form = directory.presses("ana", plan, "Change the dates")
+    form = directory.presses("ana", plan, "Change dates")
 
     save(directory, "ana", form, since="")
 
@@ -117,8 +117,8 @@ def test_a_sentence_that_names_a_delegate_says_who_votes_now(directory: Timely) 
 
     question = guess(directory, "clerk", "delegate", person="ben")
 
-    assert question.view.title == "Give the vote to ben?"
-    assert "'ana', ' votes for '" in repr(question)
+    assert question.view.title == "Give voting rights to ben?"
+    assert "'ana', ' currently votes on behalf of '" in repr(question)
     assert "ben" in directory.agrees("clerk", question).view.title + directory.reads("ben", "delegates")
 
 

@@ -9,7 +9,7 @@ def test_back_alone_ends_an_absence(office: Office) -> None:
     office.member("ana")
     assert "You are away until" in office.says("ana", "away until in 3d")
 
-    assert "Reminders come to you again" in office.says("ana", "back")
+    assert "You will receive reminders again" in office.says("ana", "back")
     assert "You are away until" not in office.says("ana", "away")
 
 
@@ -19,7 +19,7 @@ def test_leave_alone_asks_what_somebody_wants_to_leave(office: Office) -> None:
 
     asked = office.says("ana", "leave")
 
-    assert "Fewer messages, or do you want to leave?" in asked
+    assert "Do you want to receive fewer messages or stop taking part?" in asked
     assert "Leave Training" in asked
     assert "You have left" in office.says("ana", "leave training")
 
@@ -31,8 +31,8 @@ def test_a_poll_of_a_group_is_for_its_people(office: Office) -> None:
     assert "Tea?" in office.confirms("ana", "askgroup training Tea? Green, Black")
 
     assert "You chose" in office.says("ben", "answer 1 2")
-    assert "There is no such poll" in office.says("eve", "answer 1 2")
-    assert "You are not in Training" in office.says("eve", "askgroup training Coffee? Yes, No")
+    assert "This poll was not found" in office.says("eve", "answer 1 2")
+    assert "You are not a member of Training" in office.says("eve", "askgroup training Coffee? Yes, No")
 
 
 def test_a_secretary_without_an_organisation_names_a_delegate_for_that_of_the_person(office: Office) -> None:

@@ -80,8 +80,8 @@ def test_the_code_works_once_and_a_repeated_request_gets_the_same_answer(club: O
 
     assert (first.view.title, first.public) == (WELCOME, False)
     assert club.replies(request).view.title == WELCOME
-    assert "You are the secretary already" in club.writes("U1", line)
-    assert "This community has a secretary already" in club.writes("U2", line)
+    assert "You are already the secretary" in club.writes("U1", line)
+    assert "This community already has a secretary" in club.writes("U2", line)
     assert len(list_secretaries(club)) == 1
 
 
@@ -114,18 +114,18 @@ def test_elsewhere_the_code_is_refused_and_stays_valid(club: Office) -> None:
 def test_a_wrong_code_is_named_as_such(club: Office, wrong: str) -> None:
     issue(club)
 
-    assert "This code does not work" in club.writes("U1", f"start {wrong}")
+    assert "This code is not valid" in club.writes("U1", f"start {wrong}")
     assert (list_secretaries(club), list_admitted(club)) == ([], set())
 
 
 def test_a_code_ends_after_a_week_and_with_the_next_one(club: Office) -> None:
     lost = issue(club)
     late = issue(club)
-    assert "This code does not work" in club.writes("U1", f"start {lost}")
+    assert "This code is not valid" in club.writes("U1", f"start {lost}")
 
     club.now += timedelta(days=7)
 
-    assert "This code does not work" in club.writes("U1", f"start {late}")
+    assert "This code is not valid" in club.writes("U1", f"start {late}")
     assert WELCOME in club.writes("U1", f"start {issue(club)}")
 
 
@@ -172,9 +172,11 @@ def test_with_groups_the_answer_leads_to_them_and_the_start_page_stays(office: O
 
 
 def test_the_first_steps_offer_to_show_the_meetings_in_a_channel_until_one_does(club: Office) -> None:
-    assert "To show the meetings in a channel" in club.writes("sol", f"start {issue(club)}", name="sol")
+    assert "To receive meeting announcements in a channel" in club.writes(
+        "sol", f"start {issue(club)}", name="sol"
+    )
 
-    club.presses("sol", club.chats("sol", "", "C1"), "Show meetings here", "C1")
+    club.presses("sol", club.chats("sol", "", "C1"), "Link this channel to meetings", "C1")
 
     assert len(club.do(lambda tx: tx.conversations.followers(tx.groups.plenary.id))) == 1
-    assert "the meetings in" not in club.writes("sol", "")
+    assert "receive meeting announcements in" not in club.writes("sol", "")

@@ -35,7 +35,7 @@ def test_somebody_new_can_enter_a_code_or_choose_another_language(office: Office
 
     form = as_form(office.asks("newcomer", *split_command("link enter")).view)
     assert [field.name for field in form.inputs] == ["code"]
-    assert "This code does not work" in office.says("newcomer", "link AAAAA-AAAAA")
+    assert "This code is not valid" in office.says("newcomer", "link AAAAA-AAAAA")
     assert "Pour quelle organisation" in office.says("newcomer", "language fr") + office.says(
         "newcomer", "accueil"
     )
@@ -60,7 +60,7 @@ def test_what_waits_for_their_hours_is_shown_to_whoever_looks_before(office: Off
     morning = office.now + timedelta(hours=10)
     asked = Prompt("x", "mandate-expiring", training, morning, morning + timedelta(days=9), "", lead.id)
     office.do(lambda tx: tx.memberships.join(training, lead.id, office.home(tx).id, Role.LEAD))
-    assert "mandate" not in office.says("lead", "home")
+    assert "mandate" not in office.says("lead", "home").lower()
 
     office.do(lambda tx: tx.deliveries.plan([asked]))
     assert "mandate" in office.says("lead", "home")
@@ -83,26 +83,26 @@ def test_what_waits_fits_a_phone_with_the_first_deadline_first(office: Office) -
 
     texts = [plain(part.spans) for part in tasks.body if isinstance(part, Text)]
     rows = sum(isinstance(part, Actions) for part in tasks.body)
-    assert "mandate" in texts[0]
+    assert "Mandate" in texts[0]
     assert 1 + sum(ceil(len(text) / WIDTH) for text in texts) + rows <= LINES
     others = next(part for part in tasks.body if isinstance(part, Actions) and part.menu)
-    assert others.menu == f"{len(others.buttons)} more to do"
+    assert others.menu == f"{len(others.buttons)} more items on your to-do list"
 
     update = others.buttons[0]
     assert update.label in str(office.chats("lead", "home everything").body)
     chosen = office.chats("lead", update)
     assert plain(next(part.spans for part in chosen.body if isinstance(part, Text))).startswith(update.label)
-    assert "Finish the report" in [button.label for button in chosen.buttons]
+    assert "Finish report" in [button.label for button in chosen.buttons]
 
 
 def test_a_channel_is_greeted_in_one_language_and_a_button_changes_it(office: Office) -> None:
     office.member("ana")
     greeting = office.chats("ana", "welcome", "C1")
-    assert greeting.title == "Plenary is here."
+    assert greeting.title == "Welcome to Plenary"
     assert [button.label for button in greeting.buttons][:3] == ["Show a group’s votes", "Français", "Help"]
 
-    assert office.chats("ana", greeting.buttons[1], "C1").title == "Plenary est là."
-    assert office.chats("ana", "welcome", "C1").title == "Plenary est là."
+    assert office.chats("ana", greeting.buttons[1], "C1").title == "Bienvenue sur Plenary"
+    assert office.chats("ana", "welcome", "C1").title == "Bienvenue sur Plenary"
 
 
 def test_the_secretariat_reads_its_most_urgent_task_and_how_many_more_there_are(staffed: Office) -> None:
@@ -111,9 +111,9 @@ def test_the_secretariat_reads_its_most_urgent_task_and_how_many_more_there_are(
 
     tasks = staffed.chats("clerk", "home")
 
-    assert tasks.title.endswith("things for the secretariat")
+    assert tasks.title.endswith("tasks for the secretariat")
     labels = [button.label for button in tasks.buttons]
-    assert [label.split()[0] for label in labels] == ["Confirm", "Refuse", "Open"]
+    assert [label.split()[0] for label in labels] == ["Confirm", "Decline", "Open"]
     said = [plain(part.spans) for part in tasks.body if isinstance(part, Text)]
     assert said[-1] == f"and {int(tasks.title.split()[0]) - 1} more"
 
@@ -124,8 +124,8 @@ def test_why_names_what_others_can_do_in_words_and_on_a_phone_only_examples(offi
     said = [plain(part.spans) for part in brief.body if isinstance(part, Text)]
 
     assert len(said) == REASONS
-    assert said[0].startswith("Only the secretariat can do that. Close an agenda and")
-    assert "Invite somebody" in str(office.chats("ana", brief.buttons[0]).body)
+    assert said[0].startswith("Only the secretariat can do that. Close agenda and")
+    assert "Invite a person" in str(office.chats("ana", brief.buttons[0]).body)
 
 
 @pytest.mark.parametrize("first", ["hello", "welcome"])
@@ -151,7 +151,7 @@ def test_a_newcomers_first_command_is_answered_with_what_plenary_is(office: Offi
 
 
 def test_first_words_that_name_two_groups_are_answered(office: Office) -> None:
-    assert "one at a time" in office.says("newcomer", "can I join training and procurement")
+    assert "one group at a time" in office.says("newcomer", "can I join training and procurement")
 
 
 def test_those_who_have_waited_hear_that_their_workspace_is_admitted(staffed: Office) -> None:
@@ -178,12 +178,12 @@ def test_a_suggested_organisation_is_accepted_next_to_the_misspelt_name(staffed:
         plain(part.spans) for part in staffed.chats("clerk", "claims").body if isinstance(part, Text)
     )
     assert "Harbour Aid" in claims
-    assert "Writes from Slack, with an address at example.org." in claims
+    assert "Request sent from Slack, using an email address at example.org." in claims
 
 
 def test_the_secretariat_hears_when_the_last_person_of_an_organisation_leaves(staffed: Office) -> None:
     staffed.do(lambda tx: add_delegate(tx, "Carlos", "Cruz Andina"))
 
-    assert "Nobody else from" in staffed.does("Carlos", "left me")
+    assert "No one else from" in staffed.does("Carlos", "left me")
 
     assert ("left", "clerk") in {(kind, name) for kind, name, _ in staffed.do(deliver)}

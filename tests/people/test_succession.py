@@ -37,7 +37,7 @@ def test_the_present_delegate_votes_until_the_new_one_has_come(delegated: Office
 
     answer = delegated.says("clerk", f"delegate “{HOME}” ben@example.org")
 
-    assert "takes over when they first sign in" in answer
+    assert "will take over the voting rights after signing in for the first time" in answer
     assert voters(delegated) == ["ana: delegate"]
     assert "when they first sign in" in delegated.says("clerk", f"delegates {HOME}")
 
@@ -58,7 +58,7 @@ def test_a_seat_keeps_its_holder_until_the_new_one_has_come(delegated: Office) -
     code = invite(delegated, "Ben Okoro ben@example.org")
     delegated.says("clerk", "seat sag-lead-agency ana")
 
-    assert "ana keeps the seat" in delegated.says("clerk", "seat sag-lead-agency ben@example.org")
+    assert "ana will keep the seat" in delegated.says("clerk", "seat sag-lead-agency ben@example.org")
     enter(delegated, code)
     assert "now holds the seat" in delegated.says("clerk", "seat sag-lead-agency ben@example.org")
 
@@ -79,17 +79,17 @@ def test_whoever_left_and_is_invited_again_is_the_same_person(delegated: Office)
 
     delegated.do(lambda tx: tx.organisations.add("Harbour Aid", tx.community.kinds[0].slug, votes=True))
     refused = delegated.says("clerk", "invite “Harbour Aid” Ben Okoro ben@example.org")
-    assert "One person, one organisation at a time" in refused
+    assert "A person can only belong to one organisation at a time" in refused
     assert len(delegated.do(find)) == 1
 
 
 def test_the_secretary_is_asked_if_a_corrected_address_belongs_to_somebody_else(delegated: Office) -> None:
     invite(delegated, "Ben Okoro ben@example.org")
 
-    assert "Is this one person?" not in delegated.says("clerk", "person ana mail ana@example.org")
+    assert "Is this the same person?" not in delegated.says("clerk", "person ana mail ana@example.org")
     answer = delegated.says("clerk", "person ana mail Ben@example.org")
 
-    assert "Is this one person?" in answer
+    assert "Is this the same person?" in answer
     assert "Ben Okoro" in answer
 
 

@@ -53,4 +53,4 @@ def test_no_command_fails_for_somebody_who_has_only_a_seat(council: Office) -> N
     )
     lines = [*(f"{name} {number}" for name in REGISTRY.commands), *REGISTRY.commands, *examples]
 
-    assert [line for line in lines if "I could not do this" in council.says("ana", line)] == []
+    assert [line for line in lines if "Something went wrong" in council.says("ana", line)] == []

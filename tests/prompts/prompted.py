@@ -85,7 +85,7 @@ BEGINS = datetime(2026, 10, 27, 13, tzinfo=UTC)
 """14:00 in Rome, two days after the clocks went back."""
 
 
-TITLES = ("Briefing", "cannot vote", "begins", "decided")
+TITLES = ("Briefing", "cannot vote", "starts", "Decisions made")
 
 
 class Coming(Prompted):

@@ -15,7 +15,7 @@ def test_the_former_owner_gets_a_message(with_ana: Prompted) -> None:
     with_ana.does("clerk", "reassign 1 ben")
 
     (told,) = [sent for sent in with_ana.later(hours=1) if sent.user == "ana"]
-    assert told.text == "Your action\nBook the hall\nIt is no longer yours."
+    assert told.text == "Your action item\nBook the hall\nThis action item is no longer assigned to you."
 
 
 @pytest.mark.parametrize(("due", "days", "change"), [("171h", 0, ""), ("10d", 5, "reassign 1 ben")])
@@ -36,4 +36,4 @@ def test_no_reminder_repeats_the_message_that_gives_an_action(
 
 
 def test_a_dash_does_not_become_an_action(with_ana: Prompted) -> None:
-    assert "This text has no words" in with_ana.does("clerk", "action “-” ana in 30d")
+    assert "This text does not contain any words" in with_ana.does("clerk", "action “-” ana in 30d")

@@ -49,7 +49,7 @@ def test_a_cancellation_comes_first_and_gives_members_its_reason(asked: Coming) 
     told = change(asked, CANCEL)
 
     for reader in ("ben", "lea"):
-        assert told[reader].card.title == "The meeting is cancelled"
+        assert told[reader].card.title == "The meeting has been cancelled"
         assert "Reason: No visas" in told[reader].text
         assert count_questions(told[reader]) == 1
 
@@ -72,7 +72,7 @@ def test_a_new_date_that_makes_the_question_due_asks_it_once(asked: Coming) -> N
 def test_a_new_date_and_place_are_both_in_the_title(asked: Coming) -> None:
     message = change(asked, MOVE, "site 1 Nairobi zone Africa/Nairobi", "site 1 Rome drop")["al"]
 
-    assert message.card.title == "New date and place for the meeting"
+    assert message.card.title == "New date and location for the meeting"
     assert "Europe/Rome" not in repr(message.card)
 
 
@@ -86,7 +86,7 @@ def test_a_move_repeats_no_reminder_and_the_old_ones_still_ask(asked: Coming) ->
         assert "report" not in told["lea"].text
 
     assert count_questions(asked.platform.edited[question.mark]) == 1
-    assert "has moved. It begins 2026-10-29" in asked.platform.edited[request.mark].text
+    assert "has been rescheduled and now starts on 2026-10-29" in asked.platform.edited[request.mark].text
     assert any("Training’s report" in one.text for one in asked.later(days=8) if one.user == "lea")
 
 
@@ -94,11 +94,11 @@ def test_old_messages_stay_true_after_a_move_and_a_cancellation(asked: Coming) -
     request = asked.got("lea", "Training’s report")[-1]
     moved = change(asked, MOVE)["al"]
 
-    assert "It was to begin 2026-10-28" in change(asked, CANCEL)["al"].text
+    assert "It was due to start on 2026-10-28" in change(asked, CANCEL)["al"].text
 
-    assert "This meeting is cancelled" in asked.platform.edited[moved.mark].text
+    assert "This meeting has been cancelled" in asked.platform.edited[moved.mark].text
     assert "2026-10-27" not in asked.platform.edited[moved.mark].text
-    assert "is cancelled and needs no report" in asked.platform.edited[request.mark].text
+    assert "has been cancelled, so no report" in asked.platform.edited[request.mark].text
 
 
 def test_the_old_message_of_somebody_who_has_left_says_so(asked: Coming) -> None:
@@ -108,7 +108,7 @@ def test_the_old_message_of_somebody_who_has_left_says_so(asked: Coming) -> None
     asked.does("clerk", MOVE)
     asked.later(minutes=30)
 
-    assert "You are no longer in" in asked.platform.edited[question.mark].text
+    assert "You are no longer a member of" in asked.platform.edited[question.mark].text
 
 
 def test_a_request_does_not_say_since_this_month(tmp_path: Path) -> None:
@@ -117,7 +117,7 @@ def test_a_request_does_not_say_since_this_month(tmp_path: Path) -> None:
         office.does("clerk", "site 1 Rome")
         office.later(days=3)
 
-        assert "The report has no updates yet" in office.got("lea", "Training’s report")[0].text
+        assert "There are no updates for this report yet" in office.got("lea", "Training’s report")[0].text
 
 
 def test_the_cancellation_is_the_subject_for_somebody_who_is_only_invited(tmp_path: Path) -> None:
@@ -131,7 +131,7 @@ def test_the_cancellation_is_the_subject_for_somebody_who_is_only_invited(tmp_pa
         post.does("sec", CANCEL)
 
         (letter,) = post.waits("ivo", days=1)
-    assert letter.mail["Subject"] == "The meeting is cancelled"
+    assert letter.mail["Subject"] == "The meeting has been cancelled"
     assert "Are you coming" in letter.text
     assert "No visas" not in letter.text
 
@@ -142,7 +142,10 @@ def test_an_old_request_for_a_report_ends_when_a_much_later_meeting_begins(asked
 
     asked.until(datetime(2026, 11, 30, 13, 10, tzinfo=UTC))
 
-    assert "The meeting began without it." in asked.platform.edited[request.mark].text
+    assert (
+        "This report was not submitted before the meeting started."
+        in asked.platform.edited[request.mark].text
+    )
 
 
 def test_a_channels_messages_follow_its_new_language(asked: Coming) -> None:

@@ -26,17 +26,20 @@ def test_everybody_gets_their_messages_once_at_the_right_hour_across_a_clock_cha
     call = BEGINS - HOUR / 4
     for user in ("ana", "al", "ben", "bo", "general"):
         assert coming.times(user, "Briefing") == [closed], user
-    assert [coming.times(user, "begins tomorrow") for user in ("ana", "al", "ben")] == [[eve], [eve], []]
-    assert "14:00 (Rome time)\nYou join online, and vote for A." in coming.got("ana", "tomorrow")[0].text
+    assert [coming.times(user, "starts tomorrow") for user in ("ana", "al", "ben")] == [[eve], [eve], []]
+    assert (
+        "14:00 (Rome time)\nYou are attending online and will vote for A."
+        in coming.got("ana", "tomorrow")[0].text
+    )
     assert [coming.times(user, "B cannot vote") for user in ("ben", "bo")] == [[eve - DAY], []]
-    assert [coming.times(user, "Session 1 begins") for user in ("ana", "general", "al")] == [
+    assert [coming.times(user, "Session 1 starts") for user in ("ana", "general", "al")] == [
         [call],
         [call],
         [],
     ]
     assert all(len(coming.got(user, "Agreed: The next meeting")) == 1 for user in ("ana", "al", "ben", "bo"))
     assert len(coming.got("bo")) == 2
-    assert "This session is over." in coming.platform.edited[coming.got("ana", "Session 1")[0].mark].text
+    assert "This session has ended." in coming.platform.edited[coming.got("ana", "Session 1")[0].mark].text
 
 
 def test_the_outcome_waits_for_the_last_vote(coming: Coming) -> None:
@@ -49,8 +52,8 @@ def test_the_outcome_waits_for_the_last_vote(coming: Coming) -> None:
 
     closes_at = coming.do(lambda tx: tx.votes.get(1).ended_at)  # type: ignore[union-attr]
     assert closes_at > BEGINS + 4 * DAY
-    assert coming.times("bo", "decided") == [closes_at.replace(second=0)]
-    assert "Adopt the list? Passed. 1 for" in coming.got("bo", "decided")[0].text
+    assert coming.times("bo", "Decisions made") == [closes_at.replace(second=0)]
+    assert "Adopt the list? Passed. 1 for" in coming.got("bo", "Decisions made")[0].text
 
 
 def test_somebody_who_signs_up_late_gets_the_briefing_at_once_and_only_once(coming: Coming) -> None:
@@ -86,7 +89,7 @@ def test_a_meeting_at_short_notice_still_gets_its_briefing(tmp_path: Path, notic
         coming.until(begins)
 
     assert [len(coming.got(user, "Briefing")) for user in ("ana", "al", "ben", "general")] == [1, 1, 1, 1]
-    assert len(coming.got("ana", "global meeting begins")) == (notice > DAY)
+    assert len(coming.got("ana", "global meeting starts")) == (notice > DAY)
     assert all([b.command for b in one.buttons].count("attend") in (0, 3) for one in coming.got("ben"))
 
 
@@ -96,10 +99,10 @@ def test_the_messages_move_with_the_meeting(coming: Coming, shift: timedelta, br
     coming.confirms("clerk", f"meeting 1 date {BEGINS + shift:%Y-%m-%d %H:%M} UTC")
     coming.until(BEGINS + shift)
 
-    assert coming.times("al", "begins tomorrow") == [BEGINS + shift - DAY]
+    assert coming.times("al", "starts tomorrow") == [BEGINS + shift - DAY]
     last_call = BEGINS + shift - 2 * DAY if shift > DAY else BEGINS - 2 * DAY  # a recent one is not repeated
     assert coming.times("ben", "cannot vote")[-1] == last_call
-    assert coming.times("ana", "Session 1 begins") == [BEGINS + shift - HOUR / 4]
+    assert coming.times("ana", "Session 1 starts") == [BEGINS + shift - HOUR / 4]
     assert [len(coming.got(user, "Briefing")) for user in ("ana", "general")] == [briefings, briefings]
 
 

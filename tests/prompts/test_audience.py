@@ -48,7 +48,7 @@ def test_everybody_is_asked_until_they_have_answered_themselves(coming: Coming) 
     coming.until(BEGINS - 15 * DAY)
 
     assert [len(coming.got(user, QUESTION)) for user in ("ana", "ben", "amy", "bo")] == [0, 0, 1, 1]
-    assert "B can only vote if one of you comes." in coming.got("bo", QUESTION)[0].text
+    assert "B can only vote if one of its members attends." in coming.got("bo", QUESTION)[0].text
     assert "only vote" not in coming.got("amy", QUESTION)[0].text
     assert QUESTION in coming.says("amy", "home")
     coming.says("amy", "attend 1 no")
@@ -114,7 +114,7 @@ def test_a_member_of_a_club_is_asked_without_a_word_about_colleagues(tmp_path: P
 
     assert card
     assert card.title == "Are you coming to the members’ meeting?"
-    assert "one of you" not in repr(card)
+    assert "can only vote if" not in repr(card)
 
 
 def test_somebody_who_leaves_hears_only_what_is_about_themselves(coming: Coming) -> None:
@@ -183,7 +183,7 @@ def test_somebody_who_never_came_gets_the_question_and_the_notice_and_nothing_el
     inviting.until(BEGINS + 2 * DAY)
 
     invitation, *mails = inviting.mail.sent
-    assert "invites you" in invitation.text
+    assert "has invited you" in invitation.text
     assert {mail.user for mail in mails} == {AMINA}
     assert [sum(word in mail.text for mail in mails) > 0 for word in (QUESTION, "Briefing")] == [True, True]
     assert all(mail.card.title.startswith((QUESTION, "Briefing")) for mail in mails)
@@ -305,7 +305,7 @@ def test_an_erasure_leaves_an_edited_message_that_does_not_name_them(bot: Prompt
     bot.later(hours=1)
 
     assert bot.do(lambda tx: tx.people.find_by_name("Fay Byrne")) == []
-    assert "A notice" not in repr(vars(bot.platform))
+    assert "Notification" not in repr(vars(bot.platform))
 
 
 def test_a_delegate_who_is_away_reads_that_their_alternate_has_voted(bot: Prompted) -> None:
@@ -318,7 +318,7 @@ def test_a_delegate_who_is_away_reads_that_their_alternate_has_voted(bot: Prompt
     bot.says("rosa", "vote 1 yes")
 
     assert "You voted" not in bot.says("ana", "vote 1")
-    assert "There is no delegate, so your vote counts." in bot.says("ben", "vote 1 yes")
+    assert "Your vote counts because no delegate has been appointed." in bot.says("ben", "vote 1 yes")
 
 
 def test_an_erased_name_leaves_a_request_that_has_become_a_result(bot: Prompted) -> None:

@@ -85,7 +85,7 @@ def test_only_those_who_come_get_it_and_it_keeps_its_words(club: ChatClub, how: 
     words = "The members’ meeting is tomorrow\n2026-09-22 18:00 UTC, The Old Mill\n"
     assert (reminder.user, reminder.at.day) == ("Kim", 21)
     assert read_view(reminder.card) == f"{words}[Agenda] [I can’t come]"
-    assert read_view(club.platform.edited[reminder.mark].card) == f"{words}This meeting is over."
+    assert read_view(club.platform.edited[reminder.mark].card) == f"{words}This meeting has ended."
 
 
 def test_its_button_cancels_the_sign_up(club: ChatClub) -> None:
@@ -96,7 +96,7 @@ def test_its_button_cancels_the_sign_up(club: ChatClub) -> None:
     club.presses("Kim", reminder.card, "I can’t come")
     club.settle()
 
-    assert read_view(club.platform.edited[reminder.mark].card).endswith("You are not coming.\n[Change]")
+    assert read_view(club.platform.edited[reminder.mark].card).endswith("You are not attending.\n[Change]")
 
 
 def test_a_moved_time_is_corrected(club: ChatClub) -> None:
@@ -110,7 +110,7 @@ def test_a_moved_time_is_corrected(club: ChatClub) -> None:
     assert read_view(club.platform.edited[reminder.mark].card).splitlines()[:3] == [
         f"{TITLE}on Tue, 29 Sept",
         "2026-09-29 19:00 UTC, The Old Mill",
-        "This meeting has moved.",
+        "This meeting has been rescheduled.",
     ]
 
 
@@ -169,7 +169,7 @@ def test_the_settings_turn_it_off(club: ChatClub) -> None:
     sign_up(club)
     run_until(club, BEGINS - timedelta(hours=24.5))
 
-    assert "no reminder on the day before" in set_reminders(club, day_before="no")
+    assert "no reminder the day before" in set_reminders(club, day_before="no")
     assert list_reminders(club) == []
 
 

@@ -51,7 +51,7 @@ def keep_sign_ups(sent: list[Sent]) -> list[Sent]:
 def test_a_lead_who_has_reported_is_not_asked_again_before_that_meeting(led: Prompted) -> None:
     first, _ = plan(led, 27, 55)
     fields = {"group": "training", "meeting": "1", "state": "on-track", "text": "All is well."}
-    assert "report sent" in led.fills("lea", "send-report", fields)
+    assert "Your report has been sent" in led.fills("lea", "send-report", fields)
 
     sent = led.until(first - 2 * DAY)
 
@@ -155,7 +155,7 @@ def test_a_lead_who_is_away_is_asked_once_when_back(led: Prompted) -> None:
     assert [one.text for one in led.later(days=19) if one.user in ("lea", "max")] == []
     back = led.later(days=3)
     assert len(count_days(back, REPORT, led.now)) == 1
-    assert len(count_days(back, "Any news", led.now, "max")) == 1
+    assert len(count_days(back, "Any updates", led.now, "max")) == 1
 
 
 def test_a_focal_point_who_is_away_hears_of_trouble_when_back(led: Prompted) -> None:
@@ -180,7 +180,9 @@ def test_a_new_action_is_not_followed_by_a_reminder_at_once(led: Prompted) -> No
     assert count_days(led.until(due_at), "Write it", due_at, "ana") == [2]
 
 
-@pytest.mark.parametrize(("ballot", "words"), [("vote 1 yes", "Passed: Shall we?"), ("votes", "No result")])
+@pytest.mark.parametrize(
+    ("ballot", "words"), [("vote 1 yes", "Passed: Shall we?"), ("votes", "Vote 1 ended without a result")]
+)
 def test_the_opener_hears_the_result_once(led: Prompted, ballot: str, words: str) -> None:
     led.opens("Shall we?")
     led.says("lea", ballot)

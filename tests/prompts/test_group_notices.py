@@ -42,12 +42,12 @@ def test_a_colleague_hears_once_and_the_message_becomes_the_result(group: Prompt
     group.later(days=12)
 
     (notice,) = read(group, "al")
-    assert "Training votes: Buy tents?" in notice
-    assert "ana votes for A, until" in notice
-    (result,) = group.list_current("al", "Training votes")
-    assert result.text.startswith("Training votes: Buy tents?\nPassed")
+    assert "Vote in Training: Buy tents?" in notice
+    assert "ana can vote on behalf of A until" in notice
+    (result,) = group.list_current("al", "Vote in Training")
+    assert result.text.startswith("Vote in Training: Buy tents?\nPassed")
     assert [button.label for button in result.buttons] == ["Details"]
-    assert not any("Training votes" in text for text in read(group, "ana"))
+    assert not any("Vote in Training" in text for text in read(group, "ana"))
 
 
 def test_the_notice_has_one_sentence_and_two_buttons(group: Prompted) -> None:
@@ -56,8 +56,8 @@ def test_the_notice_has_one_sentence_and_two_buttons(group: Prompted) -> None:
 
     (notice,) = group.list_current("al", "Buy tents?")
 
-    assert notice.card.title == "Training votes: Buy tents?"
-    assert re.fullmatch(r"ana votes for A, until [^.]+\.", notice.text.splitlines()[1])
+    assert notice.card.title == "Vote in Training: Buy tents?"
+    assert re.fullmatch(r"ana can vote on behalf of A until [^.]+\.", notice.text.splitlines()[1])
     assert len(notice.card.body) == 2
     assert [button.label for button in notice.buttons] == ["Comment", "Details"]
 
@@ -78,9 +78,9 @@ def test_everybody_reads_what_is_true_for_them(group: Prompted) -> None:
     group.opens("Buy tents?")
     group.later(hours=1)
 
-    assert "ana votes for A" in read(group, "alt")[0]
-    assert "You have no vote in it." in read(group, "olga")[0]
-    assert "Nobody votes for L yet." in read(group, "lone")[0]
+    assert "ana can vote on behalf of A" in read(group, "alt")[0]
+    assert "You are not eligible to take part in this vote." in read(group, "olga")[0]
+    assert "No one has been appointed to vote for L yet." in read(group, "lone")[0]
     assert read(group, "stranger") == read(group, "quiet") == []
 
 
@@ -100,8 +100,8 @@ def test_a_consensus_call_reaches_those_who_cannot_object_too(group: Prompted) -
     group.later(days=1)
 
     (notice,), (call,) = read(group, "olga"), read(group, "al")
-    assert "Training decides: agreed" in notice
-    assert "You can object" in call
+    assert "Training decides: the proposal will be agreed" in notice
+    assert "You can raise an objection on behalf of" in call
 
 
 def test_a_ballot_edits_no_notice(group: Prompted) -> None:
@@ -133,8 +133,10 @@ def test_an_observer_in_a_club_hears_of_the_vote_and_then_reads_its_result(tmp_p
             club.now += timedelta(hours=3)
 
     (notice,) = [one for one in chat.sent if one.user == "olga" and "Buy a lathe?" in one.text]
-    assert notice.text.startswith("Woodwork votes: Buy a lathe?\nYou have no vote in it.")
-    assert chat.edited[notice.mark].text.startswith("Woodwork votes: Buy a lathe?\nPassed")
+    assert notice.text.startswith(
+        "Vote in Woodwork: Buy a lathe?\nYou are not eligible to take part in this vote."
+    )
+    assert chat.edited[notice.mark].text.startswith("Vote in Woodwork: Buy a lathe?\nPassed")
 
 
 def test_a_colleague_with_only_mail_gets_the_notice_and_then_the_result(tmp_path: Path) -> None:
@@ -148,7 +150,7 @@ def test_a_colleague_with_only_mail_gets_the_notice_and_then_the_result(tmp_path
         office.does("ana", "vote 1 yes")
         later = office.waits("al", days=7)
 
-    assert notice.mail["Subject"] == "Training votes: Buy tents?"
-    assert "ana votes for" in notice.text
-    assert "You get this because you take part in Training." in notice.text
+    assert notice.mail["Subject"] == "Vote in Training: Buy tents?"
+    assert "ana can vote on behalf of" in notice.text
+    assert "You are receiving this because you are part of Training." in notice.text
     assert ["Passed: Buy tents?" in one.mail["Subject"] for one in later].count(True) == 1

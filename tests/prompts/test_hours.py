@@ -85,15 +85,15 @@ def test_the_day_before_a_meeting_a_delegate_reads_one_sentence_and_one_button(c
 
     coming.until(BEGINS - DAY / 2)
 
-    card = coming.got("ana", "begins tomorrow")[0].card
-    assert card.title == "The global meeting begins tomorrow at 14:00 in Rome"
-    assert lines(card).splitlines()[1] == "You join in the room, and vote for A."
+    card = coming.got("ana", "starts tomorrow")[0].card
+    assert card.title == "The global meeting starts tomorrow at 14:00 in Rome"
+    assert lines(card).splitlines()[1] == "You are attending in person and will vote for A."
     assert [(button.label, button.style) for button in card.buttons] == [("Read the briefing", Style.PRIMARY)]
 
 
 @pytest.mark.parametrize(("how", "hour"), [("in", "14:00 in Rome"), ("online", "16:00 (Amman time)")])
 def test_people_in_the_room_read_its_hour_and_others_their_own(coming: Coming, how: str, hour: str) -> None:
-    assert read_eve(coming, how).endswith(f"begins tomorrow at {hour}")
+    assert read_eve(coming, how).endswith(f"starts tomorrow at {hour}")
 
 
 def test_somebody_near_a_second_site_reads_the_hour_there(coming: Coming) -> None:
@@ -106,4 +106,4 @@ def test_somebody_near_a_second_site_reads_the_hour_there(coming: Coming) -> Non
 def test_an_input_that_shows_an_hour_names_its_place(bot: Prompted) -> None:
     bot.person("omar", "A", "delegate", zone="Asia/Amman")
 
-    assert "Your time: Amman." in repr(bot.does("omar", "quiet"))
+    assert "Your time zone: Amman." in repr(bot.does("omar", "quiet"))

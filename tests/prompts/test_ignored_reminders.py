@@ -35,7 +35,7 @@ def count_vacancies(office: Prompted, until: datetime) -> int:
         return sum((one.about, one.subject_id) == about for one in forecast_prompts(tx, until))
 
     expected = office.do(forecast)
-    assert sum("A role is vacant: Training" in one.text for one in office.until(until)) == expected
+    assert sum("Vacant role in Training" in one.text for one in office.until(until)) == expected
     return expected
 
 
@@ -62,12 +62,12 @@ def test_an_ignored_review_goes_on_to_the_co_lead_and_stays_on_the_list(bot: Pro
     bot.now = reviews[0].at - DAY
     bot.do(replan_prompts)
 
-    sent = [one.user for one in bot.later(days=57) if "A review is due: Training" in one.text]
+    sent = [one.user for one in bot.later(days=57) if "Mandate review due: Training" in one.text]
 
     assert sent[:3] == ["lead", "lead", "co-lead"]
     assert sorted(sent[3:]) == ["clerk", "co-lead"]
     assert sorted(sent) == sorted(one.member.name for one in reviews)
-    assert "A review is due: Training" in bot.says("lead", "todo")
+    assert "Mandate review due: Training" in bot.says("lead", "todo")
 
 
 def test_what_plenary_will_do_leaves_out_the_third_request(with_ana: Prompted) -> None:

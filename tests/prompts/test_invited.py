@@ -25,7 +25,7 @@ from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import HOME
 from tests.rigs.recorder import Recorder, Sent
 
-HINT = "People must sign in or get an invitation by email"
+HINT = "People can only receive announcements after they have signed in or been invited by email"
 
 
 class InvitingClub(ChatClub):
@@ -78,19 +78,19 @@ def test_an_announcement_comes_once_without_its_words_and_the_link_leads_to_it(c
     club.confirms("Sam", "announce: The safe is open")
     club.wait(hours=2)
 
-    assert "4 get a message now." in preview
-    assert "cannot reach" not in preview
-    assert "sign in" not in preview
+    assert "4 people will be notified now." in preview
+    assert "cannot be reached" not in preview
+    assert "can only receive announcements after they have signed in" not in preview
     (mail,) = club.mail.sent
     assert mail.card.title == "New announcement"
     assert "safe" not in repr(mail)
-    assert [button.label for button in mail.buttons] == ["Accept and read it"]
+    assert [button.label for button in mail.buttons] == ["Accept invitation to read more"]
     assert club.follow_link(mail) == "/updates/1"
 
 
 def test_an_urgent_announcement_comes_at_night_with_a_link_that_works_later(club: InvitingClub) -> None:
     club.wait(hours=13)
-    club.presses("Sam", club.chats("Sam", "announce: Tomorrow is cancelled"), "Send it now to all")
+    club.presses("Sam", club.chats("Sam", "announce: Tomorrow is cancelled"), "Send to everyone now")
     club.settle()
 
     (mail,) = club.mail.sent
@@ -101,7 +101,7 @@ def test_an_urgent_announcement_comes_at_night_with_a_link_that_works_later(club
 def test_somebody_who_is_only_listed_needs_an_invitation_first(club: InvitingClub) -> None:
     club.add_listed("Max")
 
-    assert f"I cannot reach Max.\n{HINT}" in club.preview("announce: The safe is open")
+    assert f"Max cannot be reached.\n{HINT}" in club.preview("announce: The safe is open")
 
 
 def test_a_bounce_ends_the_announcements(club: InvitingClub) -> None:
@@ -109,7 +109,7 @@ def test_a_bounce_ends_the_announcements(club: InvitingClub) -> None:
     club.confirms("Sam", "announce: The safe is open")
     club.settle()
 
-    assert "I cannot reach Ivy." in club.preview("announce: The safe is closed")
+    assert "Ivy cannot be reached." in club.preview("announce: The safe is closed")
     club.confirms("Sam", "announce: The safe is closed")
     club.settle()
     assert not club.mail.sent
@@ -122,7 +122,7 @@ def test_stopping_all_mails_ends_the_announcements(club: InvitingClub) -> None:
     club.confirms("Sam", "announce: The safe is open")
     club.settle()
 
-    assert "I cannot reach Ivy." in preview
+    assert "Ivy cannot be reached." in preview
     assert HINT not in preview
     assert not club.mail.sent
 
@@ -141,14 +141,14 @@ def list_vote_mails(club: InvitingClub) -> list[Sent]:
 def test_a_vote_comes_once_without_its_question_and_without_reminders(
     club: InvitingClub, line: str, title: str
 ) -> None:
-    assert "5 get a message now." in club.preview(line)
+    assert "5 people will be notified now." in club.preview(line)
     club.does("Sam", "open 1")
     club.wait(hours=7 * 24)
 
     (mail,) = list_vote_mails(club)
     assert mail.card.title == title
     assert "lathe" not in repr(club.mail.sent)
-    assert [button.label for button in mail.buttons] == ["Accept and read it"]
+    assert [button.label for button in mail.buttons] == ["Accept invitation to read more"]
     assert club.follow_link(mail) == "/votes/1"
 
 
@@ -178,7 +178,9 @@ def test_a_bounce_ends_the_votes(club: InvitingClub) -> None:
     club.open_motion("Sam", "meeting “Sell the lathe?”")
     club.settle()
 
-    assert "4 get a message now. I cannot reach Ivy." in club.preview("motion meeting “Sell the saw?”")
+    assert "4 people will be notified now. Ivy cannot be reached." in club.preview(
+        "motion meeting “Sell the saw?”"
+    )
     club.does("Sam", "open 2")
     club.settle()
     assert not club.mail.sent
@@ -187,7 +189,9 @@ def test_a_bounce_ends_the_votes(club: InvitingClub) -> None:
 def test_stopping_all_mails_ends_the_votes(club: InvitingClub) -> None:
     club.do(lambda tx: set_mail_stopped(tx, club.ivy_id, is_stopped=True))
 
-    assert "4 get a message now. I cannot reach Ivy." in club.preview("motion meeting “Sell the saw?”")
+    assert "4 people will be notified now. Ivy cannot be reached." in club.preview(
+        "motion meeting “Sell the saw?”"
+    )
     club.does("Sam", "open 1")
     club.settle()
     assert not club.mail.sent
@@ -215,13 +219,15 @@ def test_the_alternate_of_an_invited_delegate_is_asked_at_once(cluster: MailOffi
     cluster.appoints("Ivy")
     cluster.appoints("ana", Rank.ALTERNATE)
 
-    assert "2 get a message now." in read_view(cluster.chats("clerk", "motion training “Buy trucks?”"))
+    assert "2 people will be notified now." in read_view(
+        cluster.chats("clerk", "motion training “Buy trucks?”")
+    )
     cluster.does("clerk", "open 1")
     (letter,) = cluster.waits("ivy")
 
     assert letter.mail["Subject"] == "Vote 1 is open"
     assert "trucks" not in letter.mail.as_string() + letter.text
-    assert "Stop all mails" in letter.text
+    assert "Stop all emails" in letter.text
     assert list_subjects(cluster, "ana") == ["Training: Buy trucks?"]
 
 

@@ -45,7 +45,7 @@ def test_the_news_of_the_alternates_vote_loses_its_ballot_once_the_delegate_vote
     with_ana.does("ana", "vote 1 yes")
 
     (news,) = with_ana.list_current("ana", "Your alternate has voted")
-    assert "Your own vote counts." in news.text
+    assert "The alternate for A has also voted, but your vote is the one that counts." in news.text
     assert list_commands(news) == ["change"]
 
 
@@ -60,7 +60,7 @@ def test_an_answer_to_a_poll_for_a_date_edits_no_other_request(with_ana: Prompte
     assert "You chose 2026-09-18 10:00" in with_ana.list_current("ben", "Next call?")[0].text
     assert "ana" not in {edit.user for edit in with_ana.platform.edited.values()}
     with_ana.later(days=3)
-    assert "most chose" in with_ana.list_current("ana", "Next call?")[0].text
+    assert "top choice is" in with_ana.list_current("ana", "Next call?")[0].text
 
 
 def test_each_notice_of_an_absence_keeps_its_words(with_ana: Prompted) -> None:
@@ -81,7 +81,7 @@ def test_a_delegate_keeps_the_hand_over_sheet_as_long_as_the_mandate(with_ana: P
 
     with_ana.person("ben", "B", "delegate")
 
-    (offer,) = with_ana.list_current("al", "To start with")
+    (offer,) = with_ana.list_current("al", "Getting started")
     assert "handover" in list_commands(offer)
 
 
@@ -93,5 +93,5 @@ def test_the_question_about_a_linking_code_loses_its_button_with_the_code(with_a
     with_ana.later(days=1)
 
     (question,) = with_ana.list_current("ana", "linking code")
-    assert "Somebody entered your linking code" in question.text
+    assert "Someone entered your account linking code" in question.text
     assert question.buttons == []

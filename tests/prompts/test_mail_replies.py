@@ -27,7 +27,7 @@ def test_a_reply_to_a_question_goes_to_its_writer_and_quotes_no_private_link(pos
     (letter,) = (one for one in post.waits("sol") if "parking" in one.text)
 
     assert letter.mail["Reply-To"] == "ana@example.org"
-    assert "A reply to this mail goes to ana." in letter.text
+    assert "Replies to this email go to ana." in letter.text
     proof = letter.mail["List-Unsubscribe"].partition("reader=")[2].rstrip(">")
     assert [proof in part.get_content() for part in letter.mail.iter_parts()] == [False, False]
 
@@ -38,11 +38,17 @@ def test_a_secretary_learns_that_a_writer_without_an_address_gets_no_reply(post:
 
     (letter,) = (one for one in post.waits("sol") if "parking" in one.text)
 
-    assert "A reply to this mail does not reach ana." in letter.text
+    assert "Replies to this email will not reach ana." in letter.text
 
 
-@pytest.mark.parametrize(("address", "reader"), [("sol@example.org", "The secretariat"), ("", "Nobody")])
-def test_other_mails_say_who_reads_replies(post: MailOffice, address: str, reader: str) -> None:
+@pytest.mark.parametrize(
+    ("address", "replies"),
+    [
+        ("sol@example.org", "Replies to this email go to the secretariat"),
+        ("", "Replies to this email are not monitored"),
+    ],
+)
+def test_other_mails_say_who_reads_replies(post: MailOffice, address: str, replies: str) -> None:
     post.reader("ana")
     post.do(lambda tx: tx.people.set(tx.people.find_by_name("sol")[0].id, mail=address))
     post.does("ana", "contact Is there parking?")
@@ -51,4 +57,4 @@ def test_other_mails_say_who_reads_replies(post: MailOffice, address: str, reade
     (letter,) = (one for one in post.waits("ana") if "parking" in one.text)
 
     assert letter.mail.get("Reply-To", "") == address
-    assert f"{reader} reads replies to this mail. A reply is not a vote." in letter.text
+    assert f"{replies}. A reply does not count as a vote." in letter.text

@@ -70,6 +70,6 @@ def test_only_a_lead_reads_that_they_lead_the_group(bot: Prompted) -> None:
     said = bot.do(lambda tx: [explain(tx, reader) for reader in readers])
 
     assert said == [
-        "You get this because you lead Training.",
-        "You get this because you take part in Training.",
+        "You are receiving this message because you lead Training.",
+        "You are receiving this because you are part of Training.",
     ]

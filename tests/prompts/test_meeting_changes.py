@@ -52,7 +52,7 @@ def test_a_move_to_another_place_makes_one_message_for_people_and_the_channel(br
     assert "clerk" not in told
     for reader in ("al", "ana", "ben", "cy", "general"):
         (message,) = told[reader]
-        assert "now takes place in Nairobi.\nMeeting no longer takes place in Rome." in message.text
+        assert "now take place in Nairobi.\nMeeting will no longer take place in Rome." in message.text
         assert "Nairbi" not in message.text
 
 
@@ -64,7 +64,7 @@ def test_a_new_place_is_told_once_and_a_new_chair_is_no_news(briefed: Coming) ->
 
     for reader in ("al", "cy", "general"):
         (message,) = told[reader]
-        assert "now takes place in Nairobi.\nMeeting no longer takes place in Bonn." in message.text
+        assert "now take place in Nairobi.\nMeeting will no longer take place in Bonn." in message.text
 
 
 def test_a_cancellation_reaches_the_channel_and_those_who_only_have_the_briefing(briefed: Coming) -> None:
@@ -74,8 +74,8 @@ def test_a_cancellation_reaches_the_channel_and_those_who_only_have_the_briefing
 
     for reader in ("al", "ben", "cy", "general"):
         (message,) = told[reader]
-        assert "is cancelled. It was to begin 2026-10-27" in message.text
-    assert "is cancelled" in briefed.platform.edited[briefing.mark].text
+        assert "has been cancelled. It was due to start on 2026-10-27" in message.text
+    assert "has been cancelled" in briefed.platform.edited[briefing.mark].text
 
 
 def test_an_answered_question_says_that_the_meeting_is_cancelled(briefed: Coming) -> None:
@@ -84,7 +84,7 @@ def test_an_answered_question_says_that_the_meeting_is_cancelled(briefed: Coming
 
     change(briefed, "meeting 1 drop Storm")
 
-    assert "This meeting is cancelled." in briefed.platform.edited[question.mark].text
+    assert "This meeting has been cancelled." in briefed.platform.edited[question.mark].text
 
 
 def test_a_member_of_a_club_hears_of_a_new_site(tmp_path: Path) -> None:
@@ -99,8 +99,8 @@ def test_a_member_of_a_club_hears_of_a_new_site(tmp_path: Path) -> None:
 
         (news,) = [lines(card) for kind, _, card in club.do(deliver) if kind == "meeting-changed"]
 
-    assert "Summer now takes place in Lima" in news
-    assert "organisation said" not in news
+    assert "Summer will now take place in Lima" in news
+    assert "organisation’s response" not in news
 
 
 @pytest.mark.parametrize(
@@ -109,11 +109,11 @@ def test_a_member_of_a_club_hears_of_a_new_site(tmp_path: Path) -> None:
         (f"meeting 1 link {LINK}", "New link"),
         (
             "session 1 Votes date 20:00",
-            "Votes was to begin 2026-10-27 18:00 UTC; now it begins 2026-10-27 19",
+            "Votes has been rescheduled from 2026-10-27 18:00 UTC to 2026-10-27 19",
         ),
-        ("session 1 Votes drop", "Votes: the session of 2026-10-27 18:00 UTC does not take place"),
-        ("session 1 Dinner date 2026-10-27 21:00 lasts 1h", "Dinner is new and begins 2026-10-27 20:00"),
-        ("session 1 Votes lasts 20h", "now ends 2026-10-28"),
+        ("session 1 Votes drop", "Votes: the session on 2026-10-27 18:00 UTC has been cancelled"),
+        ("session 1 Dinner date 2026-10-27 21:00 lasts 1h", "Dinner, starting on 2026-10-27 20:00"),
+        ("session 1 Votes lasts 20h", "now ends on 2026-10-28"),
     ],
 )
 def test_details_do_not_reach_those_who_have_declined(briefed: Coming, command: str, news: str) -> None:
@@ -126,7 +126,7 @@ def test_details_do_not_reach_those_who_have_declined(briefed: Coming, command: 
 def test_a_session_that_moves_to_one_site_names_it(briefed: Coming) -> None:
     change(briefed, "site 1 Lima")
 
-    assert "Votes now takes place in Lima" in change(briefed, "session 1 Votes at Lima")["al"][0].text
+    assert "Votes will now take place in Lima" in change(briefed, "session 1 Votes at Lima")["al"][0].text
 
 
 def test_the_channel_does_not_get_the_link_itself(briefed: Coming) -> None:
@@ -146,7 +146,7 @@ def test_a_new_date_asks_only_once_whether_somebody_comes(briefed: Coming) -> No
 def test_a_new_date_names_no_session_that_has_moved_along(briefed: Coming) -> None:
     (message,) = change(briefed, MOVE)["cy"]
 
-    assert message.text.count("was to begin") == 1
+    assert message.text.count("has been rescheduled from") == 1
     assert "Not coming" in [button.label for button in message.buttons]
 
 
@@ -170,7 +170,7 @@ def test_a_later_change_makes_another_message_and_the_first_stays_true(briefed: 
     second = change(briefed, "site 1 Nairobi drop")
 
     for reader in ("al", "general"):
-        assert "no longer takes place in Nairobi" in second[reader][0].text
+        assert "no longer take place in Nairobi" in second[reader][0].text
         assert "Nairobi" not in briefed.platform.edited[first[reader][0].mark].text
 
 
@@ -183,7 +183,7 @@ def test_each_reader_hears_what_differs_from_what_they_knew(briefed: Coming) -> 
 
     told = change(briefed, "site 1 Lima drop", f"meeting 1 link {LINK}", minutes=180)
 
-    assert "no longer takes place in Lima" in told["ana"][0].text
+    assert "no longer take place in Lima" in told["ana"][0].text
     assert [message.card.title for message in told["al"]] == ["New link for Meeting"]
 
 
@@ -224,16 +224,16 @@ def test_the_question_before_a_change_counts_its_readers(briefed: Coming) -> Non
     briefed.says("di", "attend 1 in")
     briefed.does("clerk", "site 1 Lima")
 
-    assert "6 people get a message" in reads(briefed, "clerk", "site 1 Nairobi")
+    assert "6 people will receive a message" in reads(briefed, "clerk", "site 1 Nairobi")
 
 
 @pytest.mark.parametrize(
     ("kind", "news"),
     [
-        ("meeting-moved", "Meeting was to begin 2026-10-26"),
-        ("session-changed", "Session 1 was to begin 2026-10-27 12:00"),
+        ("meeting-moved", "Meeting has been rescheduled from 2026-10-26"),
+        ("session-changed", "Session 1 has been rescheduled from 2026-10-27 12:00"),
         ("link-changed", "Join online: https://call.example.org/1"),
-        ("meeting-dropped", "Meeting is cancelled"),
+        ("meeting-dropped", "Meeting has been cancelled"),
     ],
 )
 def test_a_message_that_an_earlier_version_planned_is_sent(coming: Coming, kind: str, news: str) -> None:

@@ -55,7 +55,7 @@ def test_an_objection_does_not_edit_the_notice_of_a_correction(coming: Coming) -
     coming.later(days=1)
     (notice,) = coming.got("ana", "have 1 correction")
 
-    assert "You object" in coming.does("ben", "object 1 It was not.")
+    assert "You have objected" in coming.does("ben", "object 1 It was not.")
 
     assert coming.list_current("ana", "have 1 correction") == [notice]
 

@@ -42,32 +42,32 @@ def test_the_request_for_a_report_counts_a_new_update(led: Coming) -> None:
 
 def test_a_former_lead_reads_that_they_have_left(led: Coming) -> None:
     led.does("clerk", "role training mo as lead")
-    message = find_message(led, "mo", "You are lead of")
+    message = find_message(led, "mo", "You have the lead role in")
 
     led.does("mo", "leave training")
 
-    assert "You are no longer in Training" in read_now(led, message)
+    assert "You are no longer a member of Training" in read_now(led, message)
 
 
 def test_a_lead_keeps_the_message_about_their_role(led: Coming) -> None:
     led.does("clerk", "role training mo as lead")
-    message = find_message(led, "mo", "You are lead of")
+    message = find_message(led, "mo", "You have the lead role in")
 
     led.outage(weeks=5)
     led.does("al", "join training")
 
-    assert "You are lead of" in read_now(led, message)
+    assert "You have the lead role in" in read_now(led, message)
 
 
 def test_a_request_for_news_offers_no_update_once_the_group_has_closed(led: Coming) -> None:
     led.does("lea", "ask for news training")
     led.later(days=1)
-    request = find_message(led, "ben", "Any news")
+    request = find_message(led, "ben", "Any updates")
 
     led.does("clerk", "group training close under “Decision 5” report “It has merged.”")
 
     assert "Write an update" in repr(request.card)
-    assert "You need not answer" in read_now(led, request)
+    assert "You no longer need to reply" in read_now(led, request)
     assert "Write an update" not in repr(led.platform.edited[request.mark].card)
 
 
@@ -95,13 +95,13 @@ def test_late_reports_edit_the_briefing_only_once(led: Coming) -> None:
 def test_the_call_to_a_session_stays_while_its_items_begin(coming: Coming) -> None:
     coming.does("clerk", "agenda add Budget")
     coming.until(BEGINS + timedelta(minutes=1))
-    call = find_message(coming, "ana", "First: ")
+    call = find_message(coming, "ana", "First on the agenda: ")
 
     coming.does("clerk", "item 1 now")
 
     assert read_now(coming, call) == call.text
     coming.until(BEGINS + 4 * HOUR)
-    assert "is over" in read_now(coming, call)
+    assert "has ended" in read_now(coming, call)
 
 
 def test_the_notice_of_corrected_minutes_does_not_keep_a_withdrawn_objection(coming: Coming) -> None:
@@ -117,4 +117,4 @@ def test_the_notice_of_corrected_minutes_does_not_keep_a_withdrawn_objection(com
 
     coming.does("ana", "retract 1")
 
-    assert "stopped the clock" not in read_now(coming, notice)
+    assert "The countdown is paused because of an objection" not in read_now(coming, notice)

@@ -109,13 +109,13 @@ def test_the_last_call_never_says_that_the_meeting_began(coming: Coming) -> None
     later = show_now(coming, call)
     assert later.title == call.card.title
     assert list_words(later)[:-1] == list_words(call.card)
-    assert read_view(later).endswith("This meeting is over.")
+    assert read_view(later).endswith("This meeting has ended.")
     assert later.buttons == []
 
 
 def test_the_reminder_of_the_day_before_is_not_edited_at_midnight(coming: Coming) -> None:
     coming.until(BEGINS - HOUR)
-    (reminder,) = coming.got("ana", "begins tomorrow")
+    (reminder,) = coming.got("ana", "starts tomorrow")
 
     assert reminder.mark not in coming.platform.edited
 
@@ -129,10 +129,10 @@ def test_a_late_action_keeps_its_message_and_is_late_on_the_to_do_list(coming: C
 
     later = show_now(coming, reminder)
     duties = coming.do(lambda tx: list_duties(tx, tx.people.find_by_name("ana")[0], WORDS("en"), URL))
-    assert later.title == "Your action: Book the hall"
+    assert later.title == "Your action item: Book the hall"
     assert "The deadline has passed." in read_view(later)
     assert "Done" in [button.label for button in later.buttons]
-    assert "Your action is late: Book the hall" in [card.title for _, card in duties]
+    assert "Your action item is overdue: Book the hall" in [card.title for _, card in duties]
 
 
 @pytest.fixture
@@ -151,7 +151,7 @@ def test_a_moved_meeting_is_corrected_in_the_old_question(club: ChatClub) -> Non
 
     later = show_now(club, question)
     assert later.title == question.card.title
-    assert read_view(later).count("This meeting has moved.") == 1
+    assert read_view(later).count("This meeting has been rescheduled.") == 1
     assert "2026, 9, 29" in repr(later)
     assert "2026, 9, 22" not in repr(later)
     assert "In the room" in [button.label for button in later.buttons]
@@ -170,8 +170,8 @@ def test_a_lead_s_question_stays_after_the_time_to_answer(club: ChatClub) -> Non
 
     later = show_now(club, question)
     assert later.title == "What did you build?"
-    assert "The time to answer has passed." in read_view(later)
-    assert "No news" not in [button.label for button in later.buttons]
+    assert "The deadline to respond has passed." in read_view(later)
+    assert "Nothing to report" not in [button.label for button in later.buttons]
 
 
 def test_an_old_request_shows_neither_a_replaced_question_nor_its_successor(club: ChatClub) -> None:
@@ -181,7 +181,7 @@ def test_an_old_request_shows_neither_a_replaced_question_nor_its_successor(club
     club.does("Jo", "ask for news woodwork every Wednesday 10:00 “What is next?”")
     club.jump_to("09-12 11:00")
 
-    assert show_now(club, question).title == "Any news for Woodwork?"
+    assert show_now(club, question).title == "Any updates for Woodwork?"
 
 
 def test_the_sentence_of_an_erased_lead_leaves_an_overtaken_request(club: ChatClub) -> None:
@@ -189,7 +189,7 @@ def test_the_sentence_of_an_erased_lead_leaves_an_overtaken_request(club: ChatCl
     club.jump_to("09-02 10:00")
     club.jump_to("09-25 10:00")
     assert "Who has my chisel?" in club.read_all()
-    assert "The time to answer has passed." in club.read_all()
+    assert "The deadline to respond has passed." in club.read_all()
 
     club.does("Jo", "forget me yes")
     club.now += COOLING

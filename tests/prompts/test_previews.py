@@ -28,10 +28,10 @@ def test_a_form_changes_nothing_until_its_sender_has_seen_who_is_told_what(signe
     reply = _fills(signed_up, "date", "2026-12-01")
     said = lines(reply.view)
 
-    assert "Move Rome?" in said
-    assert "Move the meeting" in said
-    assert "ana (Blue Ridge Relief), ben (Harbour Aid) will get:" in said
-    assert "Rome would begin" in said
+    assert "Reschedule Rome?" in said
+    assert "Reschedule meeting" in said
+    assert "Message to ana (Blue Ridge Relief), ben (Harbour Aid):" in said
+    assert "Rome will start on" in said
     assert now_is(signed_up) == before
     assert not _told(signed_up)
 
@@ -53,7 +53,7 @@ def test_what_cannot_be_undone_asks_even_if_it_is_typed_in_full(signed_up: Offic
 
     assert "Cancel Rome?" in signed_up.says("clerk", typed)
     assert now_is(signed_up).dropped_at is None
-    assert "is cancelled" in signed_up.confirms("clerk", typed)
+    assert "has been cancelled" in signed_up.confirms("clerk", typed)
     assert now_is(signed_up).dropped_at
 
 
@@ -83,8 +83,12 @@ def test_a_form_of_an_earlier_version_is_done_after_one_press(signed_up: Office)
 @pytest.mark.parametrize(
     ("command", "fields", "answer"),
     [
-        ("meeting", {"meeting": "1", "date": "2026-12-01"}, "now it begins"),
-        ("meeting", {"meeting": "1", "drop": "Storm"}, "The meeting is cancelled"),
+        (
+            "meeting",
+            {"meeting": "1", "date": "2026-12-01"},
+            "Rome has been rescheduled from 2026-11-02 08:00 UTC to 2026-12-01 08:00 UTC",
+        ),
+        ("meeting", {"meeting": "1", "drop": "Storm"}, "The meeting has been cancelled"),
         ("freeze", {"meeting": "1"}, "is closed"),
         ("signoff", {"meeting": "1", "organisation": "Harbour Aid"}, "is no longer signed up"),
         ("brief", {"meeting": "1", "yes": "yes"}, "on its way"),
@@ -123,6 +127,6 @@ def test_a_vote_in_which_somebody_has_voted_asks_before_it_is_cancelled(office: 
     office.says("clerk", f"vote {number} yes")
     typed = f"void {number} The question is wrong."
 
-    assert "What people have voted will be lost" in lines(office.asks("clerk", *split_command(typed)).view)
-    assert "is cancelled" not in office.says("clerk", f"vote {number}")
-    assert "This vote is cancelled" in office.confirms("clerk", typed)
+    assert "All votes cast will be discarded" in lines(office.asks("clerk", *split_command(typed)).view)
+    assert "has been cancelled" not in office.says("clerk", f"vote {number}")
+    assert "This vote has been cancelled" in office.confirms("clerk", typed)

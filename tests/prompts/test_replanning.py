@@ -86,7 +86,7 @@ def test_the_secretary_is_reminded_of_the_vacant_roles_of_an_approved_group(with
 
     bot.does("clerk", "group cash approve under “Decision 9”")
 
-    assert "A role is vacant: Cash" in read_new(bot, "clerk", minutes=1)
+    assert "Vacant role in Cash" in read_new(bot, "clerk", minutes=1)
 
 
 def test_a_burst_of_writes_causes_few_plannings_and_reaches_everybody(bot: Prompted, plannings: Mock) -> None:

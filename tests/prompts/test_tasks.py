@@ -15,7 +15,7 @@ from bot.facts.tasks import Task
 from bot.prompts.cards.tasks import list_tasks
 from tests.rigs.office import WORDS, Office
 
-LATER = ["There is no group yet", "No meeting is planned"]
+LATER = ["No groups have been created yet", "No meeting is scheduled"]
 
 
 def read_tasks(office: Office) -> list[Task]:
@@ -34,9 +34,9 @@ def plan(office: Office, days: int) -> None:
 @pytest.mark.parametrize(
     ("members", "has_workspace", "first"),
     [
-        ("organisations", False, ["Bring in the organisations"]),
-        ("organisations", True, ["Bring in the organisations"]),
-        ("people", False, ["Bring in the people"]),
+        ("organisations", False, ["Add your member organisations"]),
+        ("organisations", True, ["Add your member organisations"]),
+        ("people", False, ["Add your members"]),
         ("people", True, []),
     ],
 )
@@ -70,7 +70,7 @@ def test_nobody_is_to_be_reminded_five_months_early_or_once_the_meeting_has_begu
     assert list_reminders() == {"registration", "update"}
     office.now += timedelta(days=51, minutes=1)
     assert list_reminders() == set()
-    assert read_titles(office)[0] == "Lead the meeting"
+    assert read_titles(office)[0] == "Run the meeting"
 
 
 def test_a_step_that_plenary_takes_is_a_task_only_after_wait_for_me(office: Office) -> None:

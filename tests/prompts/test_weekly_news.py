@@ -62,7 +62,7 @@ def test_the_long_weeks_of_several_groups_fit_one_message(tmp_path: Path) -> Non
         (card,) = (one.card for one in office.later(days=8) if one.user == "ana" and "this week" in one.text)
 
     drawn = repr(render_message(card, Place("T1", WORDS))["blocks"])
-    assert "the end is missing" not in drawn
+    assert "the end was cut off" not in drawn
     assert drawn.count("Step 5.") == drawn.count("and 5 more") == len(groups)
     rest = {button.args for button in card.buttons if button.command == "updates"}
     assert rest == {(group, "before", str(6 * at)) for at, group in enumerate(groups, 1)}

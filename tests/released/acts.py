@@ -54,7 +54,7 @@ def again(person: Person, act: Json | str) -> str:
             if 'class="answer' not in page.html:  # these things have pages of their own
                 assert re.search("press=%5B%22(show|report|read-update|vote|meeting)%22", act["link"])
                 return unescape(page.html.partition("<main")[2].partition("</main>")[0])
-            if "Nothing is sent yet." not in page.html:
+            if "Nothing has been sent yet." not in page.html:
                 return page.answer.text
             (form,) = page.answering()
             return person.sends(form, press=form.buttons[0].value).answer.text

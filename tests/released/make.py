@@ -153,7 +153,7 @@ def settled(town: Town, letters: MailHost) -> Iterator[tuple[str, Player]]:
         person = town.member(platform, organisation, rank, **how)
         if isinstance(person, WebPerson):
             person = Mailed(person.url, name, person.mail, person.language, jar=person.jar, letters=letters)
-            code = person.gets(r"send me mail (\S+)", partial(person.says, f"mail {person.mail}"))
+            code = person.gets(r"send (?:me )?mail (\S+)", partial(person.says, f"mail {person.mail}"))
             person.says(f"mail {code}")
         yield name.split()[0], person
         if name == "Ines Marlow":

@@ -2,70 +2,21 @@
 
 from __future__ import annotations
 
-import tarfile
-from datetime import datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from adapters.clock import list_occurrences
 from adapters.formats.community import read_stored, write_community
 from adapters.program.file_changes import describe_changes
 from adapters.program.maintenance import Maintenance
 from bot.domain.expecting import expect
-from bot.domain.people.people import Platform
 from bot.domain.votes.votes import VoteState
 from bot.facts.votes import read_vote
-from bot.meetings.calendar import plan_calendar
-from bot.people.founding import load_community
-from bot.ports import Transaction
 from tests.people.club_life import LEAD, MEMBER, SECRETARY, SILENT, VOTERS
-from tests.released.archives import extract_all
-from tests.rigs.recorder import Recorder
-from tests.rigs.timely import Timely
+from tests.released.old_clubs import PACKED, OldClub, unpack
 
 pytestmark = pytest.mark.slow
-
-PACKED = Path(__file__).with_name("271ebfa") / "clubs.tar.xz"
-
-
-def unpack(folder: Path, name: str, archive: Path | None = None) -> Path:
-    with tarfile.open(archive or PACKED) as packed:
-        extract_all(packed, folder)
-    return folder / name
-
-
-class OldClub(Timely):
-    """A stored club, just after the first start of the current version."""
-
-    def __init__(self, folder: Path, name: str, archive: Path | None = None) -> None:
-        folder = unpack(folder, name, archive)
-        self.source = (folder / "community.yaml").read_text("utf-8")
-        self._stopped_at = datetime.fromisoformat((folder / "now").read_text("utf-8"))
-        super().__init__(folder, url=f"sqlite:///{folder / 'plenary.db'}")
-        self._asked = 1000  # the earlier requests have the lower numbers
-        self.platform = Recorder(lambda: self.now)
-        self.connect({(Platform.WEB, "web"): self.platform}, self._read_seconds)
-        self.do(self._start)
-        self.ticks()
-
-    def _found(self, tx: Transaction) -> None:
-        self.now = self._stopped_at
-
-    def _start(self, tx: Transaction) -> None:
-        load_community(tx, read_stored(self.source), self.source)
-        plan_calendar(tx, list_occurrences)
-
-    def _read_seconds(self) -> float:
-        return self.now.timestamp()
-
-    def wait(self, days: int) -> None:
-        """Also sends the messages, because Plenary gives notice before it takes a step by itself."""
-        self.later(days=days)
-        self.ticks()
-
-    def list_meetings(self) -> list[str]:
-        return [f"{one.starts_at:%m-%d}" for one in self.do(lambda tx: tx.meetings.upcoming())]
 
 
 @pytest.mark.parametrize("name", ["setup", "own-profiles", "board"])
@@ -84,7 +35,9 @@ def test_the_upgrade_sends_nothing_and_the_export_means_the_same(tmp_path: Path,
 def test_open_votes_keep_their_voters_and_a_draft_asks_everybody(tmp_path: Path) -> None:
     with OldClub(tmp_path, "setup") as club:
         for number in (4, 5):  # a motion and a show of hands
-            assert "You are not in this vote" in club.reads(SILENT, f"vote {number} yes")
+            assert "You are not eligible to take part in this vote" in club.reads(
+                SILENT, f"vote {number} yes"
+            )
             for name in (SECRETARY, MEMBER):
                 assert "You voted Yes" in club.reads(name, f"vote {number} yes")
         club.does(SECRETARY, "open 3")
@@ -143,7 +96,7 @@ def test_an_election_follows_the_files_own_profile(tmp_path: Path) -> None:
         club.fire()
         for name in VOTERS:
             club.does(name, "vote 1 A")
-        assert "You are not in this vote" in club.reads(SILENT, "vote 1 A")
+        assert "You are not eligible to take part in this vote" in club.reads(SILENT, "vote 1 A")
         club.later(days=5)
         assert club.do(lambda tx: read_vote(tx, 1).state) is VoteState.CLOSED  # and not final yet
 

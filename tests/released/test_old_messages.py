@@ -51,18 +51,24 @@ _ASKS_FIRST = frozenset(
 """Commands that acted at once in a released version and now ask first."""
 _AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
 """A button or form with which a released version asked whether somebody was sure."""
+_HAS_DIGEST = re.compile(r"""["'](?:arg-)?shown["']""")
+"""A button that carries a digest of its question's words."""
+_QUESTION_CHANGED = (
+    "The details have changed since you were asked to confirm",
+    "Les informations ont changé depuis la demande de confirmation",
+)
 
 _REFUSED_AT_ONCE = {
-    "Ask the room": "Lantern Meeting April 2026 is not under way",
-    "Cancel the meeting": "These votes depend on Lantern Meeting April 2027",
+    "Ask the room": "Lantern Meeting April 2026 is not in progress",
+    "Cancel the meeting": "Lantern Meeting April 2027 cannot be cancelled because these votes depend on it",
     "Close a vote early": "Vote {number} is not open",
     "Contester un résultat": "Phare du Ponant a déjà contesté ce résultat",
-    "Faire une objection": "l’appel au consensus {number} est clos",
-    "Make an objection": "consensus call {number} is closed",
-    "Object to a consensus call": "consensus call {number} is closed",
-    "Object to a consensus c…": "consensus call {number} is closed",
-    "Show a group here": "This works only in a channel",
-    "Mon organisation": "Vous appartenez à Saltmarsh Trust",
+    "Faire une objection": "L’appel au consensus {number} est déjà clos",
+    "Make an objection": "Consensus call {number} is no longer open",
+    "Object to a consensus call": "Consensus call {number} is no longer open",
+    "Object to a consensus c…": "Consensus call {number} is no longer open",
+    "Show a group here": "This command only works in a channel",
+    "Mon organisation": "Vous appartenez déjà à Saltmarsh Trust",
 }
 """Forms that a released version opened although it would refuse them, with that refusal."""
 
@@ -81,7 +87,26 @@ def agree(person: Person, act: Json | str, answer: str) -> str:
     may_ask = name_command(act) in _ASKS_FIRST and not _AGREES.search(json.dumps(act).replace("\\", ""))
     if not may_ask or person.find_yes() is None:
         return answer
-    return sure(person, answer, "" if isinstance(person, Mailed) else heading(person))
+    return press_yes(person, answer)
+
+
+def press_yes(person: Person, question: str) -> str:
+    return sure(person, question, "" if isinstance(person, Mailed) else heading(person))
+
+
+def repeat(person: Person, row: Json) -> str:
+    """The answer to an old act, after one more press if its button had agreed to a question in other words.
+
+    If the released version asked again too, its answer carries `sure`, and that question is the answer.
+    """
+    answer = again(person, row["act"])
+    has_digest = _HAS_DIGEST.search(json.dumps(row["act"]).replace("\\", ""))
+    is_asked_again = has_digest and any(notice in answer for notice in _QUESTION_CHANGED)
+    if not is_asked_again or "sure" in row.get("carries", ()):
+        return answer
+    answer = press_yes(person, answer)
+    assert not any(notice in answer for notice in _QUESTION_CHANGED), answer
+    return answer
 
 
 def lacks(answer: str, says: list[str]) -> list[str]:
@@ -92,8 +117,12 @@ def lacks(answer: str, says: list[str]) -> list[str]:
 def test_every_old_link_leads_to_its_page(community: Opened, version: Path) -> None:
     reader = community.people["Rosa"]
     assert isinstance(reader, Mailed)
-    for row in rows(version, "links"):
-        assert shows(reader.opens(row["link"]).html, row["says"], f"{version.name} Rosa link"), row
+    wrong = [
+        row
+        for row in rows(version, "links")
+        if not shows(reader.opens(row["link"]).html, row["says"], f"{version.name} Rosa link")
+    ]
+    assert not wrong, "\n".join(map(str, wrong))
 
 
 def test_a_subscribed_calendar_keeps_its_events_and_their_instants(community: Opened, version: Path) -> None:
@@ -132,7 +161,7 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
     for line, row in enumerate(rows(version, "buttons"), 1):
         person = community.people[row["who"]]
         reader = f"{version.name} {row['who']} {line}"
-        answer = again(person, row["act"])
+        answer = repeat(person, row)
         if is_refused_at_once(row, answer):
             continue
         if isinstance(person, SlackPerson) and "[More] [" in answer:
@@ -151,8 +180,8 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
 def post_poll(person: SlackPerson) -> None:
     """Agrees to the preview of a poll. It gets no answer: Slack removes it, and shows the poll."""
     seen = len(person.slack.shown)
-    person.client.press(person.user, person.sees("Post it"), "Post it")
-    until(lambda: any("Names are shown" in person.slack.text_of(one) for one in person.slack.shown[seen:]))
+    person.client.press(person.user, person.sees("Post"), "Post")
+    until(lambda: any("Names are visible" in person.slack.text_of(one) for one in person.slack.shown[seen:]))
 
 
 def wait_for_refusal(person: SlackPerson) -> str:
@@ -182,7 +211,7 @@ def test_old_ballots_objections_registrations_updates_and_other_forms_have_their
     wrong = []
     for row in rows(version, "acts"):
         person = community.people[row["who"]]
-        answer = again(person, row["act"])
+        answer = repeat(person, row)
         if lacks(answer, row["says"]):
             answer = agree(person, row["act"], answer)
         if missing := lacks(answer, row["says"]):

@@ -6,7 +6,7 @@ PENDING_VOTE = "Raise the fee"
 OPEN_VOTE = "Adopt the budget"
 CLOSED_GROUP_VOTE = "Buy a projector"
 OPEN_GROUP_VOTE = "Translate the course"
-ELECTION = "Who takes this seat"
+ELECTION = "Who should fill the seat"
 """Its result is final."""
 
 LEADS_DRAFT = "Cancel the workshop"

@@ -80,11 +80,11 @@ GENERAL = (
     page("/healthz", "alive", EVERYBODY),
     page("/readyz", "ready", EVERYBODY),
     page("/static/style.css", "color", EVERYBODY),
-    page("/privacy", "What is kept about you", EVERYBODY),
+    page("/privacy", "Data stored about you", EVERYBODY),
     page("/verify.py", "def main", EVERYBODY),
-    page("/slack/install", "Add me to Slack", EVERYBODY),
-    page("/slack/oauth_redirect?code=1&state=foreign", "I am installed", NOBODY),
-    page("/slack/installed", "I am installed", EVERYBODY),
+    page("/slack/install", "Add Plenary to Slack", EVERYBODY),
+    page("/slack/oauth_redirect?code=1&state=foreign", "Plenary has been installed", NOBODY),
+    page("/slack/installed", "Plenary has been installed", EVERYBODY),
 )
 
 SIGNING_IN = (
@@ -129,7 +129,7 @@ HOME = (
     form("/chat", {"text": "vote {open_vote} yes"}, "ballots", DELEGATE),
     form("/chat?fewer={leads_proof}", {}, "members", EVERYBODY),
     form("/chat?fewer={forged_proof}", {}, "members", NOBODY),
-    page("/mails?reader={leads_proof}", "still ask for a link", EVERYBODY),
+    page("/mails?reader={leads_proof}", "still request a sign-in link", EVERYBODY),
     form("/mails?reader={leads_proof}", {}, "members", EVERYBODY),
     form("/mails?reader={forged_proof}", {}, "members", NOBODY),
     page("/chat/events", "event: turnout", CONFIRMED),
@@ -139,7 +139,7 @@ HOME = (
     part("/chat/events?desk", "Reminders: ", SECRETARY),
     page("/answers/{leads_answer}", c.LEADS_ANSWER, LEAD),
     part("/me?done={leads_answer}", c.LEADS_ANSWER, LEAD),
-    page("/messages", "Messages to you", SIGNED_IN),
+    page("/messages", "Your messages", SIGNED_IN),
     part("/messages", c.CALL_LINK, IN_GROUP),
 )
 
@@ -154,20 +154,20 @@ PEOPLE = (
     page("/people.xlsx", "Andes Supply", SECRETARY),
     page("/organisations/{organisation}", "Mira Okafor", CONFIRMED),
     part("/organisations/{organisation}", c.LEADS_ADDRESS, SECRETARY),
-    page("/organisations/{organisation}/standing", "Taking part: Blue Ridge Relief", CONFIRMED),
+    page("/organisations/{organisation}/standing", "Participation: Blue Ridge Relief", CONFIRMED),
     page("/desk", "Confirm Uma Novak", SECRETARY),
     upload("/desk", "name,class\nDelta Cargo,ngo\n", "Delta Cargo", SECRETARY),
 )
 
 GROUPS = (
     page("/groups", "Training", SIGNED_IN | IF_PUBLIC),
-    part("/groups", "Leads the group", CONFIRMED),
+    part("/groups", "Group lead", CONFIRMED),
     page("/groups/training", "Training", SIGNED_IN | IF_PUBLIC),
     part("/groups/training", c.UPDATE, CONFIRMED),
     part("/groups/training", c.CALL, CONFIRMED),
     page("/groups/training/about", "Training", SIGNED_IN | IF_PUBLIC),
-    page("/groups/training/people", "Who votes here", CONFIRMED),
-    page("/groups/training/standing", "Taking part: Training", CONFIRMED),
+    page("/groups/training/people", "Who can vote in this group", CONFIRMED),
+    page("/groups/training/standing", "Participation: Training", CONFIRMED),
     page("/groups/training/report", "Training", CONFIRMED),
     part("/groups/training/report", c.REPORT_DRAFT, REPORTERS),
     page("/updates/{update}", c.UPDATE, CONFIRMED),
@@ -202,7 +202,7 @@ VOTES = (
 )
 
 RECORD = (
-    page("/record", "The record of votes", CONFIRMED),
+    page("/record", "Voting record", CONFIRMED),
     page("/record.zip", c.FINAL_VOTE, CONFIRMED),
     page("/meetings/{published}/record.zip", c.FINAL_VOTE, CONFIRMED),
     page("/votes/{final_vote}/record.zip", c.FINAL_VOTE, CONFIRMED),
@@ -211,9 +211,9 @@ RECORD = (
     page("/votes/{leads_draft}/record.zip", c.LEADS_DRAFT, NOBODY),
     page("/votes/{leads_draft}/record.json", c.LEADS_DRAFT, NOBODY),
     page("/votes/{leads_draft}/check", c.LEADS_DRAFT, NOBODY),
-    page("/receipts?code={receipt}", "It is entry", CONFIRMED),
-    page("/receipts/{receipt}", "It is entry", CONFIRMED),
-    part("/receipts/{receipt}", "It says: No", DELEGATE),
+    page("/receipts?code={receipt}", "This ballot was cast in vote 4 and is entry", CONFIRMED),
+    page("/receipts/{receipt}", "This ballot was cast in vote 4 and is entry", CONFIRMED),
+    part("/receipts/{receipt}", "Recorded choice: No", DELEGATE),
     page("/receipts/{receipt}.json", "payload", DELEGATE),
     page("/receipts/{leavers_receipt}.json", "payload", NOBODY),
 )
@@ -283,8 +283,8 @@ FILES = (
     part("/files/add/update-{update}", '"delete-file"', only("group-member")),
     page("/files/add/vote-{leads_draft}", c.DRAFTS_FILE_NAME, LEAD),
     part("/files/add/item-{item}", 'type="file"', SECRETARY),
-    upload("/files/add/update-{update}", "tents,40\n", "Kept: list.csv", only("group-member")),
-    upload("/files/add/meeting-{next}", "tents,40\n", "Kept: list.csv", SECRETARY),
+    upload("/files/add/update-{update}", "tents,40\n", "File saved: list.csv", only("group-member")),
+    upload("/files/add/meeting-{next}", "tents,40\n", "File saved: list.csv", SECRETARY),
     part("/updates/{update}", "/files/add/", only("group-member") | SECRETARY),
 )
 

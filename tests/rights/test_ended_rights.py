@@ -19,7 +19,7 @@ from tests.rigs.club import Club
 from tests.rigs.office import Office, add_person, as_card, list_commands
 
 NEWS = "The convoy leaves from the northern depot."
-READ_ALL = Button("Read all", "read-update", ("1",))
+READ_ALL = Button("Read more", "read-update", ("1",))
 
 
 class Inbox(WebMessenger):
@@ -60,7 +60,7 @@ def test_a_newcomer_sees_what_a_group_is_for_and_can_ask_to_join(training: Offic
     card = training.chats("nadia", "show training")
 
     assert "train together" in repr(card)
-    assert "You can read its updates once you are confirmed." in repr(card)
+    assert "You can read this group’s updates once your membership has been confirmed." in repr(card)
     assert training.presses("nadia", card, "Join").title == "Which organisation do you work for?"
 
 
@@ -99,11 +99,11 @@ def test_a_waiting_message_is_dropped_when_its_reader_leaves(training: Office) -
 def test_the_tasks_of_the_secretariat_end_with_the_office(training: Office) -> None:
     training.member("other", "secretary")
     training.says("ben", "contact Who can help me?")
-    assert "writes to the secretariat" in training.says("other", "home everything")
+    assert "has sent a message to the secretariat" in training.says("other", "home everything")
 
     training.confirms("clerk", "office other as none")
 
-    assert "writes to the secretariat" not in training.says("other", "home everything")
+    assert "has sent a message to the secretariat" not in training.says("other", "home everything")
 
 
 def test_the_answers_to_a_poll_of_a_group_end_for_its_asker_who_has_left(training: Office) -> None:
@@ -136,18 +136,18 @@ def test_a_comment_that_needed_an_office_can_be_taken_back_but_not_reworded(trai
 
     training.confirms("clerk", "office other as none")
 
-    assert training.chats("other", "reword 1 Vote no.").title != "Changed"
+    assert training.chats("other", "reword 1 Vote no.").title != "Changes saved"
     assert "reword" not in list_commands(training.chats("other", "comments 1"))
-    assert "Taken back" in training.confirms("other", "unsay 1")
+    assert "Withdrawn" in training.confirms("other", "unsay 1")
 
 
 def test_a_former_delegate_cannot_reword_the_reason_of_the_organisation(training: Office) -> None:
     training.add_voting_lead("lea")
     training.open_motion("lea", "training “Rome?”")
     training.does("lea", "vote 1 yes because it is near")
-    assert "Changed" in training.does("lea", "reword 1 It is very near")
+    assert "Changes saved" in training.does("lea", "reword 1 It is very near")
 
     training.appoints("ana")
 
     assert "can do that" in training.does("lea", "reword 1 We were bribed")
-    assert "Taken back" in training.confirms("lea", "unsay 1")
+    assert "Withdrawn" in training.confirms("lea", "unsay 1")

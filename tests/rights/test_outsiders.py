@@ -97,7 +97,7 @@ def test_no_command_shows_them_what_members_write(web_world: WebWorld, reader: s
             reply = ask(web_world, reader, command.name, args, in_chat=in_chat)
             if found := find_secrets(reply, reader):
                 leaks.append(f"{command.name} {args.by_name}: {found}")
-            if "I could not do this" in repr(reply):
+            if "Something went wrong" in repr(reply):
                 leaks.append(f"{command.name} {args.by_name}: fails")
 
     assert not leaks, "\n".join(leaks)
@@ -140,5 +140,5 @@ def test_only_messages_about_their_own_account_are_for_anybody() -> None:
 def test_no_message_shows_them_what_members_write(web_world: WebWorld, reader: str) -> None:
     drawn = web_world.office.do(lambda tx: {name: draw_messages(tx, reader, name) for name in kinds.KINDS})
 
-    assert {name for name, parts in drawn.items() if set(parts) != {None, "A notice"}} <= FOR_ANYBODY
+    assert {name for name, parts in drawn.items() if set(parts) != {None, "Notification"}} <= FOR_ANYBODY
     assert find_secrets(drawn, reader) == []

@@ -43,12 +43,15 @@ ANSWERS = {
 """What to enter for the commands that refuse the usual values."""
 CAUSED_BY_ANOTHER_INPUT = {
     ("delegate", "Which organisation?"),
-    ("end role", "{person} is not {role} of {group}."),
-    ("group", "{group} is {state} now, so this step cannot be taken."),
+    ("end role", "{person} does not have the {role} role in {group}."),
+    ("group", "This action is not available while {group} is {state}."),
     # These need the number of a preview.
-    *((name, "I no longer have this text.") for name in ("post-update", "join-and-post", "edit-preview")),
+    *(
+        (name, "This text is no longer available.")
+        for name in ("post-update", "join-and-post", "edit-preview")
+    ),
     # A secretary without an organisation can still keep the report of an empty group as a draft.
-    *((name, "Nobody is in {group} yet.") for name in ("report", "report-from", "send-report")),
+    *((name, "{group} has no members yet.") for name in ("report", "report-from", "send-report")),
 }
 """Commands and their refusals that another value in the same form would have avoided."""
 
@@ -73,7 +76,7 @@ class Sender:
     def send(self, command: str, args: Args) -> Reply:
         self.refusals.clear()
         reply = self.world.ask(Platform.WEB, self.role, "home", command, args)
-        assert reply.view.title != "I could not do this", (command, args)
+        assert reply.view.title != "Something went wrong", (command, args)
         return reply
 
     def list_refused_options(self, command: str) -> Iterator[str]:

@@ -23,20 +23,20 @@ def team(office: Office) -> Office:
 @pytest.mark.parametrize(
     ("name", "line", "reason"),
     [
-        ("ana", "organisation", "You belong to Blue Ridge Relief"),
-        ("ana", "second", "There is nothing to choose"),
-        ("ana", "askgroup training", "You are not in Training"),
+        ("ana", "organisation", "You already belong to Blue Ridge Relief"),
+        ("ana", "second", "No options are available"),
+        ("ana", "askgroup training", "You are not a member of Training"),
         ("lea", "motion procurement", "can do that"),
-        ("sol", "reply 7", "I do not have this message"),
-        ("sol", "reply", "There is nothing to choose"),
-        ("sol", "call-election", "No meeting is planned"),
-        ("sol", "report", "No meeting is planned"),
-        ("sol", "forget me", "Name a secretary"),
-        ("ana", "nominate", "No election takes nominations"),
-        ("ana", "item-step 1", "I cannot find item"),
-        ("sol", "prolong", "No mandate waits"),
-        ("sol", "vacate sag-ngo-1", "vacant already"),
-        ("sol", "confirm", "There is nothing to choose"),
+        ("sol", "reply 7", "This message is no longer available"),
+        ("sol", "reply", "No options are available"),
+        ("sol", "call-election", "requires a meeting, but none is scheduled"),
+        ("sol", "report", "No meeting is scheduled"),
+        ("sol", "forget me", "Appoint secretary"),
+        ("ana", "nominate", "No election is currently open for nominations"),
+        ("ana", "item-step 1", "Agenda item 1 was not found"),
+        ("sol", "prolong", "No imported mandates need to be extended"),
+        ("sol", "vacate sag-ngo-1", "already vacant"),
+        ("sol", "confirm", "No options are available"),
     ],
 )
 def test_the_refusal_comes_before_the_form(team: Office, name: str, line: str, reason: str) -> None:
@@ -49,7 +49,7 @@ def test_the_refusal_comes_before_the_form(team: Office, name: str, line: str, r
 def test_nobody_is_asked_for_a_message_to_a_secretariat_that_does_not_exist(office: Office) -> None:
     office.member("ana")
 
-    assert "Nobody runs the secretariat" in office.chats("ana", "contact").title
+    assert "There is no one in the secretariat" in office.chats("ana", "contact").title
 
 
 @pytest.mark.parametrize("command", ["edit-minutes", "translate-minutes"])

@@ -105,7 +105,7 @@ def test_a_longer_text_comes_back_cut_and_is_measured_by_its_own_limit(world: Wo
 
     reply, _ = count_calls(world, build_request(world, "announce", Args.from_form(fields)))
 
-    assert reply.view.title == "Too long: 20019 characters of 3000"
+    assert reply.view.title == "The text is too long (20019 characters, maximum 3000)"
     assert reply.about == "text"
     assert "The start." in read_view(reply.view)
     assert "The end." not in encode_reply(reply)

@@ -9,7 +9,10 @@ from bot.views import Card, Element, Text, View, plain
 URL = "http://x.test"
 _LEADS_TO_PAGE = re.compile(r"http://x\.test[^']*|command='(?:web|calendar|export)'")
 _DANGLES = re.compile(r"(?: at|·|,) ?\.?\s*$|: \.?$|\(\)")
-_SPEAKS_OF_PAGE = re.compile(r"\b(?:as a page|on one page|Page of|Calendar file|in a browser|sign in to)\b")
+_SPEAKS_OF_PAGE = re.compile(
+    r"\b(?:as a page|on one page|one-page|Meeting page|Download calendar file|in (?:a )?browser"
+    r"|sign in to|Sign in to read)\b"
+)
 
 
 def list_faults(view: View, before: tuple[Element, ...] = ()) -> list[str]:

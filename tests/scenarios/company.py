@@ -70,7 +70,7 @@ class Company:
         """Lets the secretary or `by` draft and open a vote; returns its number."""
         mover = by or self.town.secretary
         mover.says(f"motion {group} “{question}” {among}")
-        opened = mover.presses("Open the vote", question)
+        opened = mover.presses("Open voting", question)
         return int(find_in(opened, r"Vote (\d+) is open"))
 
     def cast(self, number: int, choices: str) -> None:

@@ -25,27 +25,27 @@ def set_up(forker: Forker, tmp_path: Path) -> Iterator[tuple[Week, WebPerson]]:
 
 
 def invite_delegates(office: Week, sol: WebPerson) -> list[WebPerson]:
-    assert "To do: secretariat" in sol.front.whole.text
+    assert "Secretariat to-do list" in sol.front.whole.text
     office.uploads(sol, LIST)
-    office.presses(sol, "Load them", "Invite them all")
+    office.presses(sol, "Import now", "Invite everyone")
     office.writes(sol, "Send invitations")
     office.presses(sol, "Home")
-    assert "Next for you" in sol.front.whole.text
+    assert "Your next step" in sol.front.whole.text
     assert "Sol Secretary" in office.types(sol, "name Sol Secretary")
     office.presses(sol, "Change my name")
-    assert "You get mail at sol@example.org" in sol.says("mail")
+    assert "Your emails are sent to sol@example.org" in sol.says("mail")
     return _comes(office)
 
 
 def prepare_meeting(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
     office.presses(sol, "Secretariat", "Invite a person")
-    office.presses(sol, "Secretariat", "Plan a meeting")
-    office.writes(sol, "Plan the meeting", title="First General Assembly", date="in 3 days")
+    office.presses(sol, "Secretariat", "Schedule a meeting")
+    office.writes(sol, "Schedule meeting", title="First General Assembly", date="in 3 days")
     for person, place in ((ana, "In the room"), (marie, "In the room"), (tom, "Online")):
         office.presses(office.sees(person, "/chat"), place)
         assert "First General Assembly" in person.front.whole.text
-    office.presses(sol, "Secretariat", "Name a lead")
-    office.writes(sol, "Name the lead", person="ana@example.org")
+    office.presses(sol, "Secretariat", "Appoint lead")
+    office.writes(sol, "Appoint lead", person="ana@example.org")
     office.writes(office.sees(ana, "/groups/training"), "Post", text="We tested the module in Dakar.")
     assert "We tested the module in Dakar." in tom.opens("/groups/training").whole.text
 

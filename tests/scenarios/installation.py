@@ -92,7 +92,7 @@ class Week:
 
     def uploads(self, person: WebPerson, content: str) -> None:
         """Chooses a file on the current page."""
-        self.done.add("*Look at it*")
+        self.done.add("*Preview import*")
         fields = next(f for f in person.front.forms if "list" in f.fields).fields
         head = 'content-disposition: form-data; name="{}"'.format
         parts = [f"--{EDGE}\r\n{head(n)}\r\n\r\n{v}\r\n" for n, v in fields.items() if n != "list"]

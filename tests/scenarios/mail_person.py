@@ -31,11 +31,11 @@ class MailPerson(WebPerson):
 
     def signs_in_by_mail(self) -> str:
         """Asks for a link on the sign-in page, and opens it in a browser that knows nothing."""
-        known = len(self.list_mails("Your link"))
+        known = len(self.list_mails("Your sign-in link"))
         self.sends(next(form for form in self.front.forms if form.action == "/sign-in/mail"), mail=self.mail)
-        until(lambda: self.list_mails("Your link")[known:])
+        until(lambda: self.list_mails("Your sign-in link")[known:])
         self.jar.clear()
-        self.follows("Sign in", "Your link")
+        self.follows("Sign in", "Your sign-in link")
         return enter(self)
 
 

@@ -37,7 +37,7 @@ def sign_up(person: Person) -> Person:
 
 def open_at_meeting(stage: Town, *numbers: int) -> None:
     for number in numbers:
-        assert "with the meeting" in do(stage.secretary, f"open {number}")
+        assert "when the meeting " in do(stage.secretary, f"open {number}")
     stage.later(days=1, hours=4)  # each opens at the planned time of its item
     until(lambda: all("have voted" in stage.secretary.says(f"vote {number}") for number in numbers))
 
@@ -47,4 +47,4 @@ def certify_votes(stage: Town, *numbers: int) -> None:
     until(lambda: all("voted." in stage.secretary.says(f"result {number}") for number in numbers))
     stage.later(days=5)
     for number in numbers:
-        assert f": vote {number}" in confirm(stage.secretary, f"certify {number}")
+        assert f"Vote {number} " in confirm(stage.secretary, f"certify {number}")

@@ -71,7 +71,10 @@ AddPeople = Callable[..., list[Person]]
 
 def is_note(answer: str) -> bool:
     """Whether it only says that the bot is busy, so that the answer is still to come."""
-    return any(words in answer for words in ("I am saving this", "j’enregistre", "lo estoy guardando"))
+    return any(
+        words in answer
+        for words in ("Saving, one moment", "Enregistrement en cours", "Guardando, un momento")
+    )
 
 
 def sure(person: Person, answer: str, containing: str = "") -> str:
@@ -143,7 +146,9 @@ def counted(answer: str, choice: str = "") -> bool:
     """Whether an answer confirms a ballot and, unless it is secret, names the choice."""
     if choice:
         return f"You voted {choice}" in answer
-    return any(words in answer for words in ("You voted", "Your vote is in", "Your vote for"))
+    return any(
+        words in answer for words in ("You voted", "Your vote has been recorded", "Your vote on behalf of")
+    )
 
 
 def shown(person: Person, command: str, words: str) -> str:

@@ -132,10 +132,10 @@ class TeamsPerson:
     def fills(self, **fields: str) -> str:
         """Sends the form. A ranking is first shown in words, and is then confirmed."""
         answer = self._filled(fields)
-        if not (any("#" in name for name in fields) and "Send my vote" in self.offered()):
+        if not (any("#" in name for name in fields) and "Submit vote" in self.offered()):
             return answer
         self.looked_at = answer
-        return self.presses("Send my vote")
+        return self.presses("Submit vote")
 
     def forces(self, **texts: str) -> str:
         """Presses the last button of the card without the checks of Teams' client."""

@@ -31,15 +31,15 @@ def test_an_item_goes_from_its_proposal_to_the_action_that_comes_of_it(stage: To
     assert f"Notes for the minutes: {title} Costs differ." in clerk.says("discussion 1 “Costs differ.”")
     decided = clerk.says(f"decide {meeting} “{person.name} shares a list.”")
     assert "Not endorsed" in decided
-    assert "Action given" in clerk.says(f"action “Share the list” {person.mail} in 5d")
+    assert "Action item assigned" in clerk.says(f"action “Share the list” {person.mail} in 5d")
 
-    assert "Share the list" in told(person, "Your action")
+    assert "Share the list" in told(person, "Your action item")
     caught_up = person.says("catch up")
     assert f"{person.name} shares a list." in caught_up
     assert "Share the list" in caught_up
     person.says("actions")
-    (button,) = (label for label in person.offered() if label.startswith("Done: action"))
-    assert "— done" in person.presses(button, "Share the list")
+    (button,) = (label for label in person.offered() if label.startswith("Mark action item"))
+    assert "— completed" in person.presses(button, "Share the list")
     assert "Nothing new." not in person.says("catch up")
     assert "Nothing new." in person.says("catch up")
 
@@ -90,10 +90,10 @@ def test_a_closed_agenda_takes_nothing_more_but_from_the_secretariat(stage: Town
     meeting = re.findall(r"(\d+)\. Global Logistics Meeting", clerk.says("meetings"))[0]
 
     clerk.says(f"freeze {meeting}")
-    assert "is closed" in clerk.presses("Close the agenda")
-    assert "Too late: the agenda of" in person.says("item “Late”")
+    assert "is closed" in clerk.presses("Close agenda")
+    assert "It is too late to change the agenda for" in person.says("item “Late”")
     assert "On the agenda" in clerk.says("item “Lunch”")
-    assert "You can propose items again" in clerk.says(f"freeze {meeting} lift")
+    assert "Agenda items can be proposed" in clerk.says(f"freeze {meeting} lift")
     assert ", proposed" in person.says("item “Late”")
 
 

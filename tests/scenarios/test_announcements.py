@@ -12,7 +12,7 @@ from tests.scenarios.town import Town
 from tests.standins.mail import MailHost
 
 HAS_MAIL = True
-TELL = "Tell them by email"
+TELL = "Notify by email"
 
 
 @pytest.fixture
@@ -20,7 +20,7 @@ def mai(town: Town, mailboxes: MailHost) -> MailPerson:
     """She is in the group, and has only a browser and mail."""
     person = MailPerson(town.server.url, "Mai Tran", "mai@web.example", "en", host=mailboxes)
     town.secretary.says(f"invite “{next(town.organisations)}” {person.name} {person.mail}")
-    person.follows("Accept the invitation", "invites you to")
+    person.follows("Accept invitation", "has invited you to")
     enter(person)
     person.says(f"join {GROUP}")
     return person
@@ -40,19 +40,19 @@ def lead(town: Town, circle: Circle, mai: MailPerson, platform: str) -> Person:
 def send_correction(town: Town, lead: Person) -> None:
     town.rests()  # the offer must outlast the edits of old messages
     assert "Send the correction?" in lead.presses(TELL)
-    assert "The correction is on its way" in lead.presses("Send it now to all")
+    assert "The correction is on its way" in lead.presses("Send to everyone now")
 
 
 def test_an_announcement_for_tonight_is_edited_and_withdrawn(
     town: Town, lead: Person, mai: MailPerson
 ) -> None:
     lead.says(f"announce {GROUP}: We meet at eight")
-    lead.presses("Send it now to all")
+    lead.presses("Send to everyone now")
     until(lambda: mai.list_mails("We meet at eight"))
     town.rests()
 
     lead.presses("Edit", "We meet at eight")
-    assert "1 person got the announcement by email" in lead.fills(text="We meet at nine")
+    assert "1 person received the announcement by email" in lead.fills(text="We meet at nine")
     send_correction(town, lead)
     until(lambda: mai.list_mails("Correction: We meet at nine"))
     town.rests()
@@ -65,6 +65,6 @@ def test_an_announcement_for_tonight_is_edited_and_withdrawn(
 def test_a_long_announcement_is_sent_now_with_a_tick(lead: Person, mai: MailPerson) -> None:
     lead.says(f"announce {GROUP}: We meet at eight\n{'Bring boots. ' * 100}")
 
-    assert "Announced to Procurement" in lead.fills(variant="yes")
+    assert "Announcement sent to Procurement" in lead.fills(variant="yes")
 
     until(lambda: mai.list_mails("We meet at eight"))

@@ -20,24 +20,24 @@ def test_while_the_delegate_is_away_the_alternate_acts_and_is_asked(stage: Town,
     stage.rests()
     before = _asked(delegate, question)
 
-    assert f"{alternate.name} stands in for you" in delegate.says("away until in 20d")
-    told(alternate, f"{delegate.name} is away until", f"stand in for {organisation}")
+    assert f"While you are away, {alternate.name} will vote" in delegate.says("away until in 20d")
+    told(alternate, f"{delegate.name} is away until", f"will vote on behalf of {organisation}")
     assert "Away until" in delegate.says("me")
-    assert f"{delegate.name}: delegate of {organisation}" in alternate.says("delegates")
+    assert f"{delegate.name} has been the delegate representing {organisation}" in alternate.says("delegates")
     assert "Away until" in alternate.says("delegates")
 
     stage.later(days=4, hours=2)
     until(lambda: _asked(alternate, question))
     assert set(_asked(delegate, question)) <= set(before)
     assert counted(alternate.says(f"vote {number} yes"))
-    assert f"{alternate.name} has voted: Yes" in delegate.says(f"vote {number}")
+    assert f"{alternate.name} has already voted Yes" in delegate.says(f"vote {number}")
 
     assert "You are away until" in delegate.says("away")
-    assert "Reminders come to you again" in delegate.presses("I am back", "You are away until")
+    assert "You will receive reminders again" in delegate.presses("I am back", "You are away until")
     told(alternate, f"{delegate.name} is back")
-    assert "in reserve" in alternate.says(f"vote {number} no")
+    assert "as a backup" in alternate.says(f"vote {number} no")
     until(lambda: any("has voted" in text and question in text for text in delegate.reads()))
-    assert f"{alternate.name} has voted: Yes" in delegate.says(f"vote {number}")
+    assert f"{alternate.name} has already voted Yes" in delegate.says(f"vote {number}")
 
 
 def test_an_absence_is_said_in_a_form_or_in_french_and_ends_by_itself(stage: Town, platform: str) -> None:
@@ -65,6 +65,8 @@ def test_slacks_pickers_name_a_day_and_a_person(stage: Town) -> None:
 
 
 def test_who_is_in_no_organisation_has_nothing_to_be_away_from(stage: Town) -> None:
-    assert "I do not know yet who you work for" in stage.newcomer("teams").says("away until 2099-01-01")
+    assert "You have not chosen your organisation yet" in stage.newcomer("teams").says(
+        "away until 2099-01-01"
+    )
     assert "You are away until" in stage.secretary.says("away until in 1h")
-    assert "Reminders come to you again" in stage.secretary.says("away off")
+    assert "You will receive reminders again" in stage.secretary.says("away off")

@@ -35,14 +35,14 @@ def test_an_unknown_group_is_answered_with_the_nearest_and_its_button_completes_
 ) -> None:
     person = stage.newcomer(platform)
 
-    assert "I find no group called “trainees”" in person.says("show trainees")
+    assert "No group called “trainees” was found" in person.says("show trainees")
 
     assert "Training" in person.offered()
     assert "Train together" in person.presses("Training", "trainees")
 
 
 def test_a_group_unlike_any_other_is_answered_with_where_to_find_them(stage: Town, platform: str) -> None:
-    assert "I find no group" in stage.newcomer(platform).says("show xyzzy")
+    assert "No group called" in stage.newcomer(platform).says("show xyzzy")
 
 
 def test_a_name_that_several_groups_have_offers_each(stage: Town, platform: str) -> None:
@@ -57,9 +57,9 @@ def test_a_name_that_several_groups_have_offers_each(stage: Town, platform: str)
 def test_an_unknown_organisation_is_answered_with_the_nearest(stage: Town, platform: str) -> None:
     person, name = stage.newcomer(platform), next(stage.organisations)
 
-    assert "I find no organisation called" in person.says(f"organisation {name.replace(' ', 'e ')}")
+    assert "No organisation called" in person.says(f"organisation {name.replace(' ', 'e ')}")
 
-    assert f"You work for {name}" in person.presses(name, "no organisation")
+    assert f"Awaiting confirmation that you work for {name}" in person.presses(name, "No organisation")
 
 
 def test_an_unknown_person_is_answered_with_what_makes_somebody_known(stage: Town, platform: str) -> None:
@@ -67,8 +67,8 @@ def test_an_unknown_person_is_answered_with_what_makes_somebody_known(stage: Tow
 
     answer = person.says("delegate Nemo Nobody")
 
-    assert "I know nobody called “Nemo Nobody”" in answer
-    assert "They must write to me once, or get an invitation" in answer
+    assert "No one called “Nemo Nobody” was found" in answer
+    assert "needs to send Plenary a message or be invited first" in answer
 
 
 def test_two_people_of_one_name_become_buttons_and_the_pressed_one_is_meant(
@@ -82,11 +82,11 @@ def test_two_people_of_one_name_become_buttons_and_the_pressed_one_is_meant(
     stage.secretary.says("claims")
     stage.secretary.presses(f"Confirm {name}")
 
-    assert f"I know several people called “{name}”" in delegate.says(f"delegate {name} alternate")
+    assert f"More than one person is called “{name}”" in delegate.says(f"delegate {name} alternate")
 
     assert {f"{name} ({organisation})", name} <= set(delegate.offered())
-    answer = delegate.presses(f"{name} ({organisation})", "several people")
-    assert f"{name} is now alternate of {organisation}" in answer
+    answer = delegate.presses(f"{name} ({organisation})", "More than one person")
+    assert f"{name} is now the alternate representing {organisation}" in answer
 
 
 def test_who_may_not_is_told_who_may(stage: Town, platform: str) -> None:
@@ -96,30 +96,30 @@ def test_who_may_not_is_told_who_may(stage: Town, platform: str) -> None:
     answer = person.says("motion training “May I?”")
     assert "Only the lead or co-lead of Training or the secretariat" in answer
     answer = person.says("motion “global meeting” “May I?”")
-    assert re.search("Only the lead of a group.* the chair.* the secretariat", answer)
+    assert re.search("Only a group lead.* the chair.* the secretariat", answer)
 
 
 NONSENSE = {
-    "vote 99999999999999999999 yes": "I cannot find vote 99999999999999999999",
-    "vote ½ yes": "I cannot find vote ½",
+    "vote 99999999999999999999 yes": "Vote 99999999999999999999 was not found",
+    "vote ½ yes": "Vote ½ was not found",
     "vote {number} maybe": "“maybe” is not one of the options",
     "vote {number} 4": "“4” is not one of the options",
     "vote {number} A > B": "is not one of the options",
     "vote": "Votes",
-    "result one": "I cannot find vote one",
+    "result one": "Vote one was not found",
     "motion": "Start a vote",
     "motion training": "Start a vote",
     "motion training “”": "Start a vote",
-    "motion training “Now?” closes yesterday": "I cannot read “yesterday” as a time",
+    "motion training “Now?” closes yesterday": "“yesterday” is not a valid date or time",
     "motion training “Now?” closes 2001-01-01": "is in the past",
     "motion training “Now?” closes in 1h": "is too soon",
     "motion training “Now?” as monarchy": "Training has no rules called “monarchy”",
-    "timezone Mars/Phobos": "I do not know the time zone “Mars/Phobos”",
-    "language klingon": "I do not speak “klingon”",
-    "quiet 25:00-99:99": "“25:00-99:99” is not a span of hours",
-    "attend 99 in": "I cannot find a coming meeting 99",
-    "link AAAAA-AAAAA": "This code does not work: it is unknown, used or too old",
-    "update training: {long}": "Too long: 10000 characters of 3000",
+    "timezone Mars/Phobos": "The time zone “Mars/Phobos” was not recognised",
+    "language klingon": "The language “klingon” is not available",
+    "quiet 25:00-99:99": "“25:00-99:99” is not a valid time range",
+    "attend 99 in": "Meeting 99 was not found among the upcoming meetings",
+    "link AAAAA-AAAAA": "This code is not valid It may be incorrect, already used or expired",
+    "update training: {long}": "too long (10000 characters, maximum 3000)",
     "{long}": "I do not know the command “xxxx",
     "🎉": "I am here if you need me",
     "\u202egniniart nioj": "I do not know the command “",
@@ -204,13 +204,13 @@ def test_a_colleague_is_told_who_votes_and_the_alternate_that_theirs_is_in_reser
     number = stage.opens("training", f"Reserve, {platform}?", delegate)
 
     answer = colleague.says(f"vote {number} yes")
-    assert "Your vote did not count" in answer
-    assert f"Who votes for {organisation}: {delegate.name}, {alternate.name}" in answer
+    assert "Your vote was not counted" in answer
+    assert f"Only {delegate.name}, {alternate.name} can vote on behalf of {organisation}" in answer
 
     answer = alternate.says(f"vote {number} no")
-    assert "counts only if the delegate does not vote" in answer
+    assert "will only count if the delegate does not vote" in answer
     delegate.says(f"vote {number} yes")
-    assert "that vote counts" in alternate.says(f"vote {number}")
+    assert "their vote is the one that counts" in alternate.says(f"vote {number}")
 
 
 def test_an_organisation_without_a_delegate_is_told_until_when_one_can_be_named(
@@ -222,8 +222,8 @@ def test_an_organisation_without_a_delegate_is_told_until_when_one_can_be_named(
 
     answer = person.says(f"vote {number} yes")
 
-    assert f"{organisation} has not said yet who votes for it" in answer
-    assert "The secretariat can name a delegate until" in answer
+    assert f"{organisation} has not yet appointed anyone to vote on its behalf" in answer
+    assert re.search(r"The secretariat has until .+ to appoint a delegate", answer)
 
 
 def test_who_is_not_on_the_roll_is_told_since_when_it_is_frozen(stage: Town, platform: str) -> None:
@@ -232,9 +232,9 @@ def test_who_is_not_on_the_roll_is_told_since_when_it_is_frozen(stage: Town, pla
 
     answer = stranger.says(f"vote {number} yes")
 
-    assert "is not in this vote" in answer
-    assert "had not been in the group for long enough" in answer
-    assert f"is not in vote {number}" in stranger.says(f"why {number}")
+    assert "is not eligible to take part in this vote" in answer
+    assert "had not been in the group long enough" in answer
+    assert f"is not eligible to take part in vote {number}" in stranger.says(f"why {number}")
 
 
 def test_an_organisation_not_registered_is_told_that_it_could_have_been(stage: Town, platform: str) -> None:
@@ -242,14 +242,14 @@ def test_an_organisation_not_registered_is_told_that_it_could_have_been(stage: T
     meeting = find_in(registered.says("meetings"), r"(\d+)\. Global Logistics Meeting")
     registered.says(f"attend {meeting} online")
     stage.secretary.says(f"motion “global meeting” “Together, {platform}?” as plenary-motion")
-    opened = stage.secretary.presses("Open the vote", f"Together, {platform}?")
+    opened = stage.secretary.presses("Open voting", f"Together, {platform}?")
     number = opened.partition("Vote ")[2].partition(" ")[0]
 
     late.says(f"attend {meeting} in")
     answer = late.says(f"vote {number} yes")
 
-    assert "is not in this vote" in answer
-    assert "Only those who had signed up for the meeting by then" in answer
+    assert "is not eligible to take part in this vote" in answer
+    assert "Only people who signed up for the meeting before the vote opened" in answer
     assert "You voted Yes" in registered.says(f"vote {number} yes")
 
 
@@ -266,11 +266,11 @@ def test_a_ballot_after_the_close_is_refused_with_the_closing_instant_in_the_rea
 
     answer = voter.says(f"vote {number} yes")
 
-    assert f"vote {number} is closed" in answer
-    assert "and does not count" in answer
+    assert f"Vote {number} has already closed" in answer
+    assert "and was not counted" in answer
     assert "19:34" in answer
-    assert "See result" in voter.offered()
-    until(lambda: "Too few votes: nothing is decided." in voter.says(f"result {number}"))
+    assert "View result" in voter.offered()
+    until(lambda: "Too few votes were cast, so no decision was made." in voter.says(f"result {number}"))
 
 
 def test_an_organisation_that_joined_a_group_too_late_does_not_vote_in_it(stage: Town, platform: str) -> None:
@@ -281,13 +281,13 @@ def test_an_organisation_that_joined_a_group_too_late_does_not_vote_in_it(stage:
     late.says("join preparedness")
     stage.later(days=3)
     stage.secretary.says(f"motion preparedness “Soon, {platform}?” closes in 3d")
-    opened = stage.secretary.presses("Open the vote", f"Soon, {platform}?")
+    opened = stage.secretary.presses("Open voting", f"Soon, {platform}?")
     number = opened.partition("Vote ")[2].partition(" ")[0]
 
     answer = late.says(f"vote {number} yes")
 
-    assert "is not in this vote" in answer
-    assert "had not been in the group for long enough" in answer
+    assert "is not eligible to take part in this vote" in answer
+    assert "had not been in the group long enough" in answer
 
 
 def _stranger_at_the_ballot(stage: Town, platform: str, question: str) -> tuple[Person, int]:
@@ -318,9 +318,9 @@ def test_a_ballot_pressed_by_somebody_unconfirmed_opens_the_claim_form_and_is_no
         until(lambda: _can_press(person, question))
         answer = person.presses("Yes", question)
 
-    assert "I do not know yet who you work for" in answer
-    assert "Your vote did not count" in answer
-    assert f"You work for {name}" in person.fills(organisation=name)
+    assert "you have not chosen your organisation yet" in answer
+    assert "Your vote was not counted" in answer
+    assert f"Awaiting confirmation that you work for {name}" in person.fills(organisation=name)
     assert re.search(r"\b0 of \d+ have voted", stage.secretary.says(f"vote {number}"))
 
 

@@ -40,8 +40,8 @@ def test_delegates_are_reminded_of_the_meeting_and_sign_up(stage: Town) -> None:
 
     told(on_slack, "Are you coming to the global meeting?")
     told(on_teams, "Are you coming to the global meeting?")
-    assert "Amazon Relief has answered: online" in on_slack.presses("Online")
-    assert "Benue Relief has answered: in the room" in on_teams.presses("In the room")
+    assert "Response from Amazon Relief: online" in on_slack.presses("Online")
+    assert "Response from Benue Relief: in the room" in on_teams.presses("In the room")
 
 
 def test_delegates_in_both_chats_take_part_in_one_vote(stage: Town) -> None:

@@ -38,9 +38,9 @@ def test_an_update_with_a_link_comes_back_to_its_author_alone(broken_town: Town)
         author.says("update")
         submitted = author.fills(text=TEXT)
 
-        assert "I could not save this" in typed
+        assert "Your change could not be saved" in typed
         assert TEXT in typed
-        assert "Nothing changed" in submitted
+        assert "Nothing was changed" in submitted
         assert TEXT in submitted
         assert "guide" not in author.says("updates training")
 

@@ -29,7 +29,7 @@ def reader(town: Town, mailboxes: MailHost) -> WebPerson:
     """A lead of Training who has only mail."""
     person = WebPerson(town.server.url, "Sok Dara", ADDRESS, "en")
     town.secretary.says(f"invite “{next(town.organisations)}” {person.name} {ADDRESS}")
-    invitation = read_text(await_mail(mailboxes, "invites you to"))
+    invitation = read_text(await_mail(mailboxes, "has invited you to"))
     person.signs_in(invitation.partition("code=")[2].partition(">")[0])
     person.says("join training")
     town.clerks[0].says(f"role training {ADDRESS} as lead")
@@ -63,13 +63,13 @@ def test_a_button_in_a_mail_stops_the_reminders_and_a_page_brings_them_back(
     sure(reader, reader.says("call training 2027-01-08 11:00 https://meet.example.org/a weekly"))
     stage.later(days=3, hours=4)
     mail = read_text(await_mail(mailboxes, "Reminder: Training call"))
-    link = mail.partition("No reminders of these calls:")[2].split()[0]
+    link = mail.partition("Turn off call reminders:")[2].split()[0]
 
-    assert "No reminders of these calls" in reader.opens(link.removeprefix(stage.server.url)).html
-    assert "You get no reminders" in reader.presses("No reminders of these calls")
+    assert "Turn off call reminders" in reader.opens(link.removeprefix(stage.server.url)).html
+    assert "You will no longer receive reminders" in reader.presses("Turn off call reminders")
 
     reader.says("calls")
-    assert "You get reminders" in reader.presses("Turn reminders on")
+    assert "You will receive reminders" in reader.presses("Turn on reminders")
 
 
 def test_the_question_after_a_call_does_not_ask_for_a_reply_that_is_lost(
@@ -78,4 +78,4 @@ def test_the_question_after_a_call_does_not_ask_for_a_reply_that_is_lost(
     sure(reader, reader.says("call training 2027-01-04 11:00 https://meet.example.org/a"))
     stage.later(hours=3)
 
-    assert "answer here" not in read_text(await_mail(mailboxes, "What came of"))
+    assert "reply here" not in read_text(await_mail(mailboxes, "What came out of"))

@@ -19,7 +19,7 @@ def _ask_for_date(stage: Town, lead: SlackPerson) -> None:
         lead.user, "/wg", f"poll When? {begins:%F %R} UTC, {begins:%F} 23:00 UTC", channel=CHANNEL
     )
     stage.await_in_channel("When?")
-    lead.presses(labels(lead.sees("Close the poll", "When?").blocks)[0], "When?")
+    lead.presses(labels(lead.sees("Close poll", "When?").blocks)[0], "When?")
     lead.client.command(lead.user, "/wg", "endpoll 1", channel=CHANNEL)
     stage.rests()
 
@@ -32,8 +32,8 @@ def test_a_call_reaches_everybody_and_ends_as_an_update(stage: Town) -> None:
     _ask_for_date(stage, lead)
     lead.says("follow training in en", channel=CHANNEL)
 
-    lead.presses("Plan the call")
-    assert "Planned: Training call" in lead.fills(link=LINK, topic="The French module")
+    lead.presses("Schedule call")
+    assert "Scheduled: Training call" in lead.fills(link=LINK, topic="The French module")
 
     assert "The French module" in stage.await_in_channel("Training call")
     assert all(told(person, "Training call") for person in (teams, web))
@@ -52,18 +52,18 @@ def test_a_call_reaches_everybody_and_ends_as_an_update(stage: Town) -> None:
     stage.later(days=2)
     told(lead, "Training call")
     stage.later(days=1)
-    stage.await_in_channel("Now: Training call")
+    stage.await_in_channel("Happening now: Training call")
     stage.rests()
     for person in people:
-        assert "counts as taking part" in person.presses("I am here")
+        assert "This counts towards" in person.presses("I am here")
 
     stage.later(hours=2)
-    stage.await_in_channel("Over: Training call")
-    told(lead, "What came of the Training call?")
+    stage.await_in_channel("Ended: Training call")
+    told(lead, "What came out of the Training call?")
     lead.says("We agreed on the French terms.")
-    lead.presses("Post it")
+    lead.presses("Post")
     stage.await_in_channel("We agreed on the French terms")
-    assert "Planned: Training call" in lead.presses("Again in 4 weeks")
+    assert "Scheduled: Training call" in lead.presses("Repeat in 4 weeks")
 
 
 def test_a_series_shows_its_next_call_and_says_when_one_begins(stage: Town) -> None:
@@ -74,14 +74,14 @@ def test_a_series_shows_its_next_call_and_says_when_one_begins(stage: Town) -> N
     lead.says("follow procurement in en", channel=CHANNEL)
     begins = (stage.now + timedelta(days=3)).replace(second=0, microsecond=0)
 
-    assert "Planned" in lead.says(f"call procurement {begins:%F %R} UTC {LINK} every two weeks")
+    assert "Scheduled" in lead.says(f"call procurement {begins:%F %R} UTC {LINK} every two weeks")
 
-    assert "Next:" in stage.await_in_channel("Procurement calls every other")
-    told(teams, "Procurement calls every other")
+    assert "Next call:" in stage.await_in_channel("Procurement call, every other")
+    told(teams, "Procurement call, every other")
     stage.later(days=3, seconds=-240)
-    stage.await_in_channel("Procurement’s call begins at")
-    told(teams, "Procurement’s call begins at")
-    assert "You are marked as there" in teams.presses("I am here")
+    stage.await_in_channel("The Procurement call starts at")
+    told(teams, "The Procurement call starts at")
+    assert "You have been marked as present" in teams.presses("I am here")
 
 
 def test_a_rehearsal_for_all_members_has_its_title_and_place_everywhere(stage: Town) -> None:

@@ -37,7 +37,7 @@ def test_delegate_and_alternate_click_at_once(stage: Town, one: str, other: str)
     """The delegate's ballot counts, the alternate's is in reserve, and both get a message."""
     organisation = next(stage.organisations)
     delegate, alternate = stage.delegate(one, organisation), stage.member(other, organisation, "alternate")
-    told(delegate, "New: who votes for", alternate.name)
+    told(delegate, "Voting rights for", alternate.name)
     votes: list[int] = []
     for turn in range(TURNS):
         question = f"At once on {one} and {other}, turn {turn}?"
@@ -50,10 +50,14 @@ def test_delegate_and_alternate_click_at_once(stage: Town, one: str, other: str)
         )
 
         assert counted(taken, "Yes")
-        assert "You are the alternate" in kept or "kept in reserve" in kept
+        assert "As the alternate" in kept or "as a backup" in kept
         assert "You voted No" in kept
-        assert "that vote counts" in alternate.says(f"vote {number}")
-        told(delegate, f"The alternate of {organisation} has voted", question)
+        assert "so their vote is the one that counts" in alternate.says(f"vote {number}")
+        told(
+            delegate,
+            f"The alternate for {organisation} has also voted, but your vote is the one that counts",
+            question,
+        )
         votes.append(number)
 
     stage.later(days=4)
@@ -72,8 +76,12 @@ def test_alternate_votes_and_delegate_stays_silent(stage: Town, platform: str) -
     number = stage.opens("training", question, delegate, closes="in 3d")
     alternate.says(f"vote {number}")
 
-    assert "counts only if the delegate does not vote" in alternate.presses("No", question)
-    told(delegate, f"The alternate of {organisation} has voted", question)
+    assert "will only count if the delegate does not vote" in alternate.presses("No", question)
+    told(
+        delegate,
+        f"The alternate for {organisation} has also voted, but your vote is the one that counts",
+        question,
+    )
     stage.later(days=4)
 
     assert "0 for, 1 against, 0 abstained" in await_result(alternate, number, "voted.")
@@ -100,8 +108,10 @@ def test_ballot_received_at_the_closing_instant(stage: Town) -> None:
         with stage.standing_still(closes + late):
             for voter in voters:
                 answer = voter.says(f"vote {number} no")
-                assert re.search(rf"vote {number} is closed It closed [^;]*{CLOSES_IN_BANGKOK}", answer)
-                assert "and does not count" in answer
+                assert re.search(
+                    rf"Vote {number} has already closed Voting ended [^;]*{CLOSES_IN_BANGKOK}", answer
+                )
+                assert "and was not counted" in answer
 
     assert "3 for, 0 against, 0 abstained" in await_result(voters[0], number, "voted.")
 
@@ -125,7 +135,7 @@ def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_slack(stage: 
 
     voter.presses("Change", question)
     late = voter.presses("Abstain", question, action_ts=f"{_half_a_minute_ago(stage).timestamp():.6f}")
-    assert "The newer vote counts" in late
+    assert "You have already submitted a more recent vote, and that is the one that counts" in late
     assert counted(late, "No")
     assert voter.client.resend(first).ok
     assert counted(voter.says(f"vote {number}"), "No")
@@ -145,7 +155,7 @@ def test_a_retry_of_an_older_click_arrives_after_a_newer_ballot_on_teams(stage: 
 
     voter.presses("Change", question)
     late = voter.presses("Abstain", question, timestamp=_half_a_minute_ago(stage))
-    assert "The newer vote counts" in late
+    assert "You have already submitted a more recent vote, and that is the one that counts" in late
     assert counted(late, "No")
     assert voter.client.resend(first, new_id=False).accepted
     assert counted(voter.says(f"vote {number}"), "No")
@@ -166,8 +176,8 @@ def test_teams_yes_then_no_then_the_resent_yes_with_a_new_id(stage: Town) -> Non
     again = voter.client.resend(first)
 
     answer = tidy(text_of(again.card or {}))
-    assert "looks like an old press sent twice" in answer
-    assert "press again in two minutes" in answer
+    assert "looks like a duplicate of an earlier click" in answer
+    assert "try again in two minutes" in answer
     assert counted(answer, "No")
     stage.later(seconds=121)
     voter.presses("Change", question)
@@ -187,6 +197,9 @@ def test_unregistered_organisation_votes_in_the_plenary(stage: Town, platform: s
     late.says(f"attend {meeting} in")
     answer = late.says(f"vote {number} yes")
 
-    assert re.search(rf"is not in this vote The list of voters closed [^.]*{CLOSES_IN_BANGKOK}", answer)
-    assert "had signed up for the meeting" in answer
+    assert re.search(
+        rf"is not eligible to take part in this vote The voter list was finalised [^.]*{CLOSES_IN_BANGKOK}",
+        answer,
+    )
+    assert "signed up for the meeting" in answer
     assert counted(registered.says(f"vote {number} yes"), "Yes")

@@ -30,5 +30,5 @@ def test_an_invited_delegate_who_was_asked_gets_one_mail_about_a_change(
     stage.rests()
 
     (mail,) = [read_text(one) for one in mailboxes.received[asked:] if address in one["To"]]
-    assert "now takes place in Nairobi" in mail
+    assert "now take place in Nairobi" in mail
     assert "call.example.org" not in mail

@@ -35,7 +35,7 @@ def _plan_call(stage: Town, group: str, topic: str, *people: Person) -> list[Per
     stage.rests()
     number = len(topic)  # each call has a day of its own
     planned = stage.secretary.says(f"call {group} {stage.now + timedelta(days=number):%F} 15:00 “{topic}”")
-    assert "Planned" in planned, planned
+    assert "Scheduled" in planned, planned
     stage.later(days=1)
     stage.rests()
     return [person for person in people if any(topic in message for message in person.reads())]
@@ -89,5 +89,5 @@ def test_only_its_members_get_a_link_to_a_private_channel(stage: Town) -> None:
     stage.secretary.says("follow partnerships in en", channel="C0HUSHED1")
     stage.rests()
 
-    assert "News appears in C0HUSHED1." in inside.says("join partnerships")
-    assert "News appears" not in outside.says("join partnerships")
+    assert "Updates appear in C0HUSHED1." in inside.says("join partnerships")
+    assert "Updates appear" not in outside.says("join partnerships")

@@ -28,17 +28,17 @@ def test_a_lead_in_slack_allows_a_channel_in_teams_and_ends_that(stage: Town) ->
     member.client.install(team, by=member.user)
     for _ in range(2):
         member.says_in(team.general, "follow training in fr")
-        assert lead.name in member.presses("Send a request")
+        assert lead.name in member.presses("Send request")
     lead.says("update training: Too early.")
     stage.rests()
-    (request,) = [text for text in lead.reads() if "Show Training in" in text]
+    (request,) = [text for text in lead.reads() if "Link Training to" in text]
     assert member.name in request
 
-    lead.presses("Show it there")
-    told(member, "Training now appears in")
+    lead.presses("Link to channel")
+    told(member, "Training is now linked to")
     lead.says("update training: The module is ready.")
     until(lambda: "Répondre" in buttons(stage.teams.channel(team.general)[-1]))
-    lead.presses("Stop showing it")
+    lead.presses("Unlink from channel")
     lead.says("update training: Too late.")
     stage.rests()
 
@@ -52,20 +52,20 @@ def test_a_lead_in_teams_allows_a_channel_in_slack(stage: Town) -> None:
     lead, member = gather(stage, "teams", "slack")
     assert isinstance(member, SlackPerson)
     member.says("follow training", channel=CHANNEL)
-    member.presses("Send a request")
-    told(lead, "Show Training in")
+    member.presses("Send request")
+    told(lead, "Link Training to")
 
-    lead.presses("Show it there")
+    lead.presses("Link to channel")
     lead.says("update training: The module is ready.")
 
     assert stage.await_in_channel("The module is ready.")
-    assert "no open request" in lead.says("allow-channel training 1")
+    assert "no pending request" in lead.says("allow-channel training 1")
 
 
 def test_a_lead_with_only_mail_allows_a_channel(stage: Town, mailboxes: MailHost) -> None:
     lead = MailPerson(stage.server.url, "Mai Tran", "mai@web.example", "en", host=mailboxes)
     stage.secretary.says(f"invite “{next(stage.organisations)}” {lead.name} {lead.mail}")
-    lead.follows("Accept the invitation", "invites you to")
+    lead.follows("Accept invitation", "has invited you to")
     enter(lead)
     lead.says("join training")
     stage.secretary.says(f"role training {lead.mail} as lead")
@@ -76,10 +76,10 @@ def test_a_lead_with_only_mail_allows_a_channel(stage: Town, mailboxes: MailHost
     member.client.install(team, by=member.user)
     stage.rests()
     member.presses("Show a group’s votes")
-    member.presses("Send a request")
+    member.presses("Send request")
     member.fills(group="training")
 
-    lead.follows("Show it there", "Show Training in")
-    lead.presses("Show it there")
+    lead.follows("Link to channel", "Link Training to")
+    lead.presses("Link to channel")
 
-    assert told(member, "Training now appears in")
+    assert told(member, "Training is now linked to")

@@ -37,4 +37,4 @@ def test_a_channel_follows_a_group_from_the_invitation_on_and_under_another_id(s
     until(lambda: "Mine are red." in lead.says(f"comments {number}"))
     lead.says("update training A truck came.")
     until(lambda: _shown(stage, SHARED, "A truck came."))
-    assert len(_shown(stage, SHARED, "Plenary is here")) == 1
+    assert len(_shown(stage, SHARED, "Welcome to Plenary")) == 1

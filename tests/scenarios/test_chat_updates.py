@@ -34,7 +34,7 @@ def test_deleting_a_private_message_withdraws_its_update_and_says_so(stage: Town
     teams.client.erase(teams.answered)
 
     for person in (slack, teams):
-        told(person, "Your update in Training is withdrawn", "You have deleted the message")
+        told(person, "Your update in Training has been withdrawn", "You deleted the original message")
     assert all(update.withdrawn_at for update in authors.list_updates())
     until(lambda: "Depot" not in read_channel(stage))
 
@@ -45,7 +45,7 @@ def test_a_message_with_replies_is_deleted_too_though_slack_leaves_a_tombstone(
     slack = authors.slack
     message, _ = slack.client.talk(slack.user, CHANNEL, "The convoy leaves from Depot Nine.")
     post_from_menu(stage, slack, message)
-    slack.presses("Post it", "Depot Nine")
+    slack.presses("Post", "Depot Nine")
     assert "Posted to Training" in post_from_menu(stage, slack, message)
 
     def leave_tombstone(payload: dict[str, Any]) -> None:
@@ -54,7 +54,7 @@ def test_a_message_with_replies_is_deleted_too_though_slack_leaves_a_tombstone(
 
     slack.client.erase(message, alter=leave_tombstone)
 
-    told(slack, "Your update in Training is withdrawn")
+    told(slack, "Your update in Training has been withdrawn")
     (update,) = authors.list_updates()
     assert update.withdrawn_at
 
@@ -66,10 +66,10 @@ def test_the_author_posts_a_suggested_message_with_one_press(stage: Town, author
     message, _ = author.client.talk(author.user, CHANNEL, "We have trained 24 drivers in Amman.")
 
     assert f"I will ask {author.name}" in post_from_menu(stage, lead, message)
-    assert "already asked" in post_from_menu(stage, lead, message)
+    assert "has already been asked" in post_from_menu(stage, lead, message)
     assert authors.list_updates() == []
     told(author, "Post this to Training?", "24 drivers", f"{lead.name} suggests")
-    assert "Posted to Training" in author.presses("Post it", "24 drivers")
+    assert "Posted to Training" in author.presses("Post", "24 drivers")
 
     assert "has already posted" in post_from_menu(stage, lead, message)
     stage.await_in_channel(author.name)
@@ -93,7 +93,7 @@ def test_the_message_of_somebody_without_a_group_is_not_posted(stage: Town, auth
     outsider = stage.delegate("slack")
     message, _ = outsider.client.talk(outsider.user, CHANNEL, "We have trained 24 drivers in Amman.")
 
-    assert "Only its author can post" in post_from_menu(stage, authors.slack, message)
+    assert "You cannot post this message for its author" in post_from_menu(stage, authors.slack, message)
 
 
 def test_plenarys_own_message_is_not_posted_again(stage: Town, authors: Authors) -> None:
@@ -103,7 +103,7 @@ def test_plenarys_own_message_is_not_posted_again(stage: Town, authors: Authors)
 
     answer = post_from_menu(stage, authors.slack, stage.slack.messages(TEAM, CHANNEL)[-1])
 
-    assert "This message is mine" in answer
+    assert "Messages from Plenary cannot be posted" in answer
 
 
 def test_in_teams_the_author_is_asked_too(stage: Town, authors: Authors) -> None:

@@ -36,9 +36,9 @@ def test_a_choice_is_drafted_in_a_form_and_made_by_button_by_letter_and_by_name(
     assert "One per line" in (form := lead.says("motion")) or "Options" in form
 
     draft = lead.fills(group=group, question=question, options="Dakar\nNairobi\n\n  Panama  ")
-    assert "Choose one. The option with the most votes wins" in draft
+    assert "Choose one option. The option with the most votes wins" in draft
     assert re.search(r"A\W+Dakar\W+B\W+Nairobi\W+C\W+Panama", draft), draft
-    number = int(lead.presses("Open the vote", question).partition("Vote ")[2].split()[0])
+    number = int(lead.presses("Open voting", question).partition("Vote ")[2].split()[0])
 
     card = other.says(f"vote {number}")
     assert "You have not voted yet." in card
@@ -57,7 +57,7 @@ def test_a_choice_is_drafted_in_a_form_and_made_by_button_by_letter_and_by_name(
 
     stage.later(days=5, hours=1)
     result = await_result(stage.secretary, number)
-    assert "Chosen: Panama. 3 of 3 voted." in result
+    assert "Selected: Panama. 3 of 3 voted." in result
     assert re.search(r"C\. Panama\W+2.*A\. Dakar\W+1", result), result
 
 
@@ -72,7 +72,7 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
 
     form = filler.says(f"fill {number}")
     assert question in form
-    assert "You vote for" in form
+    assert "You vote on behalf of" in form
     places = {"a": "1", "b": "2", "c": "2", "d": ""}
     answer = filler.fills(**{f"vote{number}#{key}": place for key, place in places.items()})
     assert counted(answer, "Dakar > Nairobi = Panama")
@@ -81,9 +81,9 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
     assert "abstention" in abstainer.says(f"voter {number} abstention").casefold()
     refused = {
         "A > E": "“E” is not one of the options",
-        "A > B > A": "You named an option twice",
-        ">": "You have ranked nobody",
-        "A > abstain": "or together with an abstention",
+        "A > B > A": "You listed an option twice",
+        ">": "You have not ranked any options",
+        "A > abstain": "or combined an option with an abstention",
         "A > " + "x" * 10_000: f"“{'x' * 80} …” is not one of the options",
     }
     with stage.unchanged(but={"requests", "conversations", "identities"}):
@@ -93,8 +93,8 @@ def test_a_ranking_is_filled_in_typed_and_changed_and_its_stages_are_shown(
 
     stage.later(days=3, hours=1)
     result = await_result(stage.secretary, number)
-    assert "Chosen: Nairobi." in result
-    assert re.search(r"4 of \d voted\. Quorum reached \(\d\)\.", result), result
+    assert "Selected: Nairobi." in result
+    assert re.search(r"4 of \d voted\. Quorum reached \(\d required\)\.", result), result
     french = francophone.says(f"résultat {number}")
     assert "Nairobi" in french
 
@@ -115,8 +115,8 @@ def test_all_open_ballots_are_cast_in_one_form_and_each_is_answered_for_itself(
         "late": open_motion(stage.secretary, f"{group} “Too late, {platform}?” closes in 2d"),
     }
     voter.says("votes")
-    form = voter.presses("Vote on all")
-    assert "You can leave some empty and vote on them later." in form
+    form = voter.presses("Vote on all questions")
+    assert "You can leave questions blank and vote on them later." in form
     stage.later(days=2, hours=1)
 
     answer = voter.fills(
@@ -132,8 +132,8 @@ def test_all_open_ballots_are_cast_in_one_form_and_each_is_answered_for_itself(
     assert counted(answer, "Yes")
     assert counted(answer, "Nairobi > Dakar")
     assert counted(answer, "Dakar, Amman")
-    assert "nothing is decided" in answer
-    assert f"vote {opened['late']} is closed" in answer
+    assert "the result is not binding" in answer
+    assert f"Vote {opened['late']} has already closed" in answer
     assert "You have not voted yet." in voter.says(f"vote {opened['one']}")
     stage.later(days=4)
 
@@ -148,8 +148,8 @@ def test_a_form_that_is_sent_after_the_close_counts_nothing_and_is_kept(stage: T
 
     answer = voter.fills(**{f"vote{number}#{key}": place for key, place in zip("abcd", "1423", strict=True)})
 
-    assert f"Too late: vote {number} is closed" in answer
-    assert "You had filled in: Dakar > Panama > Amman > Nairobi" in answer
+    assert f"Vote {number} has already closed" in answer
+    assert "You entered: Dakar > Panama > Amman > Nairobi" in answer
     assert re.search(r"\b0 of \d+ voted", await_result(stage.secretary, number))
 
 
@@ -163,7 +163,7 @@ def test_an_objection_after_the_end_is_no_objection_and_its_text_is_kept(stage: 
 
     answer = voter.fills(reason=reason)
 
-    assert f"Too late: consensus call {number} is closed" in answer
+    assert f"Consensus call {number} is no longer open" in answer
     if isinstance(voter, TeamsPerson):  # the form comes back; Slack keeps it below the answer
         answer = repr(voter._find_answer())
     assert platform == "slack" or reason in answer

@@ -99,7 +99,7 @@ def create_group(club: Club) -> None:
         club.channel = club.town.teams.add_channel(team, "Woodwork")
         sol.client.install(team, by=sol.user)
         sol.says_in(club.channel, "new group")
-        sol.front = sol.sees("Create the group")
+        sol.front = sol.sees("Create group")
         club.notes(
             sol.fills(**{"purpose": "Keep the workshop running", "lead.picked.person": club.ana.user.aad_id})
         )
@@ -122,7 +122,7 @@ def join_with_one_press(club: Club) -> None:
 
 def vote_in_the_group(club: Club) -> None:
     club.notes(club.ana.says("motion woodwork “Buy a second lathe?”"))
-    club.presses(club.ana, "Open the vote")
+    club.presses(club.ana, "Open voting")
     club.shows_in_channel("Woodwork decides")
     assert counted(club.does(club.ana, "vote 1 yes"), "Yes")
     for person in (club.ben, club.cleo):
@@ -134,7 +134,7 @@ def vote_in_the_group(club: Club) -> None:
 
 def hold_the_meeting(club: Club) -> None:
     club.does(club.sol, "meeting new “Spring” date 2027-01-30 10:00")
-    club.meeting = re.findall(r"number (\d+)", club.read[-1])[0]
+    club.meeting = re.findall(r"number is (\d+)", club.read[-1])[0]
     for person in club.people:
         club.does(person, f"attend {club.meeting} in")
     club.does(club.ana, "report woodwork on track: The lathe has come.")
@@ -156,13 +156,13 @@ def publish_the_minutes(club: Club) -> None:
     club.town.later(days=15)
     told(club.sol, "Minutes to correct")
     club.does(club.sol, f"note {club.meeting}")
-    assert "Sent round" in club.presses(club.sol, "Send it round")
+    assert "sent to all voters for review" in club.presses(club.sol, "Send for review")
     club.town.awaits_consensus()
-    told(club.sol, "Tomorrow I publish the minutes")
+    told(club.sol, "will be published tomorrow")
     club.town.rests()
-    assert not any("are published" in text for text in club.ana.reads())
+    assert not any("have been published" in text for text in club.ana.reads())
     club.town.later(days=1, hours=1)
-    told(club.ana, "are published")
+    told(club.ana, "have been published")
 
 
 def read_the_pages(club: Club) -> None:

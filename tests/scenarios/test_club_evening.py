@@ -21,7 +21,7 @@ NAMES = ("Sol Okafor", "Ana Ruiz", "Ben Okoro", "Cleo Vega", "Dev Rao", "Eli Sto
 EVENING = datetime(2027, 3, 11, 18, tzinfo=ZoneInfo("Europe/Dublin"))
 """The first meeting that the setup plans."""
 WORDS = r"consensus call|focal point|phase|site|session|output|seat|code"
-CODE = r"(?<!Receipt )\b\w{4}-\w{4}-\w{4}\b|[0-9a-f]{64}"
+CODE = r"(?<!Receipt: )\b\w{4}-\w{4}-\w{4}\b|[0-9a-f]{64}"
 UNUSED = re.compile(rf".{{0,50}}(?:\b(?:{WORDS})s?\b|{CODE}).{{0,30}}", re.IGNORECASE)
 
 
@@ -68,7 +68,11 @@ def start(club: Club) -> None:
     sol = club.sol
     assert isinstance(sol, SlackPerson)
     club.notes(sol.says(f"start {club.town.code}", channel=CHANNEL))
-    sol._sent(lambda: sol.client.press(sol.user, sol.sees("Show meetings here"), "Show meetings here"))
+    sol._sent(
+        lambda: sol.client.press(
+            sol.user, sol.sees("Link this channel to meetings"), "Link this channel to meetings"
+        )
+    )
     club.town.await_in_channel("meeting")
     for person in club.people[1:]:
         club.does(person, "")
@@ -77,10 +81,10 @@ def start(club: Club) -> None:
 def vote_in_secret_between_meetings(club: Club) -> None:
     club.notes(club.sol.says("vote Buy a bandsaw for 400 euro?"))
     preview = club.notes(club.sol.fills(secret="secret"))
-    assert "The 6 members decide" in preview
-    assert "It is secret." in preview
-    club.presses(club.sol, "Open the vote")
-    assert "in secret" in club.town.await_in_channel("or until all have")
+    assert "All 6 members can vote" in preview
+    assert "This is a secret vote." in preview
+    club.presses(club.sol, "Open voting")
+    assert "(secret vote)" in club.town.await_in_channel("or until everyone has")
     for person in club.people:
         assert counted(club.presses(person, "Yes", "bandsaw"))
     club.town.await_in_channel("Passed")
@@ -115,11 +119,11 @@ def ask_the_room(club: Club) -> None:
 
 def elect_the_treasurer(club: Club) -> None:
     club.does(club.sol, "agenda")
-    club.presses(club.sol, "Next: hold “Election: Treasurer”")
+    club.presses(club.sol, "Next: hold the election “Election: Treasurer”")
     club.town.await_in_channel("0 of 6 have voted")
     for person in club.people:
         assert counted(club.does(person, "vote 3 Ana Ruiz"))
-    told(club.people[1], "elected")
+    told(club.people[1], "You have been elected")
     assert re.search(r"Treasurer\W+Ana Ruiz", club.does(club.people[5], "show assembly"))
 
 
@@ -127,11 +131,11 @@ def let_the_minutes_stand(club: Club) -> None:
     club.town.later(days=15)
     told(club.sol, "Minutes to correct")
     club.does(club.sol, "note 1")
-    club.presses(club.sol, "Send it round")
+    club.presses(club.sol, "Send for review")
     club.town.later(days=11)
-    told(club.sol, "Tomorrow I publish the minutes")
+    told(club.sol, "will be published tomorrow")
     club.town.later(days=1, hours=1)
-    club.town.await_in_channel("are published")
+    club.town.await_in_channel("have been published")
 
 
 @pytest.mark.timeout(400)
@@ -188,7 +192,7 @@ def test_a_club_sets_its_bylaws_in_chat_and_a_restore_keeps_them(club: Club) -> 
     club.presses(club.sol, "Next item")
     club.sol.presses("Ask the room")
     club.fills(club.sol, question="Open on Fridays?", two_thirds="--two-thirds")
-    club.town.await_in_channel("by two thirds")
+    club.town.await_in_channel("(two-thirds majority required)")
     for person in club.people[:2]:
         assert counted(club.presses(person, "Yes", "Fridays"))
     club.town.await_in_channel("Passed")
@@ -209,12 +213,12 @@ def test_the_secretary_enters_the_hand_of_a_member_without_a_phone(club: Club) -
 
     form = sol.presses("Enter a ballot")
     assert sol.says("ballot") == form
-    assert "Entered for Dev Rao: Yes" in sol.fills(organisation="Dev Rao", choice="Yes")
+    assert "Ballot entered for Dev Rao: Yes" in sol.fills(organisation="Dev Rao", choice="Yes")
     told(dev, "The secretariat entered your ballot")
     for person in (sol, ana, ben, cleo):
         assert counted(person.says("vote 1 yes"))
     sol.says("agenda")
-    club.presses(sol, "End vote 1 in 1 min")
+    club.presses(sol, "Close vote 1 in 1 min")
     club.town.later(seconds=61)
 
     club.town.await_in_channel("The secretariat entered 1 ballot.")

@@ -41,7 +41,7 @@ def start(town: NewTown, sol: Person, *others: Person) -> str:
         town.slack.add_user(TEAM, "U0INVITED", "kq1987", "kq1987@example.org").is_invited = True
         left_out = ["U0GUEST", "U0GONE", "U0FAR", "USLACKBOT", "U0INVITED"]
         town.slack.add_channel(TEAM, CHANNEL, "general", [*users, *left_out])
-        assert "Add the people in #general" in sol.says(f"start {town.code}", channel=CHANNEL)
+        assert "Add people from #general" in sol.says(f"start {town.code}", channel=CHANNEL)
         return "#general"
     teams = town.teams
     guest = teams.add_guest(teams.tenant, teams.add_user(teams.directory.add_tenant(), "Gus Guest"))
@@ -58,18 +58,18 @@ def test_people_who_were_added_are_asked_and_vote(town: NewTown, chat: str) -> N
     channel = start(town, sol, ana, ben, cleo)
     town.rests()
     sol.says(MOTION)
-    until(lambda: f"3 more people in {channel} are not members yet, and cannot vote." in sol.says("drafts 1"))
+    until(lambda: f"3 other people in {channel} are not members yet and cannot vote." in sol.says("drafts 1"))
 
-    assert "Quorum: 3 of 4" in sol.presses("Add them first")
+    assert "Quorum: 3 of 4" in sol.presses("Add these people first")
     users = (person.user if chat == "slack" else person.user.aad_id for person in (ana, ben))
     preview = sol.fills(people=",".join(hash_account(chat, user)[:CODE_LENGTH] for user in users))
 
-    for words in ("I have added 2 members", "Quorum: 2 of 3", "The 3 members decide, until"):
+    for words in ("2 members added", "Quorum: 2 of 3", "All 3 members can vote"):
         assert words in preview
-    assert "Add them first" not in preview
-    sure(sol, sol.presses("Open the vote", "The 3 members"))
+    assert "Add these people first" not in preview
+    sure(sol, sol.presses("Open voting", "All 3 members"))
     for person in (ana, ben):
-        told(person, "The 3 members decide")
+        told(person, "All 3 members can vote")
         assert counted(person.presses("Yes", "Raise the fee"))
     assert "you are not a member yet" in cleo.says("vote 1 yes")
 
@@ -79,12 +79,12 @@ def test_three_hundred_people_fit_into_three_forms(town: NewTown, chat: str) -> 
     channel = start(town, sol, *others)
     town.rests()
     sol.says(MOTION)
-    until(lambda: town.rests() or "300 more people" in sol.says("drafts 1"))
+    until(lambda: town.rests() or "300 other people" in sol.says("drafts 1"))
     sol.says("")
 
-    assert "the first 100 of 300" in sol.presses(f"Add the people in {channel}")
-    for remaining in ("200 more people", "100 more people"):
+    assert "the first 100 of 300" in sol.presses(f"Add people from {channel}")
+    for remaining in ("200 other people", "100 other people"):
         assert remaining in sol.fills()
-        sol.presses("Add the others", remaining)
+        sol.presses("Add remaining people", remaining)
 
     assert "301 members can vote. Quorum: 151 of 301" in sol.fills()

@@ -24,8 +24,8 @@ def _calls(stage: Town, group: str, question: str, lead: Person, *members: Perso
     draft = lead.says(f"motion {group} “{question}” as consensus-call")
     assert "objects and gives a reason" in draft
     assert "Quorum" not in draft
-    opened = lead.presses("Open the vote", question)
-    assert "It is agreed then unless somebody objects" in opened
+    opened = lead.presses("Open voting", question)
+    assert "The proposal will be agreed unless someone objects by the deadline" in opened
     return int(opened.partition("Consensus call ")[2].partition(" is open")[0])
 
 
@@ -36,44 +36,44 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
     stage.secretary.says(f"follow {GROUPS[platform]} in en,fr", channel=CHANNEL)
     number = _calls(stage, GROUPS[platform], question, lead, objector, other)
     for person in (objector, delegate):
-        told(person, "unless somebody objects" if person is objector else "sauf objection")
-    until(lambda: re.search(r"(?s)unless somebody objects.+sauf objection", _notice(stage, question)))
+        told(person, "unless someone objects" if person is objector else "sauf objection")
+    until(lambda: re.search(r"(?s)unless someone objects.+sauf objection", _notice(stage, question)))
 
     assert "Reason" in objector.presses("Object", question)
-    assert f"You object for {ours}" in objector.fills(reason="The dates clash with Ramadan")
+    assert f"You have objected on behalf of {ours}" in objector.fills(reason="The dates clash with Ramadan")
     for person in (lead, other, delegate):
         told(person, ": “The dates clash" if person is not delegate else "« The dates clash")
-    assert "Put it to a vote" not in " ".join(other.reads())
+    assert "Put proposal to a vote" not in " ".join(other.reads())
     assert "Une objection a arrêté le délai" in delegate.says(f"voter {number}")
-    until(lambda: "An objection has stopped the clock" in _notice(stage, question))
+    until(lambda: "The countdown is paused because of an objection" in _notice(stage, question))
 
     stage.later(days=6)
     assert "retirée" in delegate.says(f"rétracter {number}")
-    told(other, "Nobody objects any more")
+    told(other, "There are no remaining objections")
     stage.later(days=9)
     assert "has no result yet" in lead.says(f"result {number}")
     stage.later(days=1, hours=1)
     result = await_result(lead, number, "Closed")
-    assert "Agreed: nobody objects." in result
+    assert "Agreed with no objections." in result
     assert "not endorsed" in result
-    assert "Trop tard" in delegate.says(f"objecter {number} Mais")
+    assert "est déjà clos" in delegate.says(f"objecter {number} Mais")
 
 
 def test_who_has_nothing_to_object_or_to_withdraw_is_told_so(stage: Town, platform: str) -> None:
     person, other, outsider = (stage.delegate(one) for one in (platform, "slack", platform))
     number = _calls(stage, "training", f"Meet online, {platform}?", other, person)
-    told(person, "unless somebody objects")
+    told(person, "unless someone objects")
 
-    assert "needs no votes" in person.says(f"vote {number} yes")
-    assert "needs no votes" in person.says(f"fill {number}")
-    assert "Nobody objects to" in person.says(f"retract {number}")
-    assert "1001 characters of 1000" in person.says(f"object {number} {'x' * 1001}")
-    assert "representative of an organisation in the vote" in outsider.says(
+    assert "You do not need to vote" in person.says(f"vote {number} yes")
+    assert "You do not need to vote" in person.says(f"fill {number}")
+    assert "objections to" in person.says(f"retract {number}")
+    assert "1001 characters, maximum 1000" in person.says(f"object {number} {'x' * 1001}")
+    assert "representative of an organisation that is eligible to vote" in outsider.says(
         f"object {number} I do not like it"
     )
     person.says(f"object {number} Our line is bad")
     told(other, "objects: “Our line is bad”")
-    assert "object already: “Our line is bad”" in person.says(f"object {number} And once more")
+    assert "have already objected: “Our line is bad”" in person.says(f"object {number} And once more")
     assert "Only the person who objected or the delegate" in other.says(f"retract {number}")
 
 
@@ -82,9 +82,9 @@ def test_an_objection_of_the_last_hour_leaves_two_days_once_it_is_withdrawn(stag
     lead = stage.delegate("slack")
     number = _calls(stage, "service-provision", "Rename the folder?", lead, other)
     stage.later(days=9, hours=23)
-    assert "You object for" in other.says(f"object {number} Not yet")
+    assert "You have objected on behalf of" in other.says(f"object {number} Not yet")
     stage.later(days=6)
-    assert "Nobody objects any more" in other.says(f"retract {number}")
+    assert "There are no remaining objections" in other.says(f"retract {number}")
 
     stage.later(hours=47)
     assert "agreed" in other.says(f"vote {number}")
@@ -101,15 +101,15 @@ def test_an_objection_that_stands_for_a_week_ends_the_call(stage: Town) -> None:
     stage.later(days=2)
     two.says(f"object {number} So are mine")
     stage.later(days=4)
-    assert "There is still another objection" in one.says(f"retract {number}")
+    assert "Another objection is still open" in one.says(f"retract {number}")
     stage.later(days=2)
     assert "not agreed" in one.says(f"vote {number}")
 
     stage.later(days=1, hours=1)
     result = await_result(lead, number, "Closed")
 
-    assert "Not agreed: somebody objects." in result
-    standing = result.partition("The life of this vote")[0]
+    assert "Not agreed because of an objection." in result
+    standing = result.partition("Vote history")[0]
     assert "objects: “So are mine”" in standing
     assert "Mondays are full" not in standing
 
@@ -118,22 +118,24 @@ def test_a_motion_is_drafted_from_a_call_that_is_objected_to(stage: Town, platfo
     question = f"Keep the handbook, {platform}?"
     lead, other = stage.delegate(platform), stage.delegate("slack")
     number = _calls(stage, GROUPS[platform], question, lead, other)
-    told(lead, "If you agree, there is nothing to do" if platform != "web" else question)
-    assert "Nobody objects" in lead.says(f"move {number}")
-    assert "You object for" in other.says(f"object {number} It is too long")
+    told(lead, "If you agree, you do not need to do anything" if platform != "web" else question)
+    assert "There are no objections" in lead.says(f"move {number}")
+    assert "You have objected on behalf of" in other.says(f"object {number} It is too long")
     assert "Only the lead or co-lead of" in other.says(f"move {number}")
-    told(lead, "Put it to a vote" if platform == "web" else "objects: “It is too long”")
+    told(lead, "Put proposal to a vote" if platform == "web" else "objects: “It is too long”")
 
-    draft = lead.presses("Put it to a vote", question)
-    assert ("only you see it" if platform == "web" else "A majority of the") in draft
-    opened = lead.presses("Open the vote", question)
+    draft = lead.presses("Put proposal to a vote", question)
+    assert (
+        "only to you" if platform == "web" else "The 2 people in Woodwork will decide by majority"
+    ) in draft
+    opened = lead.presses("Open voting", question)
     motion = opened.partition("Vote ")[2].partition(" is open")[0]
 
     result = other.says(f"result {number}")
-    assert f"it goes to a vote. It goes on as vote {motion}." in result
+    assert f"The question will be put to a vote. The question will be decided in vote {motion}." in result
     assert "It is too long" in result
     assert counted(other.says(f"vote {motion} no"))
-    assert "Too late" in other.says(f"retract {number}")
+    assert "is no longer open" in other.says(f"retract {number}")
 
 
 def _notice(stage: Town, question: str) -> str:

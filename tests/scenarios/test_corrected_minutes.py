@@ -17,7 +17,7 @@ from tests.scenarios.town import CHANNEL, TEAM
 
 NAMES = ("Ruth Okafor", "Ana Ruiz", "Ben Hall")
 EVENING = datetime(2027, 3, 11, 18, tzinfo=ZoneInfo("Europe/Dublin"))
-QUESTION = "Does this settle your objection?"
+QUESTION = "Does this resolve your objection?"
 
 
 @pytest.fixture(params=["slack", "teams"])
@@ -36,7 +36,9 @@ def start(town: NewTown, ruth: Person, *others: Person) -> None:
     if isinstance(ruth, SlackPerson):
         town.slack.add_channel(TEAM, CHANNEL, "general", users)
         ruth.says(f"start {town.code}", channel=CHANNEL)
-        ruth.client.press(ruth.user, ruth.sees("Show meetings here"), "Show meetings here")
+        ruth.client.press(
+            ruth.user, ruth.sees("Link this channel to meetings"), "Link this channel to meetings"
+        )
     else:
         team = town.teams.add_team(town.teams.tenant, "Makers", *users)
         ruth.client.install(team, by=ruth.user)
@@ -56,7 +58,7 @@ def send_minutes(town: NewTown, ruth: Person) -> None:
     town.later(hours=16)
     town.rests()
     ruth.says("minutes 1")
-    sure(ruth, ruth.presses("Send it round", "Version 1"))
+    sure(ruth, ruth.presses("Send for review", "Version 1"))
 
 
 def test_minutes_do_not_fail_for_a_mistake_that_is_gone(town: NewTown, chat: str) -> None:
@@ -64,7 +66,7 @@ def test_minutes_do_not_fail_for_a_mistake_that_is_gone(town: NewTown, chat: str
     start(town, ruth, ana, ben)
     send_minutes(town, ruth)
     told(ben, "minutes are ready")
-    assert "does not hold up the minutes" in ben.presses("Suggest a correction", "minutes are ready")
+    assert "does not delay the minutes" in ben.presses("Suggest a correction", "minutes are ready")
     ben.fills(text="I came late.")
     told(ruth, "I came late.")
     told(ana, "minutes are ready")
@@ -72,19 +74,19 @@ def test_minutes_do_not_fail_for_a_mistake_that_is_gone(town: NewTown, chat: str
     ana.fills(reason="The balance was 1,420.")
 
     ruth.says("minutes 1")
-    ruth.presses("Correct it", "Version 1")
+    ruth.presses("Correct minutes", "Version 1")
     ruth.fills(passage="1. Opening and adoption of the agenda" if chat == "slack" else "item-2")
     ruth.fills(**{"text-agenda": "The balance is 1,420."})
-    assert "The balance was 1,420." in ruth.presses("Send the corrections")
-    assert "corrections are sent" in ruth.fills()
+    assert "The balance was 1,420." in ruth.presses("Send corrections")
+    assert "corrections have been sent" in ruth.fills()
     told(ana, QUESTION, "The balance was 1,420.", "Ruth Okafor has corrected the minutes. Item")
     town.later(days=4, hours=1)
     told(ana, QUESTION, "only reminder")
     town.later(days=1)
-    told(ana, "An objection counts as settled")
+    told(ana, "An objection is considered resolved")
     town.awaits_consensus()
 
-    assert "Ana Ruiz did not answer" in shown(ben, "result 1", "Agreed")
+    assert "Ana Ruiz did not respond" in shown(ben, "result 1", "Agreed")
     if chat == "slack":
-        assert "Agreed" in town.await_in_channel("Ana Ruiz did not answer")
+        assert "Agreed" in town.await_in_channel("Ana Ruiz did not respond")
     town.assert_nothing_went_wrong()

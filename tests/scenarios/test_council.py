@@ -21,20 +21,20 @@ def test_one_motion_of_a_council_is_voted_by_its_seats_on_all_platforms(stage: T
         assert councillor.name in clerk.says(f"seat councillor-{number} {councillor.mail}")
 
     draft = speaker.says("motion council “Plant an orchard?” closes in 3d")
-    assert "7 can vote" in draft
-    assert "Nobody votes yet for" in draft
-    opened = speaker.presses("Open the vote", "Plant an orchard?")
+    assert "7 eligible voters" in draft
+    assert "No one has been appointed to vote on behalf of" in draft
+    opened = speaker.presses("Open voting", "Plant an orchard?")
     number = int(opened.partition("Vote ")[2].partition(" is open")[0])
 
     for councillor, choice in zip(councillors, ("yes", "yes", "no", "yes"), strict=True):
         assert "You voted" in councillor.says(f"vote {number} {choice}")
-    assert "voting seat" in visitor.says(f"vote {number} yes")
-    assert "voting seat" in speaker.says(f"vote {number} yes")
+    assert "seat with voting rights" in visitor.says(f"vote {number} yes")
+    assert "seat with voting rights" in speaker.says(f"vote {number} yes")
 
     stage.later(days=3, hours=1)
     result = await_result(councillors[0], number, "voted.")
     assert "Passed. 3 for, 1 against, 0 abstained." in result
-    assert "4 of 7 voted. Quorum reached (4)." in result
+    assert "4 of 7 voted. Quorum reached (4 required)." in result
 
 
 def test_only_the_secretariat_fills_seats_and_only_seats_there_are(stage: Town) -> None:

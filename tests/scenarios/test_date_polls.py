@@ -20,7 +20,7 @@ def test_the_options_of_a_leads_poll_in_the_groups_channel_are_times(stage: Town
 
     words = f"poll Next call? {days[0]} 15:00, {days[1]} 15:00"
     lead.client.command(lead.user, "/wg", words, channel=CHANNEL)
-    lead.presses("Post it", "Next call?")
+    lead.presses("Post", "Next call?")
 
     messages = until(lambda: [m for m in stage.slack.messages(TEAM, CHANNEL) if "Next call?" in m.text])
     dates = repr(messages[0].blocks).count("<!date^")
@@ -34,6 +34,6 @@ def test_the_options_of_a_leads_poll_in_the_groups_channel_are_times(stage: Town
 
     stage.later(days=2, hours=1)
 
-    stage.await_in_channel("Next call: most chose")
-    lead.presses("Plan the call")
+    stage.await_in_channel("Next call: the top choice is")
+    lead.presses("Schedule call")
     assert "Training call" in lead.fills(link="https://meet.example.org/j/7")

@@ -19,7 +19,7 @@ def test_what_one_says_everybody_reads(stage: Town, circle: Circle, platform: st
     person, question = circle.on(platform), f"Buy a van, {platform}?"
     number = circle.asks(question)
 
-    assert "Your comment is posted" in person.says(f"comment {number} Who pays <b>{platform}</b> & @here?")
+    assert "Comment posted" in person.says(f"comment {number} Who pays <b>{platform}</b> & @here?")
     circle.is_read(question, f"Who pays <b>{platform}</b> & @here?", number)
 
     assert counted(person.says(f"vote {number} yes"), "Yes")
@@ -30,7 +30,9 @@ def test_what_one_says_everybody_reads(stage: Town, circle: Circle, platform: st
     circle.is_read(question, f"it is old, {platform}", number)
     assert not circle.in_slack(f"It saves fuel, {platform}")
 
-    assert "Its author gets a message" in person.says(f"unclear {number} Which van, {platform}?")
+    assert "The author of the question will be notified" in person.says(
+        f"unclear {number} Which van, {platform}?"
+    )
     until(lambda: any(f"“Which van, {platform}?”" in text for text in _clerks(stage)))
     until(
         lambda: "1 person finds the question unclear" in tidy(stage.slack.text_of(circle.in_slack(question)))
@@ -69,11 +71,13 @@ def test_a_mention_in_the_thread_is_a_comment_and_a_choice_there_leads_to_a_ball
     assert first
 
     person.client.mention(person.user, CHANNEL, "Who would drive it to the port?", thread=first)
-    assert "Your comment is posted" in tidy(stage.slack.text_of(until(lambda: person.private()[seen:])[0]))
+    assert "Comment posted" in tidy(stage.slack.text_of(until(lambda: person.private()[seen:])[0]))
     circle.is_read(question, "Who would drive it to the port?", number, but="slack")
 
     person.client.talk(person.user, CHANNEL, "yes", thread=first)
-    assert "Vote Yes for" in tidy(stage.slack.text_of(until(lambda: person.private()[seen + 1 :])[0]))
+    assert "Vote Yes on behalf of" in tidy(
+        stage.slack.text_of(until(lambda: person.private()[seen + 1 :])[0])
+    )
     assert not counted(person.says(f"vote {number}"))
     assert counted(person.presses("Vote Yes", question), "Yes")
     person.client.talk(person.user, CHANNEL, "no", thread=first)  # to somebody else

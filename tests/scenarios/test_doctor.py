@@ -25,7 +25,7 @@ from tests.standins.slack import USUAL_SCOPES, FakeSlack
 from tests.standins.teams import FakeTeams
 
 TEST_MESSAGE = "A test message from Plenary"
-BUTTON = "It has arrived"
+BUTTON = "Confirm receipt"
 
 
 @pytest.fixture
@@ -150,13 +150,22 @@ def test_the_way_there_and_back_is_proven_in_slack_in_teams_and_by_mail(
         def press() -> None:
             for person in (sol, in_teams):
                 message = told(person, TEST_MESSAGE)
-                assert all(words in message for words in ("M&E has", "Café has", "This is a link"))
-                assert "Your answer has arrived" in person.presses(BUTTON)
+                assert all(
+                    words in message
+                    for words in (
+                        "“M&E” should appear with",
+                        "The word “café” should appear with",
+                        "This is a test link",
+                    )
+                )
+                assert "Reply received" in person.presses(BUTTON)
             (mail,) = until(lambda: mailboxes.received)
             assert (mail["To"], mail["Subject"]) == (SOL, TEST_MESSAGE)
-            assert re.search(r"M&E has .*\n.*Café has .*\n.*https://example.org", read_text(mail))
+            assert re.search(
+                r"“M&E” should appear .*\n.*“café” should appear .*\n.*https://example.org", read_text(mail)
+            )
             page = browser.get(find_in(read_text(mail), r"(/chat\?press=\S+)"))
-            assert "Your answer has arrived" in browser.press(page, "Send").text
+            assert "Reply received" in browser.press(page, "Send").text
 
         code, said = try_while(bot, press)
 

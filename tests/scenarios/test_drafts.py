@@ -22,8 +22,8 @@ def test_a_draft_is_changed_discarded_and_written_again_by_its_buttons(stage: To
     assert find_draft(lead) == number
 
     assert "Discard draft" in lead.presses("Discard", second)
-    assert "Draft discarded" in lead.presses("Discard the draft", second)
-    lead.presses("Write it again", second)
+    assert "Draft discarded" in lead.presses("Discard draft", second)
+    lead.presses("Reuse draft", second)
     again = lead.fills(question=first)
     assert first in again
     assert find_draft(lead) > number

@@ -36,7 +36,7 @@ def invite_by_email(stage: Town, mailboxes: MailHost) -> MailPerson:
     person = MailPerson(stage.server.url, "Mai Tran", "mai@web.example", host=mailboxes)
     organisation = next(stage.organisations)
     stage.secretary.says(f"invite “{organisation}” {person.name} {person.mail}")
-    person.follows("Accept the invitation", "invites you to")
+    person.follows("Accept invitation", "has invited you to")
     enter(person)
     stage.secretary.says(f"delegate “{organisation}” {person.mail}")
     person.says("join training")
@@ -52,9 +52,9 @@ def test_a_member_with_only_email_downloads_the_endorsed_pdf_after_a_restore(
     mai = invite_by_email(stage, mailboxes)
 
     attached = {"attachments": [stage.teams.files.attach("guide.pdf", GUIDE)]}
-    assert "Kept: guide.pdf." in lead.writes(f"output training “{TITLE}”", activity=attached)
+    assert "File saved: guide.pdf." in lead.writes(f"output training “{TITLE}”", activity=attached)
     stage.teams.files.expire_urls()
-    lead.presses("Ask for endorsement")
+    lead.presses("Request endorsement")
     number = find_draft(lead)
     go_to_eve_of_meeting(stage)
     voters = [sign_up(person) for person in (lead, stage.delegate("slack"), stage.delegate("teams"))]
@@ -69,11 +69,11 @@ def test_a_member_with_only_email_downloads_the_endorsed_pdf_after_a_restore(
     stage.server.cli("restore", "daily.plenary", "--replace")
     stage.server.start()
 
-    assert f"{TITLE}, version 1 (Training). Endorsed by the global meeting: vote {number}" in lead.says(
+    assert f"{TITLE}, version 1 (Training). Endorsed by the global meeting (vote {number}" in lead.says(
         "outputs"
     )
     mai.jar.clear()
-    mai.follows("Details", f"“{TITLE}, version 1” is endorsed")
+    mai.follows("Details", f"“{TITLE}, version 1” was endorsed")
     mai.signs_in_by_mail()
     (url,) = {url for _, words, url in mai.front.links if words == "guide.pdf"}
     assert download(mai, url) == GUIDE

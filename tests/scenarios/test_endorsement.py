@@ -55,19 +55,22 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
     assert "Yes" in slack.presses("Yes / Oui", "Endorse the module?")
     assert counted(lead.says(f"vote {number} yes"))
     assert "Vous avez voté" in french.says(f"voter {number} oui")
-    sought = f"{SHARED} The global meeting is deciding on it: vote {number}"
+    sought = f"{SHARED} The global meeting is deciding whether to endorse this version (vote {number}"
     for answer in (lead.says("outputs"), slack.says("show training everything"), lead.says(f"vote {number}")):
         assert sought in answer
 
     result = _closes(stage, lead, number)
     assert "Passed. 3 for, 0 against, 0 abstained." in result
-    assert "Not endorsed yet: the result is not final." in result
+    assert "The endorsement will not take effect until the result is final." in result
     assert sought in result
-    assert "est en train d’en décider" in french.says("livrables")
+    assert "décide actuellement d’approuver ou non cette version" in french.says("livrables")
     assert "can be challenged until" in stage.secretary.says(f"certify {number}")
     certify_votes(stage, number)
 
-    badge = rf"{TITLE}, version 1 \(Training\)\. Endorsed by the global meeting: vote {number} of [\w ]+\."
+    badge = (
+        f"{TITLE}, version 1 \\(Training\\)\\. "
+        f"Endorsed by the global meeting \\(vote {number} on [\\w ]+\\)\\."
+    )
     assert re.search(rf"1\. {badge}", lead.says("outputs"))
     assert re.search(badge, slack.says("show training everything"))
     assert re.search(badge, slack.says(f"result {number}"))
@@ -80,7 +83,7 @@ def test_an_output_is_endorsed_by_the_global_meeting_and_by_nothing_before(stage
 
 def _check_next_version(lead: Person, badge: str) -> None:
     """A new version is only shared, and the old one keeps its `badge`."""
-    assert "version 2” is published" in lead.says(f"output training “{TITLE}” https://example.org/72-2")
+    assert "version 2” has been published" in lead.says(f"output training “{TITLE}” https://example.org/72-2")
     renewed = lead.says("outputs training")
     assert f"1. {TITLE}, version 2 (Training). {SHARED}" in renewed
     assert re.search(badge, renewed)
@@ -89,12 +92,15 @@ def _check_next_version(lead: Person, badge: str) -> None:
 def _sought(lead: Person) -> int:
     """Drafts a motion to endorse the lead's output, only with buttons."""
     published = lead.says(f"output training “{TITLE}” https://example.org/72")
-    assert f"“{TITLE}” is published" in published
+    assert f"“{TITLE}” has been published" in published
     refused = lead.says("motion “global meeting” “Endorse the module?” as endorsement")
-    assert f"Say which one after “on”. Choose one of: 1. {TITLE}, version 1 (Training)" in refused
+    assert f"after the word “on”. Choose one of: 1. {TITLE}, version 1 (Training)" in refused
     lead.presses(f"1. {TITLE}, version 1 (Training)")
     preview = lead.presses("Details")
-    assert "If this passes and the result is final, the global meeting endorses this version." in preview
+    assert (
+        "If this vote passes and the result becomes final, this version will be endorsed "
+        "by the global meeting."
+    ) in preview
     assert SHARED in preview
     return find_draft(lead)
 
@@ -119,10 +125,10 @@ def test_an_endorsement_is_missed_declined_withdrawn_and_over(stage: Town) -> No
 
     shown = lead.says("show training everything")
     endorsed = (
-        f"Mandate of Training, version 1. Endorsed by the global meeting until {_said(day)}: vote {given}"
+        f"Mandate of Training, version 1. Endorsed by the global meeting until {_said(day)} (vote {given}"
     )
     assert endorsed in shown
-    assert f"The global meeting said no: vote {declined}" in shown
+    assert f"The global meeting decided not to endorse this version (vote {declined}" in shown
     assert f"Mandate of Procurement, version 1. {SHARED}" in voters[1].says("show procurement everything")
     assert f"{SHARED} The global meeting is deciding" not in voters[1].says("show procurement everything")
     for answer in (voters[1].says("groups"), voters[1].says("updates")):
@@ -142,17 +148,17 @@ def _ends(stage: Town, lead: Person, day: str) -> None:
     open_at_meeting(stage, withdrawn, brief)
     for number in (withdrawn, brief):
         _cast(voters, number, "yes yes abstain")
-    assert "Still endorsed until the result is final." in _closes(stage, lead, withdrawn)
+    assert "The endorsement remains valid until the result is final." in _closes(stage, lead, withdrawn)
     assert f"until {_said(day)}" in voters[1].says("show training everything")
     certify_votes(stage, withdrawn, brief)
 
     shown = voters[2].says("show training everything")
-    assert f"Mandate of Training, version 1. {SHARED} No longer endorsed: vote {withdrawn}" in shown
-    assert f"Endorsed by the global meeting until {_said(soon)}: vote {brief}" in shown
+    assert f"Mandate of Training, version 1. {SHARED} No longer endorsed (vote {withdrawn}" in shown
+    assert f"Endorsed by the global meeting until {_said(soon)} (vote {brief}" in shown
     until(lambda: f"until the end of {day}" not in _channel(stage))
     stage.later(days=60)
     over = voters[1].says("outputs training")
-    assert f"{SHARED} Endorsement ended on {_said(soon)}: vote {brief}" in over
+    assert f"{SHARED} The endorsement expired on {_said(soon)} (vote {brief}" in over
     assert f"until the end of {soon}" not in over
 
 

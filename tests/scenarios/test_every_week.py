@@ -21,7 +21,7 @@ def mai(town: Town, circle: Circle, mailboxes: MailHost) -> MailPerson:
     """She is in the group, and has only a browser and mail."""
     person = MailPerson(town.server.url, "Mai Tran", "mai@web.example", "en", host=mailboxes)
     town.secretary.says(f"invite “{next(town.organisations)}” {person.name} {person.mail}")
-    person.follows("Accept the invitation", "invites you to")
+    person.follows("Accept invitation", "has invited you to")
     enter(person)
     person.says(f"join {GROUP}")
     return person
@@ -35,7 +35,7 @@ def test_a_poll_is_corrected_and_deleted_from_each_platform(circle: Circle) -> N
         until(lambda: circle.in_slack("Shushi") and circle.in_teams("Shushi"))
 
         author.presses("Edit", "Shushi")
-        assert "Poll changed" in author.fills(question="Sushi for lunch?")
+        assert "Poll updated" in author.fills(question="Sushi for lunch?")
         until(lambda: circle.in_slack("Sushi") and circle.in_teams("Sushi"))
         do(author, "poll delete")
 
@@ -52,19 +52,19 @@ def test_a_group_is_asked_for_news_and_gets_announcements(
     for lead in (town.secretary, circle.teams, circle.web):
         lead.says(f"show {GROUP}")
         lead.presses("Change")
-        assert "regularly" in lead.fills(text=f"What is new, {lead.platform}?")
+        assert "Recurring update request set up" in lead.fills(text=f"What’s new, {lead.platform}?")
         lead.says(f"announce {GROUP}: The office is closed, says {lead.platform}")
-        assert "Announced to Procurement" in lead.presses("Send it")
+        assert "Announcement sent to Procurement" in lead.presses("Send")
 
     for _ in range(10):
         town.later(hours=10)
 
     for reader in (circle.slack, circle.teams, mai):
-        told(reader, "What is new, web?")
+        told(reader, "What’s new, web?")
     assert len(mai.list_mails("The office is closed")) == 3
     assert circle.in_slack("says teams")
     assert circle.in_teams("says web")
-    mai.follows("Write an update", "What is new")
+    mai.follows("Write an update", "What’s new")
     mai.fills(text="We have bought the tents.")
     until(lambda: circle.in_teams("bought the tents"))
     assert "1 of" in circle.teams.says(f"news-answers {GROUP}")

@@ -72,7 +72,9 @@ def test_a_photo_and_a_spreadsheet_reach_every_chat_and_a_video_stays_a_link(
     post(author, *files, upload(author, "drone.mp4"))
 
     receipt = await_answer(author, "Posted to Procurement")
-    assert "Kept: tents.jpg, participants.xlsx. Not kept: drone.mp4, because" in slack.text_of(receipt)
+    assert "Files saved: tents.jpg, participants.xlsx. drone.mp4 was not saved because" in slack.text_of(
+        receipt
+    )
     assert "Add a file" in labels(receipt.content["blocks"])
     assert sorted(stage.slack.downloads.started) == ["participants.xlsx", "tents.jpg"]
     assert read_kept(stage)["participants.xlsx"] == sheet
@@ -101,14 +103,14 @@ def test_without_the_scope_a_file_stays_a_link_until_the_app_is_installed_again(
 
     post(circle.slack, file)
 
-    await_answer(circle.slack, "I keep only a link to guide.pdf")
+    await_answer(circle.slack, "Only a link to guide.pdf is saved")
     assert file["permalink"] in json.dumps(await_update(stage, "guide.pdf").blocks)
     assert stage.slack.downloads.started == []
 
     token.scopes |= {"files:read"}
     stage.later(seconds=301)
     circle.slack.client.say(circle.slack.user, f"update {GROUP}: The guide", files=[upload(circle.slack)])
-    told(circle.slack, "Kept: guide.pdf")
+    told(circle.slack, "File saved: guide.pdf")
 
 
 def test_nothing_is_downloaded_from_a_stranger_or_for_a_reply(stage: Town, circle: Circle) -> None:
@@ -139,7 +141,7 @@ def test_a_suggested_file_is_downloaded_when_its_author_agrees(stage: Town, circ
     stage.later(seconds=60)
     stage.lets_bot_look()
     assert stage.slack.downloads.started == []
-    author.presses("Post it", TENTS)
+    author.presses("Post", TENTS)
     await_update(stage, "📎 guide.pdf · 293 KB · Open in Slack")
     until(lambda: read_kept(stage) == {"guide.pdf": GUIDE})
 
@@ -157,7 +159,7 @@ def test_a_file_of_slack_connect_that_only_one_event_has_is_kept_and_named_once(
 
     post(author, write_stub(upload(author)), events=events, alter=drop_files_from_app_mention)
 
-    await_answer(author, "Kept: guide.pdf.")
+    await_answer(author, "File saved: guide.pdf.")
     await_update(stage, "📎 guide.pdf")
     stage.rests()
     assert sum("guide.pdf" in slack.text_of(answer) for answer in author.private()) == 1
@@ -172,10 +174,10 @@ def test_a_late_file_joins_the_preview_of_its_message(stage: Town, circle: Circl
         author.user, CHANNEL, f"{TENTS} We set up forty today.", files=[upload(author)], **late
     )
 
-    assert "Not kept" not in slack.text_of(await_answer(author, "guide.pdf"))
+    assert "not saved" not in slack.text_of(await_answer(author, "guide.pdf"))
     assert stage.slack.downloads.started == []
-    author.presses("Post it", TENTS)
-    await_answer(author, "Kept: guide.pdf.")
+    author.presses("Post", TENTS)
+    await_answer(author, "File saved: guide.pdf.")
 
 
 def test_a_late_file_of_a_reply_stays_a_link(stage: Town, circle: Circle) -> None:
@@ -208,7 +210,7 @@ def test_the_text_does_not_wait_for_its_file_and_a_repeated_event_or_an_edit_cop
         sending = thread.submit(author.client.say, author.user, text, files=[upload(author)])
         await_update(stage, "guide.pdf")
         stage.slack.downloads.stalled.clear()
-    told(author, "Kept: guide.pdf")
+    told(author, "File saved: guide.pdf")
 
     assert author.client.resend(sending.result()).ok
     own = next(m for m in stage.slack.dms(TEAM, author.user) if m.author == author.user)
@@ -223,7 +225,7 @@ def test_an_update_goes_without_a_picture_that_the_chats_refuse(stage: Town, cir
 
     post(circle.slack, upload(circle.slack, "tents.jpg", make_jpeg()))
 
-    await_answer(circle.slack, "Kept: tents.jpg.")
+    await_answer(circle.slack, "File saved: tents.jpg.")
     await_update(stage, "KB\nOpen in Slack")
     until(lambda: any(call.code == "Bad Argument" for call in stage.teams.calls))
     stage.rests()
@@ -233,7 +235,7 @@ def test_an_update_goes_without_a_picture_that_the_chats_refuse(stage: Town, cir
 def test_a_file_that_is_deleted_from_its_message_is_deleted_everywhere(stage: Town, circle: Circle) -> None:
     wrong = upload(circle.slack, "salaries.xlsx", make_xlsx())
     message = post(circle.slack, upload(circle.slack), wrong)
-    await_answer(circle.slack, "Kept: guide.pdf, salaries.xlsx.")
+    await_answer(circle.slack, "Files saved: guide.pdf, salaries.xlsx.")
     update = await_update(stage, "salaries.xlsx")
 
     circle.slack.client.remove_file(message, wrong["id"])
@@ -248,7 +250,7 @@ def test_a_kill_during_a_download_loses_neither_the_text_nor_a_file(stage: Town,
     author = circle.slack
     plan = make_pdf("Plan", size=3_000_000)
     author.client.say(author.user, f"update {GROUP}: The guide", files=[upload(author)])
-    told(author, "Kept: guide.pdf")
+    told(author, "File saved: guide.pdf")
     stage.slack.downloads.stalled.add("plan.pdf")
     with ThreadPoolExecutor() as thread:
         files = [upload(author, "plan.pdf", plan)]
@@ -264,7 +266,7 @@ def test_a_kill_during_a_download_loses_neither_the_text_nor_a_file(stage: Town,
     await_update(stage, "plan.pdf")
     until(lambda: read_kept(stage) == {"guide.pdf": GUIDE, "plan.pdf": plan})
     assert author.client.resend(sending.result()).ok
-    told(author, "Kept: plan.pdf")
+    told(author, "File saved: plan.pdf")
     stage.rests()
     await_update(stage, "plan.pdf")
     assert stage.slack.downloads.started == ["guide.pdf", "plan.pdf", "plan.pdf"]

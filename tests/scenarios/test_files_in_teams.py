@@ -25,7 +25,7 @@ def test_a_document_is_downloaded_before_its_preview_and_posted_after_its_url_ha
     assert read_kept(stage) == {"guide.pdf": GUIDE}
     stage.teams.files.expire_urls()
     stage.later(hours=2)
-    assert "Kept: guide.pdf." in circle.teams.presses("Post it")
+    assert "File saved: guide.pdf." in circle.teams.presses("Post")
     assert "Open in" not in stage.await_in_channel("📎 guide.pdf · 293 KB")
     assert stage.teams.downloads.started == ["guide.pdf"]
     assert "tempauth" not in stage.server.log_text()
@@ -50,9 +50,9 @@ def test_a_pasted_picture_is_downloaded_only_when_its_preview_is_posted(stage: T
     circle.teams.writes(TENTS, activity={"attachments": [stage.teams.files.paste(make_jpeg())]})
     assert stage.teams.downloads.started == []
 
-    circle.teams.presses("Post it")
+    circle.teams.presses("Post")
 
-    told(circle.teams, "Kept: picture.jpg.")
+    told(circle.teams, "File saved: picture.jpg.")
 
 
 def test_a_document_that_cannot_be_downloaded_stays_a_link(stage: Town, circle: Circle) -> None:
@@ -61,7 +61,10 @@ def test_a_document_that_cannot_be_downloaded_stays_a_link(stage: Town, circle: 
 
     receipt = circle.teams.writes(f"update {GROUP}: {TENTS}", activity={"attachments": [document]})
 
-    assert "Not kept: guide.pdf, because the download failed. It stays a link." in receipt
+    assert (
+        "guide.pdf was not saved because the download failed. The file is shared as a link instead."
+        in receipt
+    )
     stage.await_in_channel("📎 guide.pdf · contoso-my.sharepoint.com")
     assert "tempauth" not in stage.server.log_text()
 

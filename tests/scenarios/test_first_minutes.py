@@ -64,11 +64,11 @@ def test_a_club_starts_in_slack_without_an_address(forker: Forker, tmp_path: Pat
         until(lambda: not town.slack.sockets)
         town.server.start()
         until(lambda: town.slack.sockets)
-        assert "This code does not work" in sol.says(f"start {town.code}")
+        assert "This code is not valid" in sol.says(f"start {town.code}")
         answer = sol.says(f"start {code}")
 
-        assert f"{WELCOME} Begin with a group. Type /wg new group in its channel." in answer
-        assert sol.offered()[:2] == ["Create a group", "Plan a meeting"]
+        assert f"{WELCOME} Start by creating a group. Type /wg new group in the group’s channel." in answer
+        assert sol.offered()[:2] == ["Create a group", "Schedule a meeting"]
         assert WELCOME in sol.says("")
         assert "Sol Okafor" in sol.says("me")
         assert "Members’ meeting March 2027" in ana.says("meetings")
@@ -89,6 +89,6 @@ def test_in_teams_one_of_two_who_type_the_code_at_once_is_the_secretary(
         with ThreadPoolExecutor() as pool:
             answers = sorted(pool.map(lambda person: person.writes(f"start {town.code}"), people))
 
-        assert "This community has a secretary already" in answers[0]
+        assert "This community already has a secretary" in answers[0]
         assert WELCOME in answers[1]
         assert "(mars 2027)" in town.newcomer("teams", locale="fr-FR").says("meetings")

@@ -36,21 +36,21 @@ def test_the_first_week_goes_as_its_page_says(forker: Forker, tmp_path: Path) ->
 
 
 def _decided(office: Week, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
-    office.presses(office.sees(ana, "/chat"), "Start a vote", "Decide formally")
+    office.presses(office.sees(ana, "/chat"), "Start a vote", "New formal vote")
     question = "Adopt the common vocabulary?"
     office.writes(ana, "Preview", group="training", question=question, closes="in 2 days")
-    office.presses(ana, "Open the vote")
+    office.presses(ana, "Open voting")
     _vote(office, (ana, "Yes"), (marie, "Yes"), (tom, "No"))
 
 
 def _asked(office: Week, sol: WebPerson, ana: WebPerson) -> None:
     office.presses(office.sees(ana, "/groups/training"), "Publish an output")
     output = {"title": "Common vocabulary", "link": "https://example.org/vocabulary"}
-    office.writes(ana, "Publish the output", **output)
-    office.presses(ana, "Ask for endorsement")
-    office.presses(ana, "Put it on the agenda")
-    office.presses(sol, "Secretariat", "See the draft", "Open the vote")
-    assert "with the meeting" in sol.front.whole.text
+    office.writes(ana, "Publish output", **output)
+    office.presses(ana, "Request endorsement")
+    office.presses(ana, "Add vote to agenda")
+    office.presses(sol, "Secretariat", "View draft", "Open voting")
+    assert "when the meeting " in sol.front.whole.text
 
 
 def _endorsed(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, tom: WebPerson) -> None:
@@ -60,9 +60,9 @@ def _endorsed(office: Week, sol: WebPerson, ana: WebPerson, marie: WebPerson, to
     office.later(5)
     _result(office, sol, 2, "Passed. 2 for, 0 against, 1 abstained.")
     office.later(5)
-    until(lambda: "1 result to make final" in office.sees(sol, "/desk").front.whole.text)
-    office.presses(sol, "Make vote 2 final", "Make it final")
-    assert "Endorsed by the General Assembly: vote 2" in tom.says("outputs")
+    until(lambda: "1 result is ready to be made final" in office.sees(sol, "/desk").front.whole.text)
+    office.presses(sol, "Make vote 2 final", "Make result final")
+    assert "Endorsed by the General Assembly (vote 2" in tom.says("outputs")
     office.sees(tom)
 
 

@@ -24,12 +24,12 @@ def test_a_group_closing_lets_its_open_votes_run_to_their_close_and_takes_nothin
 
     answer = sure(clerk, clerk.says(f"group preparedness close under “Decision 4” report “{REPORT}”"))
 
-    assert f"Its open votes still end as planned: {waiting}." in answer
+    assert f"Its open votes will still end as planned: {waiting}." in answer
     for voter in voters:
         assert "Decision 4" in told(voter, "Preparedness: closing", REPORT)
-    assert "vont jusqu’à leur fin" in told(french, "en cours de clôture", REPORT)
+    assert "se termineront comme prévu" in told(french, "en cours de clôture", REPORT)
     for refused in (f"open {drafted}", "motion preparedness “Another?”"):
-        assert "no new members or votes" in clerk.says(refused)
+        assert "no longer accepts new members or votes" in clerk.says(refused)
     assert "is closing" in stage.delegate("slack").says("join preparedness")
     for voter in voters:
         assert counted(voter.says(f"vote {waiting} yes"), "Yes")
@@ -37,14 +37,14 @@ def test_a_group_closing_lets_its_open_votes_run_to_their_close_and_takes_nothin
     stage.later(days=4)
     until(lambda: "Passed. 3 for" in voters[0].says(f"result {waiting}"))
     for voter in voters:
-        told(voter, "Preparedness: closed", "It is closed", REPORT)
+        told(voter, "Preparedness: closed", "This group is closed", REPORT)
     shown = voters[2].says("show preparedness")
-    assert "It is closed" in shown
-    assert "under: Decision 4." in shown
+    assert "This group is closed" in shown
+    assert "(decision reference: Decision 4)." in shown
     assert REPORT in shown
     assert "Join" not in stage.delegate("web").says("show preparedness")
     assert "Preparedness is closed" in clerk.says("motion preparedness “Another?”")
-    assert "Preparedness is closed now, so this step cannot be taken" in clerk.says(
+    assert "This action is not available while Preparedness is closed" in clerk.says(
         "group preparedness close under “Decision 5”"
     )
 
@@ -55,8 +55,10 @@ def test_a_group_with_a_lead_closes_with_a_final_report(stage: Town) -> None:
     assert "Only the secretariat" in lead.says(f"{close} report “{REPORT}”")
     clerk.says(f"role procurement {lead.mail} as lead")
 
-    assert "Somebody leads this group" in clerk.says(f"{close} because “It is done”")
-    assert "It is closed" in sure(clerk, clerk.fills(report=REPORT))
+    assert "This group has a lead, so a final report is required to close it" in clerk.says(
+        f"{close} because “It is done”"
+    )
+    assert "This group is closed" in sure(clerk, clerk.fills(report=REPORT))
 
     assert "Final report" in told(lead, "Procurement: closed", REPORT)
 
@@ -65,12 +67,15 @@ def test_a_group_without_a_lead_closes_for_a_reason_and_one_of_the_community_nev
     member, clerk = stage.delegate("web"), stage.secretary
     member.says("join partnerships")
 
-    assert "Nobody leads this group" in clerk.says("group partnerships close under “Decision 6”")
-    assert "It is closed" in sure(clerk, clerk.fills(reason="Its members moved on."))
+    assert (
+        "This group has no lead, so you can close it without a final report if you give a reason"
+        in clerk.says("group partnerships close under “Decision 6”")
+    )
+    assert "This group is closed" in sure(clerk, clerk.fills(reason="Its members moved on."))
 
-    assert "Without a final report: Its members moved on." in told(member, "Partnerships: closed")
+    assert "Reason for not having a final report: Its members moved on." in told(
+        member, "Partnerships: closed"
+    )
     for body in ("global meeting", "sag"):
-        assert "lasts as long as the community" in clerk.says(
-            f"group “{body}” close under “Decision 7” because “Why not”"
-        )
-    assert "is not a step in the life of a group" in clerk.says("group training sell under “Decision 8”")
+        assert "is permanent" in clerk.says(f"group “{body}” close under “Decision 7” because “Why not”")
+    assert "is not an action you can take on a group" in clerk.says("group training sell under “Decision 8”")

@@ -57,8 +57,10 @@ class Diary:
 def found_community(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPerson, mekong: str) -> None:
     """A colleague of the secretary types what needs words."""
     stage, clerk = diary.stage, diary.stage.clerks[0]
-    assert "I am mailing the invitation" in clerk.says(f"invite “{mekong}” {mail.name} {mail.mail}")
-    mail.follows("Accept the invitation", "invites you to")
+    assert "The invitation is being sent to bo@exmaple.org" in clerk.says(
+        f"invite “{mekong}” {mail.name} {mail.mail}"
+    )
+    mail.follows("Accept invitation", "has invited you to")
     enter(mail)
     clerk.says(f"delegate “{mekong}” {mail.mail}")
     for person in (slack, teams, mail):
@@ -77,16 +79,16 @@ def prepare_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailP
     diary.note()
     mail.jar.clear()
     mail.follows("No", "Training: Adopt the common vocabulary?")
-    assert f"Vote No for {mekong}" in mail.signs_in_by_mail()
-    assert counted(mail.presses(f"Vote No for {mekong}"), "No")
+    assert f"Vote No on behalf of {mekong}" in mail.signs_in_by_mail()
+    assert counted(mail.presses(f"Vote No on behalf of {mekong}"), "No")
     assert all(counted(person.presses("Yes", "Adopt the common"), "Yes") for person in (slack, teams))
 
     diary.waits(MEETING - 27 * DAY)
-    slack.presses("Finish the report")
+    slack.presses("Finish report")
     slack.fills(state="on-track")
     slack.presses("In the room")
     assert "Are you coming" in mail.follows("Online", "Are you coming")
-    assert "You join online" in mail.presses("Online")
+    assert "You are attending online" in mail.presses("Online")
 
     diary.waits(MEETING - 6 * DAY)
     assert "1 report" in slack.reads()[-1]
@@ -111,12 +113,12 @@ def hold_meeting(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPers
     for person in (slack, teams):
         assert counted(person.presses("Yes", "once a year"))
     mail.follows("Yes", "once a year")
-    mail.presses(f"Vote Yes for {mekong}")
+    mail.presses(f"Vote Yes on behalf of {mekong}")
     for day in (1, 2):
         diary.waits(MEETING + day * DAY - HOUR / 4)
 
     diary.waits(MEETING + 17 * DAY)
-    sure(secretary, secretary.presses("Send it round"))
+    sure(secretary, secretary.presses("Send for review"))
     diary.waits(MEETING + 27 * DAY + HOUR / 4)  # they are agreed, and Plenary gives its notice
     diary.waits(MEETING + 28 * DAY + HOUR / 2)
     diary.waits(MEETING + 30 * DAY)
@@ -136,14 +138,14 @@ def test_everybody_hears_what_they_need_from_joining_to_the_minutes(stage: Town,
 
     for role in ("slack", "teams", "mail"):
         assert diary.list_days(role, "Briefing for") == ["13 Apr"]
-        assert diary.list_days(role, "What the global meeting decided") == ["24 Apr"]
-        assert diary.list_days(role, "are published") == ["18 May"]
-    assert diary.list_days("mail", "begins at 14:00") == ["20 Apr", "21 Apr", "22 Apr"]
-    assert diary.list_days("slack", "begins at 14:00") == []
-    assert diary.list_days("teams", "begins tomorrow") == ["19 Apr"]
-    assert diary.list_days("slack", "begins tomorrow") == ["19 Apr"]  # although they have been on the web
+        assert diary.list_days(role, "Decisions made at the global meeting") == ["24 Apr"]
+        assert diary.list_days(role, "have been published") == ["18 May"]
+    assert diary.list_days("mail", "starts at 14:00") == ["20 Apr", "21 Apr", "22 Apr"]
+    assert diary.list_days("slack", "starts at 14:00") == []
+    assert diary.list_days("teams", "starts tomorrow") == ["19 Apr"]
+    assert diary.list_days("slack", "starts tomorrow") == ["19 Apr"]  # although they have been on the web
     assert "You voted No" in read_text(*mail.list_mails("Passed: Adopt the common vocabulary?"))
     (briefing,) = mail.list_mails("Briefing for")
     assert [*briefing.iter_attachments()] == []  # the invitation came with the sign-up
-    assert any("For your calendar" in read_text(letter) for letter in mail.list_mails("Session 1"))
+    assert any("Invitation: " in read_text(letter) for letter in mail.list_mails("Session 1"))
     assert all(letter["List-Unsubscribe"] for letter in mail.list_mails())

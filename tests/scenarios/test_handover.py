@@ -22,22 +22,22 @@ def test_a_new_delegate_gets_the_open_votes_the_dates_and_who_else_there_is(
     alternate.says("away until in 9d")
     stage.secretary.says(f"delegate “{organisation}” {new.mail} letter “letter of {new.name}”")
 
-    notice = told(new, f"To start with: {organisation}")
-    assert f"You vote for {organisation}." in notice
-    sheet = new.presses("Hand-over sheet", organisation)
+    notice = told(new, f"Getting started: {organisation}")
+    assert f"You vote on behalf of {organisation}." in notice
+    sheet = new.presses("Handover sheet", organisation)
     for words in (
-        f"You vote for {organisation}.",
-        f"Letter of mandate: letter of {new.name}.",
-        f"{alternate.name}: alternate of {organisation}",
+        f"You vote on behalf of {organisation}.",
+        f"Authorisation letter: letter of {new.name}.",
+        f"{alternate.name} has been the alternate representing {organisation}",
         "Away until",
         question,
-        f"{old.name} has voted Yes. That vote counts unless you vote by",
+        f"{old.name} has voted Yes. Their vote will count unless you vote by",
         "begins",
         "sign up can vote",
         f"Training {old.name}",
     ):
         assert words in sheet.replace(": ", " ") or words in sheet, sheet
-    assert "You vote for" in new.says("handover")
+    assert "You vote on behalf of" in new.says("handover")
     assert "Details" in new.offered()
 
     old_sheet = old.says("handover")
@@ -50,17 +50,17 @@ def test_a_new_lead_gets_the_groups_mandate_and_people(stage: Town, platform: st
     stage.makes_lead(before, "procurement")
     stage.secretary.says(f"role procurement {lead.mail} as co-lead")
 
-    assert "You are co-lead of Procurement." in told(lead, "To start with: Procurement")
-    sheet = lead.presses("Hand-over sheet", "Procurement")
+    assert "You have the co-lead role in Procurement." in told(lead, "Getting started: Procurement")
+    sheet = lead.presses("Handover sheet", "Procurement")
     for words in (
-        "You are co-lead of Procurement.",
-        "Mandate until",
+        "You have the co-lead role in Procurement.",
+        "The mandate ends on",
         before.name,
     ):
         assert words in sheet, sheet
     assert "update" in sheet
     assert "has no report yet" in sheet
-    assert "To start with: Procurement" in lead.says("handover procurement")
+    assert "Getting started: Procurement" in lead.says("handover procurement")
     assert f"A draft for {lead.name}?" not in stage.member(platform, next(stage.organisations)).says(
         "handover procurement"
     )
@@ -74,14 +74,14 @@ def test_a_french_focal_point_gets_it_in_french(stage: Town, platform: str) -> N
     sheet = told(person, "Pour commencer : Formation")
     assert "Votre rôle : point focal, Formation." in sheet
     assert "Pour commencer : Formation" in person.says("passation formation")
-    assert "ni groupe ni organisation" in person.says("passation rien du tout")
+    assert "Aucun groupe ni aucune organisation" in person.says("passation rien du tout")
 
 
 def test_an_organisations_sheet_is_for_its_own_people_and_the_secretariat(stage: Town) -> None:
     organisation = next(stage.organisations)
     own, other = stage.member("slack", organisation), stage.delegate("teams")
 
-    assert f"Nobody votes for {organisation} yet" in own.says(f"handover {organisation}")
-    assert f"To start with: {organisation}" in stage.secretary.says(f"handover {organisation}")
-    assert f"Only the confirmed people of {organisation}" in other.says(f"handover {organisation}")
-    assert "I do not know yet who you work for" in stage.newcomer("slack").says("handover training")
+    assert f"No one has been appointed to vote for {organisation} yet" in own.says(f"handover {organisation}")
+    assert f"Getting started: {organisation}" in stage.secretary.says(f"handover {organisation}")
+    assert f"Only confirmed members of {organisation}" in other.says(f"handover {organisation}")
+    assert "You have not chosen your organisation yet" in stage.newcomer("slack").says("handover training")

@@ -93,11 +93,11 @@ def _admitted(partners: Partners) -> None:
     """People in a workspace only get help until the secretariat admits it."""
     clerk = partners.town.secretary
     for team, person in partners.people.items():
-        assert "I am installed" in partners.install(team).text
-        assert "The secretariat admits it next" in person.reads()[-1]
-        assert "Your workspace is not admitted" in person.says("votes")
+        assert "Plenary has been installed" in partners.install(team).text
+        assert "The secretariat still needs to connect this workspace" in person.reads()[-1]
+        assert "Your workspace is not connected" in person.says("votes")
     for team in TEAMS:
-        asked = f"{team.lower()} wants to take part"
+        asked = f"{team.lower()} is asking to connect"
         until(lambda asked=asked: sum(asked in text for text in clerk.reads()) == 1)
     for team, person in partners.people.items():
         assert "take part" in clerk.says(f"admit {team}")
@@ -124,10 +124,10 @@ def test_workspaces_install_the_app_and_a_vote_outlives_that_some_leave(installa
     partners.moves(moved, "E1GRID")
     clerk.says("nudge")
     clerk.fills()
-    until(lambda: "is cut off" in " ".join(clerk.reads()))
+    until(lambda: "is disconnected" in " ".join(clerk.reads()))
 
     for team in left[:3]:
-        assert "I am installed" in partners.install(team).text
+        assert "Plenary has been installed" in partners.install(team).text
         assert "You voted Yes" in partners.people[team].says(f"vote {number}")
     for team in severed:
         assert not partners.reminded(team)
@@ -152,13 +152,13 @@ def test_a_link_to_install_works_once_and_in_its_own_browser(installable_town: T
     other = Browser(partners.town.server.url)
     back = partners.agreed(browser, TEAMS[0])
 
-    assert "took too long, or was used before" in follow(other, back).text
+    assert "The installation link has expired or has already been used" in follow(other, back).text
     assert (
-        "took too long, or was used before" in follow(browser, back).text
+        "The installation link has expired or has already been used" in follow(browser, back).text
     )  # the other browser has already used it
     again = partners.agreed(browser, TEAMS[0])
-    assert "I am installed" in follow(browser, again).text
-    assert "took too long, or was used before" in follow(browser, again).text
+    assert "Plenary has been installed" in follow(browser, again).text
+    assert "The installation link has expired or has already been used" in follow(browser, again).text
     assert "Nothing was installed" in browser.get("/slack/oauth_redirect?error=access_denied").text
 
 

@@ -25,7 +25,7 @@ def test_somebody_of_an_unlisted_organisation_is_welcomed_after_one_press(stage:
     newcomer.says("groups")
     assert "Which organisation do you work for?" in newcomer.presses("Join Training")
     newcomer.presses("My organisation")
-    assert f"once {organisation} is added" in newcomer.fills(unlisted=organisation)
+    assert f"once {organisation} has been added to the community" in newcomer.fills(unlisted=organisation)
 
     told(stage.secretary, f"Add {organisation}")
     stage.secretary.presses(f"Add {organisation}")
@@ -52,4 +52,6 @@ def test_slack_names_the_newcomer_on_the_home_tab_and_the_answer_ends_the_questi
 
     until(lambda: question not in read_home())
     until(lambda: not any(question in message for message in delegate.reads()))
-    assert any(f"{newcomer.name} is confirmed for" in message for message in delegate.reads())
+    assert any(
+        f"{newcomer.name} has been confirmed as a member of" in message for message in delegate.reads()
+    )

@@ -55,8 +55,8 @@ def write_words(letter: str, number: int) -> str:
 
 def read_whole(person: SlackPerson, button: str, containing: str = "") -> list[str]:
     parts = [person.presses(button, containing)]
-    while "Read on" in person.offered():
-        parts.append(person.presses("Read on", parts[-1][:200]))
+    while "Continue reading" in person.offered():
+        parts.append(person.presses("Continue reading", parts[-1][:200]))
     return parts
 
 
@@ -69,11 +69,13 @@ def assert_whole(parts: list[str], letter: str) -> None:
 
 def plan_meeting(clerk: SlackPerson, ana: SlackPerson) -> None:
     clerk.says("meetings")
-    clerk.presses("Plan a meeting")
-    assert "It is number 1" in sure(clerk, clerk.fills(title="Spring", date="2027-01-20 10:00-12:00"))
-    clerk.presses("See the meeting")
+    clerk.presses("Schedule a meeting")
+    assert "Its meeting number is 1" in sure(
+        clerk, clerk.fills(title="Spring", date="2027-01-20 10:00-12:00")
+    )
+    clerk.presses("View meeting")
     clerk.presses("Details")
-    clerk.presses("Change the details")
+    clerk.presses("Edit meeting details")
     sure(clerk, clerk.fills(link="https://meet.example.org/spring"))
     for person in (clerk, ana):
         person.says("meeting")
@@ -88,21 +90,21 @@ def plan_meeting(clerk: SlackPerson, ana: SlackPerson) -> None:
 
 def send_briefing(clerk: SlackPerson, ana: SlackPerson) -> None:
     clerk.says("briefing")
-    sure(clerk, clerk.presses("Send the briefing"))
+    sure(clerk, clerk.presses("Send briefing"))
     told(ana, "Briefing for")
     ana.says("thanks")
     assert_whole(read_whole(ana, "Read the briefing", "Briefing for"), "b")
 
     ana.presses("Read the briefing", "Briefing for")
     clerk.says("background meeting 1: Bring a chair.")
-    again = ana.presses("Read on", "Part 1 of")
-    assert "has changed while you were reading" in again
+    again = ana.presses("Continue reading", "Part 1 of")
+    assert "The content changed while you were reading" in again
     assert "Bring a chair." in again
 
 
 def write_minutes(clerk: SlackPerson) -> None:
     clerk.says("secretariat everything")
-    clerk.presses("Write the draft")
+    clerk.presses("Create draft")
     for number in range(ITEMS):
         clerk.says("note")
         read_whole(clerk, "Read the minutes")
@@ -122,7 +124,7 @@ def test_a_meeting_needs_no_page(laptop: Town) -> None:
     write_minutes(clerk)
     clerk.says("note")
     assert_whole(read_whole(clerk, "Read the minutes"), "d")
-    assert "Sent round" in sure(clerk, clerk.presses("Send it round"))
+    assert "sent to all voters for review" in sure(clerk, clerk.presses("Send for review"))
     told(ana, "are ready")
     assert_whole(read_whole(ana, "Read the minutes", "are ready"), "d")
 
@@ -130,8 +132,8 @@ def test_a_meeting_needs_no_page(laptop: Town) -> None:
     told(clerk, "Minutes to publish")
     clerk.says("thanks")
     assert "Published as" in sure(clerk, clerk.presses("Publish", "Minutes to publish"))
-    told(ana, "are published")
-    published = read_whole(ana, "Read the minutes", "are published")
+    told(ana, "have been published")
+    published = read_whole(ana, "Read the minutes", "have been published")
     assert_whole(published, "d")
     assert "NFR 2027/1" in published[0]
     assert "Agreed on" in published[0]
@@ -139,4 +141,9 @@ def test_a_meeting_needs_no_page(laptop: Town) -> None:
     laptop.rests()
     everything = repr([shown.content for shown in laptop.slack.shown])
     assert "https://meet.example.org/spring" in everything
-    assert re.findall(r'127\.0\.0\.1:\d+/(?!actions)\S*|\["web"|Too long for Slack|sign in', everything) == []
+    assert (
+        re.findall(
+            r'127\.0\.0\.1:\d+/(?!actions)\S*|\["web"|This message is too long for Slack|sign in', everything
+        )
+        == []
+    )

@@ -36,7 +36,7 @@ def test_hiding_reaches_every_answer_about_an_update(stage: Town, authors: Autho
     hide_last(authors)
 
     await_loss(author, "Depot One")
-    told(author, "No longer posted", "It names a place.")
+    told(author, "This post is no longer available", "It names a place.")
 
 
 @on_both
@@ -50,7 +50,7 @@ def test_withdrawing_reaches_the_answer_that_has_replaced_a_preview(
         author.presses("Edit", "Depot Two")
         author.fills(text="We have trained 25 drivers at Depot Two.")
     else:
-        author.presses("Post it", "Depot Two")
+        author.presses("Post", "Depot Two")
     told(author, "Posted to Training", "Depot Two")
 
     author.writes(f"withdraw {find_last(authors)}")
@@ -58,7 +58,7 @@ def test_withdrawing_reaches_the_answer_that_has_replaced_a_preview(
 
     await_loss(author, "Depot Two")
     stage.lets_bot_look()
-    assert ["No longer posted" in text for text in author.reads()[-2:]] == [True, False]
+    assert ["This post is no longer available" in text for text in author.reads()[-2:]] == [True, False]
 
 
 @on_both
@@ -84,7 +84,7 @@ def test_the_answer_to_a_reply_goes_with_its_update(stage: Town, authors: Author
     writer = getattr(authors, platform)
     authors.web.says("update training: The convoy leaves on Monday.")
     answer = writer.writes(f"reply update {find_last(authors)} “It passes Depot Five.”")
-    assert "Your reply is posted" in answer
+    assert "Your reply has been posted" in answer
 
     hide_last(authors)
 
@@ -113,7 +113,7 @@ def test_an_answer_that_is_sent_twice_loses_its_text_twice(stage: Town, authors:
 
     author.client.deliver(typed.activity)
 
-    until(lambda: sum("No longer posted" in text for text in author.reads()) == 2)
+    until(lambda: sum("This post is no longer available" in text for text in author.reads()) == 2)
 
 
 def test_a_deleted_answer_is_not_posted_again_and_not_reported(stage: Town, authors: Authors) -> None:
@@ -124,7 +124,7 @@ def test_a_deleted_answer_is_not_posted_again_and_not_reported(stage: Town, auth
     hide_last(authors)
 
     stage.lets_bot_look()
-    assert not any("No longer posted" in text for text in author.reads())
+    assert not any("This post is no longer available" in text for text in author.reads())
     with pytest.raises(AssertionError, match="there is no https URL") as diagnosis:
         stage.server.cli("doctor")
     assert "deleted" not in str(diagnosis.value)

@@ -15,15 +15,15 @@ DATABASES = ("sqlite", "postgres")
 
 def _moves(stage: Town, person: Person, to: str, confirmed_by: Person) -> None:
     person.says(f"organisation {to}")
-    assert f"is confirmed for {to}" in confirmed_by.says(f"confirm “{person.name}”")
-    told(person, f"{to} is confirmed as your organisation")
+    assert f"has been confirmed as a member of {to}" in confirmed_by.says(f"confirm “{person.name}”")
+    told(person, f"{to} has been confirmed as your organisation")
     _named(stage, person, to)
 
 
 def _named(stage: Town, person: Person, to: str) -> None:
     """Appoints a delegate and waits for the notice. In Teams it could be mistaken for an answer."""
-    assert "is now delegate" in stage.secretary.says(f"delegate “{to}” “{person.name}”")
-    told(person, f"To start with: {to}")
+    assert "is now the delegate" in stage.secretary.says(f"delegate “{to}” “{person.name}”")
+    told(person, f"Getting started: {to}")
 
 
 def _roll_call(stage: Town, person: Person, number: int) -> str:
@@ -48,21 +48,21 @@ def test_a_delegate_who_moves_leaves_the_ballot_behind_and_casts_no_second(
     assert "You cannot undo this" in preview
     assert f"delegate of {left} for the global meeting" in preview
     assert "representative in Training" in preview
-    assert f"You vote for {left}" in mover.says(f"vote {number}")
+    assert f"You vote on behalf of {left}" in mover.says(f"vote {number}")
     mover.says("left me")
     assert f"You have left {left}" in mover.presses("Yes, I have left")
 
-    assert f"{alternate.name} votes for it in the meantime" in told(
+    assert f"In the meantime, {alternate.name} votes on its behalf" in told(
         alternate, f"{mover.name} has left {left}"
     )
-    assert "I do not know yet who you work for" in mover.says(f"vote {number} no")
-    assert "in reserve" in alternate.says(f"vote {number} no")
+    assert "you have not chosen your organisation yet" in mover.says(f"vote {number} no")
+    assert "as a backup" in alternate.says(f"vote {number} no")
 
     _moves(stage, mover, joined, colleague)
-    assert "already voted for another organisation" in mover.says(f"vote {number} no")
+    assert "already voted on behalf of another organisation" in mover.says(f"vote {number} no")
     result = _roll_call(stage, mover, number)
     assert f"{left} Yes" in result
-    assert f"{joined} no ballot" in result
+    assert f"{joined} did not vote" in result
 
 
 def test_the_new_delegate_replaces_the_ballot_that_was_left_behind(stage: Town, platform: str) -> None:
@@ -72,11 +72,11 @@ def test_the_new_delegate_replaces_the_ballot_that_was_left_behind(stage: Town, 
     mover.says(f"vote {number} yes")
     assert "Only the person themselves" in successor.says(f"left {mover.mail} yes")
     assert f"{mover.name} has left" in stage.secretary.says(f"left {mover.mail} yes")
-    told(mover, "I was told that you have left")
-    told(successor, f"Nobody votes for {organisation} yet")
+    told(mover, "You have been marked as having left")
+    told(successor, f"No one has been appointed to vote for {organisation} yet")
 
     _named(stage, successor, organisation)
-    assert "has voted: Yes. That vote counts unless you vote" in successor.says(f"vote {number}")
+    assert "has already voted Yes. Their vote will count unless you vote" in successor.says(f"vote {number}")
     assert counted(successor.says(f"vote {number} no"), "No")
     assert f"{organisation} No" in _roll_call(stage, successor, number)
 
@@ -102,7 +102,7 @@ def test_an_organisation_that_nobody_represents_leaves_the_group_after_four_week
     stage.later(days=27)
     assert unrepresented in delegate.says("show procurement")
     stage.later(days=1)
-    told(delegate, f"{organisation} is out of Procurement")
+    told(delegate, f"{organisation} has been removed from Procurement")
     assert unrepresented not in delegate.says("show procurement")
 
 
@@ -113,7 +113,9 @@ def test_the_delegate_of_whoever_leaves_a_group_is_told_and_can_step_in(stage: T
     member.says("leave partnerships")
 
     told(delegate, f"Nobody represents {organisation} in Partnerships")
-    assert "You represent" in delegate.presses("Represent it", f"Nobody represents {organisation}")
+    assert "You represent" in delegate.presses(
+        "Represent this organisation", f"Nobody represents {organisation}"
+    )
 
 
 def test_a_seat_is_given_up_and_the_secretariat_is_told(stage: Town) -> None:
@@ -127,7 +129,7 @@ def test_a_seat_is_given_up_and_the_secretariat_is_told(stage: Town) -> None:
     holder.presses("Yes, I have left")
 
     told(stage.secretary, "lead in Training")
-    assert f"Stand-in: {other.name}" in told(stage.secretary, "has left their organisation")
+    assert f"Alternate: {other.name}" in told(stage.secretary, "has left their organisation")
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
@@ -141,20 +143,20 @@ def test_an_account_in_the_organisations_workspace_ends_and_a_code_leads_on(
     number = stage.opens("training", f"Where is {member.name}?", member, colleague)
     member.says(f"vote {number} yes")
     stage.secretary.says(f"admit {tenant} of “{left}”")
-    assert "What ends at once" in member.says("left me")
+    assert "The following will end immediately" in member.says("left me")
     code = code_in(member.presses("Yes, I have left"))
     stage.secretary.says(f"admit {tenant}")
-    told(member, "not yours any more")
-    assert "not confirmed yet" in member.says("me")
+    told(member, "so it has been unlinked from your profile")
+    assert "awaiting confirmation" in member.says("me")
 
     again = stage.newcomer("slack", name=f"{member.name} again")
     _moves(stage, again, joined, colleague)
-    assert "is confirmed as your organisation" in again.says(f"link {code}")
-    assert "already voted for another organisation" in again.says(f"vote {number} no")
+    assert "has been confirmed as your organisation" in again.says(f"link {code}")
+    assert "already voted on behalf of another organisation" in again.says(f"vote {number} no")
 
 
 def test_nobody_leaves_twice(stage: Town) -> None:
     member = stage.member("web", next(stage.organisations))
     member.says("left me yes")
-    assert "Nothing to leave" in member.says("left me yes")
+    assert "Only confirmed members of an organisation can leave it" in member.says("left me yes")
     assert "My organisation" in member.offered() or "organisation" in member.says("home")

@@ -18,7 +18,7 @@ def test_two_linked_accounts_have_one_ballot_and_the_later_press_stands(stage: T
     preview = teams.says(f"link {code_in(slack.says('link'))}")
     assert slack.name in preview
     teams.presses("Yes, that is me")
-    told(slack, "Was that you?")
+    told(slack, "Was it you?")
     assert teams.name in slack.says("link pending")
     assert "one vote" in slack.presses("Yes, that is me")
 
@@ -30,14 +30,14 @@ def test_two_linked_accounts_have_one_ballot_and_the_later_press_stands(stage: T
 def test_two_accounts_of_two_organisations_stay_apart(stage: Town) -> None:
     slack, teams = stage.delegate("slack"), stage.delegate("teams")
     answer = teams.says(f"link {code_in(slack.says('link'))}")
-    assert "belong to two organisations" in answer
+    assert "belong to different organisations" in answer
 
 
 def test_a_code_works_once(stage: Town) -> None:
     slack, teams = stage.delegate("slack"), stage.newcomer("teams")
     code = code_in(slack.says("link"))
     teams.says(f"link {code} yes")
-    assert "unknown, used or too old" in teams.says(f"link {code} yes")
+    assert "incorrect, already used or expired" in teams.says(f"link {code} yes")
 
 
 def test_a_claim_is_confirmed_by_the_delegate_and_its_person_is_told(stage: Town, platform: str) -> None:
@@ -49,9 +49,11 @@ def test_a_claim_is_confirmed_by_the_delegate_and_its_person_is_told(stage: Town
 
     assert newcomer.name in delegate.says("claims")
     confirmed = delegate.presses(f"Confirm {newcomer.name}")
-    assert f"{newcomer.name} is confirmed for {organisation}, and I have told them" in confirmed
+    assert f"{newcomer.name} is now a confirmed member of {organisation} and has been notified" in confirmed
     until(
-        lambda: any(f"{organisation} is confirmed as your organisation" in text for text in newcomer.reads())
+        lambda: any(
+            f"{organisation} has been confirmed as your organisation" in text for text in newcomer.reads()
+        )
     )
     assert "You represent" in newcomer.says("join training")
 
@@ -67,11 +69,11 @@ def test_a_community_keeps_its_history_and_roles_when_it_leaves_slack(own_town: 
 
     teams.says(f"link {code_in(slack.says('link'))}")
     teams.presses("Yes, that is me")
-    told(slack, "Was that you?")
+    told(slack, "Was it you?")
     slack.says("link pending")
     slack.presses("Yes, that is me")
     sure(slack, slack.says("unfollow training", channel=CHANNEL))
-    assert "on its own now" in confirm(slack, "unlink")
+    assert "no longer linked to your profile" in confirm(slack, "unlink")
     own_town.secretary.says(f"action “Count the trucks” {slack.mail} in 20d")
     told(teams, "Count the trucks")
     assert not any("Count the trucks" in text for text in slack.reads())

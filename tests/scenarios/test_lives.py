@@ -28,19 +28,19 @@ def test_a_chair_breaks_the_tie_of_the_board_and_silence_means_not_passed(
     for number in (broken, silent):
         company.cast(number, "yes yes yes no no no")
     stage.later(days=1, hours=1)
-    assert "Without an answer, it is rejected" in company.result(broken, "Tie.")
+    assert "or the proposal will be rejected" in company.result(broken, "Tie.")
     company.result(silent, "Tie.")
-    told(chair, "you decide", unasked)
+    told(chair, "needs your casting vote", unasked)
     for person in (member, company.president, stage.secretary):
-        assert "Only the chair of the body" in person.says(f"tiebreak {broken} yes")
-    assert "does not break a tie" in chair.says(f"tiebreak {broken} perhaps")
-    told(chair, "you decide", asked)
+        assert "Only the chair of the committee or group" in person.says(f"tiebreak {broken} yes")
+    assert "is not a valid casting vote" in chair.says(f"tiebreak {broken} perhaps")
+    told(chair, "needs your casting vote", asked)
     assert "Passed. 3 for, 3 against" in sure(chair, chair.presses("Yes", asked))
-    assert "does not wait for the chair" in chair.says(f"tiebreak {broken} no")
+    assert "has no tie to break" in chair.says(f"tiebreak {broken} no")
 
     stage.later(hours=72)
     company.result(silent, "Rejected. 3 for, 3 against")
-    assert "does not wait for the chair" in chair.says(f"tiebreak {silent} yes")
+    assert "has no tie to break" in chair.says(f"tiebreak {silent} yes")
     company.result(broken, "Passed. 3 for, 3 against")
 
 
@@ -50,16 +50,16 @@ def test_who_recuses_after_voting_is_counted_no_more(company: Company, stage: To
     company.cast(number, "no no yes yes yes .")
     for person in company.delegates[:3]:
         assert "You cannot undo this" in person.says(f"recuse {number} We sell ovens.")
-        assert "stays out of vote" in person.presses("Yes, stay out")
-        assert "already stays out of this vote" in person.says(f"recuse {number}")
-        assert "chose to stay out of this vote" in person.says(f"vote {number} yes")
-    assert "2 of 3 have voted; 3 stay out" in company.lead.says(f"vote {number}")
+        assert "is recused from vote" in person.presses("Yes, recuse myself")
+        assert "is already recused from this vote" in person.says(f"recuse {number}")
+        assert "is recused from this vote because" in person.says(f"vote {number} yes")
+    assert "2 of 3 have voted, 3 recused (conflict of interest)" in company.lead.says(f"vote {number}")
     stage.later(days=1, hours=1)
 
     result = company.result(number, "Passed. 2 for, 0 against, 0 abstained.")
 
-    assert "2 of 3 voted. 3 of 6 stayed out." in result
-    assert "Quorum reached (2)." in result
+    assert "2 of 3 voted. 3 of 6 recused themselves (conflict of interest)." in result
+    assert "Quorum reached (2 required)." in result
     assert "We sell ovens." in result
 
 
@@ -68,25 +68,25 @@ def test_a_vote_whose_quorum_is_missed_by_one_is_run_again_once(company: Company
     first = company.opens("kitchen", question, among="as decision")
     company.cast(first, "yes yes yes")
     stage.later(days=1, hours=1)
-    result = company.result(first, "Too few votes: nothing is decided.")
-    assert "3 of 6 voted. The quorum was 4, so 1 vote was missing." in result
-    told(lead, f"No result: vote {first}", question)
+    result = company.result(first, "Too few votes were cast, so no decision was made.")
+    assert "3 of 6 voted. The quorum was 4, so 1 more vote was needed." in result
+    told(lead, f"Vote {first} ended without a result", question)
     assert "can do that" in company.delegates[1].says(f"rerun {first} Because")
 
-    lead.presses("Run it again", question)
+    lead.presses("Rerun vote", question)
     lead.fills(reason="The quorum was missed")
     second = find_draft(lead)
     assert second > first
-    assert f"is run again as vote {second} already" in clerk.says(f"rerun {first} Once more")
+    assert f"has already been rerun as vote {second}" in clerk.says(f"rerun {first} Once more")
     assert "is open" in do(lead, f"open {second}")
-    assert f"Run again as vote {second}" in company.delegates[1].says(f"result {first}")
-    assert f"This is vote {first}, run again" in company.delegates[2].says(f"vote {second}")
+    assert f"This vote was rerun as vote {second}" in company.delegates[1].says(f"result {first}")
+    assert f"This is a rerun of vote {first}" in company.delegates[2].says(f"vote {second}")
     company.cast(second, "yes yes yes")
     stage.later(days=1, hours=1)
-    company.result(second, "1 vote was missing")
+    company.result(second, "1 more vote was needed")
 
-    assert "Run it again" not in told(lead, f"No result: vote {second}")
-    assert "This vote cannot be run again" in lead.says(f"rerun {second} Again")
+    assert "Rerun vote" not in told(lead, f"Vote {second} ended without a result")
+    assert "This vote cannot be rerun" in lead.says(f"rerun {second} Again")
 
 
 def test_a_result_is_challenged_the_challenge_dismissed_and_the_result_certified(
@@ -96,37 +96,39 @@ def test_a_result_is_challenged_the_challenge_dismissed_and_the_result_certified
     company.registered()
     number = company.opens("assembly", question)
     company.cast(number, "yes yes yes no no")
-    assert "nothing to make final" in clerk.says(f"certify {number}")
+    assert "does not have a result that needs to be made final" in clerk.says(f"certify {number}")
     stage.later(days=1, seconds=5)
     company.result(number, "Passed. 3 for, 2 against")
     assert "can be challenged until" in clerk.says(f"certify {number}")
     for person in (company.delegates[1], company.chair, company.lead):
         assert "Only the secretariat" in person.says(f"certify {number}")
     for person in (company.chair, company.lead, company.president):
-        assert "Only delegates in vote" in person.says(f"challenge {number} The roll was wrong.")
+        assert "Only delegates who were eligible to take part in vote" in person.says(
+            f"challenge {number} The roll was wrong."
+        )
     browser = next(person for person in company.delegates if isinstance(person, WebPerson))
     browser.opens(f"/votes/{number}")
-    assert "Challenge a result" in browser.presses("Challenge it")
+    assert "Challenge a result" in browser.presses("Challenge result")
     for person in company.delegates[:3]:
-        assert "challenges the result" in person.says(f"challenge {number} The roll was wrong.")
-        assert "has challenged this result already" in person.says(f"challenge {number} Again.")
+        assert "has challenged the result" in person.says(f"challenge {number} The roll was wrong.")
+        assert "has already challenged this result" in person.says(f"challenge {number} Again.")
     stage.later(days=5)
-    assert "waits to be decided" in clerk.says(f"certify {number}")
-    told(company.chair, f"The result of vote {number} is challenged", question)
+    assert "has a pending challenge" in clerk.says(f"certify {number}")
+    told(company.chair, f"The result of vote {number} has been challenged", question)
     for person in (clerk, company.president, company.delegates[1], company.lead):
         assert "can do that" in person.says(f"ruling {number} dismissed The roll was complete.")
-    company.chair.presses("Reject the challenge", question)
+    company.chair.presses("Reject challenge", question)
     assert (
         f"vote {number}" in sure(company.chair, company.chair.fills(reason="The roll was complete")).lower()
     )
     for person in company.delegates[:3]:
-        told(person, f"Challenge rejected: vote {number}", "The roll was complete")
+        told(person, f"The challenge to vote {number} was rejected", "The roll was complete")
     assert "could be challenged until" in company.delegates[3].says(f"challenge {number} Too late.")
 
-    assert f"Passed: vote {number}" in confirm(clerk, f"certify {number}")
+    assert f"Vote {number} passed" in confirm(clerk, f"certify {number}")
 
-    assert "Final since" in company.delegates[0].says(f"result {number}")
-    assert "nothing to make final" in clerk.says(f"certify {number}")
+    assert "The result became final on" in company.delegates[0].says(f"result {number}")
+    assert "does not have a result that needs to be made final" in clerk.says(f"certify {number}")
     assert "is final" in clerk.says(f"void {number} It was a mistake.")
 
 
@@ -142,21 +144,23 @@ def test_whoever_moved_a_motion_does_not_rule_on_it_and_upheld_it_is_void_and_ru
     stage.later(days=1, seconds=5)
     company.result(number, "Passed. 3 for, 2 against")
     challenger = company.delegates[4]
-    assert "challenges the result" in challenger.says(f"challenge {number} It came too late.")
+    assert "has challenged the result" in challenger.says(f"challenge {number} It came too late.")
     assert "can do that" in company.chair.says(f"ruling {number} dismissed It came in time.")
-    told(president, f"The result of vote {number} is challenged", question)
-    assert "is not a decision" in president.says(f"ruling {number} maybe Who knows")
-    president.presses("Accept the challenge", question)
-    assert "This vote is cancelled" in sure(president, president.fills(reason="It came too late"))
+    told(president, f"The result of vote {number} has been challenged", question)
+    assert "is not a valid decision" in president.says(f"ruling {number} maybe Who knows")
+    president.presses("Uphold challenge", question)
+    assert "This vote has been cancelled" in sure(president, president.fills(reason="It came too late"))
 
-    told(challenger, f"Challenge accepted: vote {number} is cancelled", "It came too late")
-    told(company.delegates[0], f"Vote {number} is cancelled", question)
-    assert "No challenge to vote" in president.says(f"ruling {number} dismissed Sorry.")
-    assert "A challenge was accepted: It came too late" in challenger.says(f"vote {number}")
+    told(challenger, f"Vote {number} was cancelled after a successful challenge", "It came too late")
+    told(company.delegates[0], f"Vote {number} has been cancelled", question)
+    assert "has no pending challenge" in president.says(f"ruling {number} dismissed Sorry.")
+    assert "A challenge to the result was upheld. Reason: It came too late" in challenger.says(
+        f"vote {number}"
+    )
     clerk.says(f"rerun {number} It was void.")
     second = find_draft(clerk)
     assert "is open" in do(clerk, f"open {second}")
-    assert f"Run again as vote {second}" in challenger.says(f"vote {number}")
+    assert f"This vote was rerun as vote {second}" in challenger.says(f"vote {number}")
 
 
 def test_a_void_vote_tells_who_cast_and_nobody_votes_any_more(company: Company, stage: Town) -> None:
@@ -166,16 +170,16 @@ def test_a_void_vote_tells_who_cast_and_nobody_votes_any_more(company: Company, 
     for person in (*company.delegates[:3], company.chair):
         assert "can do that" in person.says(f"void {number} I lose.")
     answer = sure(lead, lead.says(f"void {number} The question names the wrong cook."))
-    assert "This vote is cancelled" in answer
+    assert "This vote has been cancelled" in answer
 
     for person in company.delegates[:3]:
-        told(person, f"Vote {number} is cancelled", question)
-        assert "You cannot vote in it" in person.says(f"vote {number} yes")
+        told(person, f"Vote {number} has been cancelled", question)
+        assert "You can no longer vote" in person.says(f"vote {number} yes")
     assert "wrong cook" in company.delegates[3].says(f"vote {number}")
-    assert not any(f"Vote {number} is cancelled" in text for text in company.delegates[3].reads())
-    assert "is already cancelled" in lead.says(f"void {number} Twice.")
+    assert not any(f"Vote {number} has been cancelled" in text for text in company.delegates[3].reads())
+    assert "has already been cancelled" in lead.says(f"void {number} Twice.")
     lead.says(f"rerun {number} With the right cook.")
-    assert "is open" in lead.presses("Open the vote", question)
+    assert "is open" in lead.presses("Open voting", question)
 
 
 def test_a_recorded_ballot_is_marked_and_gives_way_to_the_delegates_own(
@@ -185,16 +189,16 @@ def test_a_recorded_ballot_is_marked_and_gives_way_to_the_delegates_own(
     number = company.opens("kitchen", "Buy the mixer?", among="as decision")
     company.cast(number, "yes . . yes")
     recording = f"ballot {number} “{{}}” no letter “mail of 3 May”"
-    assert "has already voted itself" in clerk.says(recording.format(homes[0]))
+    assert "has already submitted its own vote" in clerk.says(recording.format(homes[0]))
     for person in voters[:3]:
         assert "Only the secretariat" in person.says(recording.format(homes[1]))
     for home in homes[1:3]:
         assert "recorded for" in clerk.says(recording.format(home))
     for voter in voters[1:3]:
-        told(voter, f"The secretariat recorded your vote: vote {number}")
-    assert "is not in" in clerk.says(recording.format(next(stage.organisations)))
+        told(voter, f"The secretariat recorded your ballot in vote {number}")
+    assert "is not eligible to take part in" in clerk.says(recording.format(next(stage.organisations)))
     assert counted(voters[1].says(f"vote {number} yes"), "Yes")
-    assert "has already voted itself" in clerk.says(recording.format(homes[1]))
+    assert "has already submitted its own vote" in clerk.says(recording.format(homes[1]))
     stage.later(days=1, hours=1)
 
     result = company.result(number, "Passed. 3 for, 1 against")
@@ -210,18 +214,18 @@ def test_a_vote_closes_early_once_every_delegate_has_voted_and_three_days_are_ov
     number = company.opens("kitchen", "Close now?", among="as decision closes in 5d")
     company.cast(number, "yes yes yes yes yes .")
     lead = company.lead
-    assert "Missing: 1" in lead.says(f"close {number} It is clear.")
+    assert "Votes outstanding: 1" in lead.says(f"close {number} It is clear.")
     for person in company.delegates[:2]:
         assert "can do that" in person.says(f"close {number} It is clear.")
     stage.later(hours=73)
-    assert "Missing: 1" in lead.says(f"close {number} It is clear.")
+    assert "Votes outstanding: 1" in lead.says(f"close {number} It is clear.")
     assert "voté Non" in company.delegates[5].says(f"voter {number} non")
     assert "Passed. 5 for, 1 against" in confirm(lead, f"close {number} Everybody has voted.")
     assert "is not open" in lead.says(f"close {number} Again.")
     assert "Everybody has voted." in company.delegates[0].says(f"result {number}")
 
     other = company.opens("garden", "Not early?", among="as discreet")
-    assert "cannot close early" in stage.secretary.says(f"close {other} Now.")
+    assert "cannot be closed early" in stage.secretary.says(f"close {other} Now.")
 
 
 def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
@@ -233,35 +237,36 @@ def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
     company.cast(drawn, "a b c d")
     company.cast(silent, "a b c d")
     seen = find_in(
-        company.delegates[0].says(f"vote {drawn}"), r"Number for a lot, as its hash:? ([0-9a-f]{16})"
+        company.delegates[0].says(f"vote {drawn}"),
+        r"Verification code for the random draw:? ([0-9a-f]{16})",
     )
     stage.later(days=1, hours=1)
-    waiting = company.result(drawn, "A lot decides between")
+    waiting = company.result(drawn, "will be broken by a random draw")
     assert "East, North, South, West" in waiting
-    assert "Numbers of the lot" not in waiting
+    assert "Numbers used in the random draw" not in waiting
     for person in (company.delegates[0], company.delegates[2], stage.secretary, company.chair):
         assert "Only the chair" in person.says(f"lot {drawn} 7")
     for nonsense in ("-1", "seven", "1.5", "99999999999"):
-        assert "is not a number for a lot" in president.says(f"lot {drawn} {nonsense}")
-    asking = told(president, "A lot decides: your number", asked)
+        assert "is not a valid number for the random draw" in president.says(f"lot {drawn} {nonsense}")
+    asking = told(president, "Enter a number for the random draw", asked)
     assert "East, North, South, West" in asking
     president.presses("Enter a number", asked)
-    assert "Chosen: " in sure(president, president.fills(number="48151623"))
+    assert "Selected: " in sure(president, president.fills(number="48151623"))
 
-    sheet = company.result(drawn, "Numbers of the lot")
+    sheet = company.result(drawn, "Numbers used in the random draw")
     _verify(sheet, seen, "48151623")
-    assert "does not wait for a lot" in president.says(f"lot {drawn} 8")
+    assert "does not need a random draw" in president.says(f"lot {drawn} 8")
 
     stage.later(hours=72)
-    sheet = company.result(silent, "Numbers of the lot")
-    assert re.search(r"Numbers of the lot:? \d+ (?!,)", sheet), sheet
+    sheet = company.result(silent, "Numbers used in the random draw")
+    assert re.search(r"Numbers used in the random draw:? \d+ (?!,)", sheet), sheet
 
 
 def _verify(sheet: str, shown: str, entered: str) -> None:
     """Checks like a member that the hash from the opening belongs to the number that is shown now."""
-    numbers = re.search(r"Numbers of the lot:? (\d+), (\d+)", sheet)
-    hashed = re.search(r"Hash shown at the opening:? ([0-9a-f]{64})", sheet)
-    code = re.search(r"Code of the rules:? ([0-9A-F-]{14})", sheet)
+    numbers = re.search(r"Numbers used in the random draw:? (\d+), (\d+)", sheet)
+    hashed = re.search(r"Hash shown when voting opened:? ([0-9a-f]{64})", sheet)
+    code = re.search(r"Verification code for the rules:? ([0-9A-F-]{14})", sheet)
     assert numbers, sheet
     assert hashed, sheet
     assert code, sheet
@@ -274,10 +279,12 @@ def test_of_four_confidential_ballots_only_the_outcome_is_shown(company: Company
     number = company.opens("garden", "Dig the pond?", among="as discreet")
     company.cast(number, "yes yes yes no")
     for person in company.delegates[:3]:
-        assert "nobody can choose to stay out" in person.says(f"recuse {number}")
+        assert "do not allow voters to recuse themselves" in person.says(f"recuse {number}")
     stage.later(days=1, hours=1)
 
-    result = company.result(number, "Passed. With so few votes I show only the outcome.")
+    result = company.result(
+        number, "Passed. Because so few votes were cast, the outcome is shown without the vote counts."
+    )
 
     assert "3 for" not in result
-    assert "Who voted how" not in result
+    assert "How everyone voted" not in result

@@ -24,42 +24,42 @@ BEFORE = timedelta(milliseconds=100)
 """How long before a close two competing actions start."""
 
 SECRETARIAT = {
-    "close {open}": "cannot close yet",
+    "close {open}": "cannot be closed yet",
     "void {open}": "Cancel a vote",
-    "rerun {open}": "This vote cannot be run again",
-    "rerun {open} Because": "This vote cannot be run again",
-    "void {open} {long}": "Your reason is too long: 9000 characters",
-    "void 0 Because": "I cannot find vote 0",
-    "certify {open}": "nothing to make final",
-    "certify twelve": "I cannot find vote twelve",
-    "certify": "There is no vote for this right now",
+    "rerun {open}": "This vote cannot be rerun",
+    "rerun {open} Because": "This vote cannot be rerun",
+    "void {open} {long}": "Your reason is too long (9000 characters",
+    "void 0 Because": "Vote 0 was not found",
+    "certify {open}": "does not have a result that needs to be made final",
+    "certify twelve": "Vote twelve was not found",
+    "certify": "There are no votes to choose from at the moment",
     "ballot {open} “{home}” maybe letter “mail 1”": "is not one of the options",
     "ballot {open} “Nowhere at all” yes letter “mail 1”": "Nowhere at all",
-    "ballot {open} “{home}” yes": "Written instruction",
-    "ballot one “{home}” yes letter “mail 1”": "I cannot find vote one",
+    "ballot {open} “{home}” yes": "Written voting instruction",
+    "ballot one “{home}” yes letter “mail 1”": "Vote one was not found",
 }
 PRESIDENT = {
-    "lot {open} 7": "does not wait for a lot",
-    "lot {open} ٧٧": "does not wait for a lot",
-    "lot {open} seven": "does not wait for a lot",
-    "lot {open}": "does not wait for a lot",
-    "lot -3 7": "I cannot find vote -3",
+    "lot {open} 7": "does not need a random draw",
+    "lot {open} ٧٧": "does not need a random draw",
+    "lot {open} seven": "does not need a random draw",
+    "lot {open}": "does not need a random draw",
+    "lot -3 7": "Vote -3 was not found",
 }
 CHAIR = {
-    "tiebreak {open} yes": "Only the chair of the body",
-    "tiebreak {board} abstain": "does not wait for the chair",
-    "tiebreak {board} yes": "does not wait for the chair",
-    "ruling {open} upheld Because": "No challenge to vote",
-    "ruling {open} perhaps Because": "No challenge to vote",
-    "ruling {open} upheld": "No challenge to vote",
+    "tiebreak {open} yes": "Only the chair of the committee or group",
+    "tiebreak {board} abstain": "has no tie to break",
+    "tiebreak {board} yes": "has no tie to break",
+    "ruling {open} upheld Because": "has no pending challenge",
+    "ruling {open} perhaps Because": "has no pending challenge",
+    "ruling {open} upheld": "has no pending challenge",
 }
 DELEGATE = {
     "challenge {open} Because": "cannot be challenged",
     "challenge {open}": "cannot be challenged",
-    "recuse half": "I cannot find vote half",
+    "recuse half": "Vote half was not found",
 }
 FRENCH = {
-    f"{verb} neuf{rest}": "Je ne trouve pas le vote neuf"
+    f"{verb} neuf{rest}": "Le vote neuf est introuvable"
     for verb, rest in {
         "clore": " Parce que", "annuler": " Parce que", "relancer": " Parce que", "départager": " oui",
         "tirage": " 7", "contester": " Parce que", "décision": " rejetée Parce que", "récuser": "",
@@ -114,7 +114,7 @@ def test_of_two_who_run_a_vote_again_at_once_one_does(company: Company, stage: T
         number = company.opens("garden", f"Again, turn {turn}?", among="as decision")
         confirm(stage.secretary, f"void {number} It was a test.")
         acts = (partial(clerk.says, f"rerun {number} Because") for clerk in stage.clerks[:3])
-        _one(at_once(*acts), "Keep as a draft", r"is run again as vote \d+ already")
+        _one(at_once(*acts), "Save draft", r"has already been rerun as vote \d+")
 
 
 def test_of_two_who_break_a_tie_or_certify_at_once_one_does(company: Company, stage: Town) -> None:
@@ -132,7 +132,7 @@ def test_of_two_who_break_a_tie_or_certify_at_once_one_does(company: Company, st
     questions = []
     for choice in ("Yes", "No"):
         chair.says(f"tiebreak {tied} {choice}")
-        questions.append(chair.sees("Break the tie", f"You decide: {choice}"))
+        questions.append(chair.sees("Break the tie", f"Your casting vote: {choice}"))
     seen = len(chair.private())
     lasting = len(chair.list_lasting_answers())
     at_once(*(partial(chair.client.press, chair.user, one, "Break the tie") for one in questions))
@@ -141,12 +141,12 @@ def test_of_two_who_break_a_tie_or_certify_at_once_one_does(company: Company, st
         lambda: [one for one in chair.private()[seen:] if "Break the tie" not in repr(one.content)]
     )
     answers = [tidy(stage.slack.text_of(answer)) for answer in (won, lost)]
-    _one(answers, r"(Passed|Rejected)\. 3 for", "does not wait for the chair")
+    _one(answers, r"(Passed|Rejected)\. 3 for", "has no tie to break")
 
     stage.later(days=5)
     acts = [_prepare(clerk, f"certify {adopted}") for clerk in stage.clerks[:3]]
-    _one(at_once(*acts), f"Passed: vote {adopted}", "nothing to make final")
-    assert company.result(adopted, "Final since").count(" certified ") <= 2
+    _one(at_once(*acts), f"Vote {adopted} passed", "does not have a result that needs to be made final")
+    assert company.result(adopted, "The result became final on").count(" certified ") <= 2
 
 
 def test_an_early_close_and_a_void_race_with_the_close_and_one_comes_true(
@@ -173,8 +173,8 @@ def test_an_early_close_and_a_void_race_with_the_close_and_one_comes_true(
         sheet = company.result(number, "Passed. 6 for, 0 against")
         assert ("Done." in sheet) == ("Passed." in answer)
     for number, answer in zip(voided, answers[2:], strict=True):
-        assert re.search(r"This vote is cancelled|is final", answer), answer
+        assert re.search(r"This vote has been cancelled|is final", answer), answer
         if "cancelled" in answer:
-            assert "This vote is cancelled" in company.delegates[0].says(f"vote {number}")
+            assert "This vote has been cancelled" in company.delegates[0].says(f"vote {number}")
         else:
             company.result(number, "Too few votes")

@@ -32,9 +32,9 @@ def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_
     until(lambda: len(host.received) == 1)
     link = found(host, rf"{re.escape(mail_only_bot.url)}(/sign-in\?code=\S+)>")
     assert "Sign out" in sol.press(sol.get(link), "Sign in").text
-    assert f"You get mail at {SOL}" in sol.says("mail").text
+    assert f"Your emails are sent to {SOL}" in sol.says("mail").text
 
-    sol.press(sol.says("mail off"), "Delete my address")
+    sol.press(sol.says("mail off"), "Delete email address")
     host.hang_up = True
     sol.says(f"mail {SOL}")
     until(lambda: len(host.received) == 2)
@@ -43,9 +43,9 @@ def test_a_secretary_with_only_a_mailbox_signs_in_and_is_written_to_once_though_
 
     first, again = host.received[1:]
     assert first["Message-ID"] == again["Message-ID"]
-    assert again["Subject"] == f"The same message again: {first['Subject']}"
-    code = found(host, r"send me mail (\S+)")
-    assert "You get mail at" in sol.says(f"mail {code}").text
+    assert again["Subject"] == f"Resent: {first['Subject']}"
+    code = found(host, r"send email (\S+)")
+    assert "Your emails are sent to" in sol.says(f"email {code}").text
 
 
 def test_a_member_writes_to_the_secretariat_and_gets_its_reply_by_mail(
@@ -62,12 +62,12 @@ def test_a_member_writes_to_the_secretariat_and_gets_its_reply_by_mail(
     until(lambda: "ana@example.org" in host.received[-1]["To"])
     ana.press(ana.get(found(host, r"(/sign-in\?code=\S+)>")), "Sign in")
 
-    ana.press(ana.says("is there parking at the venue?"), "Write to the secretariat")
-    form = sol.get(open_mail("writes to the secretariat", "Reply")).form("field-text")
+    ana.press(ana.says("is there parking at the venue?"), "Contact the secretariat")
+    form = sol.get(open_mail("has sent a message to the secretariat", "Reply")).form("field-text")
     assert found(host, "(is there parking at the venue)")
     sent = sol.post(form.action, {**form.fields, "field-text": "Yes, behind the hall."})
-    assert "Ana Reyes gets your reply" in sent.text
+    assert "Your reply has been sent to Ana Reyes" in sent.text
 
-    until(lambda: "replies for the secretariat" in host.received[-1]["Subject"])
+    until(lambda: "from the secretariat has replied" in host.received[-1]["Subject"])
     assert "ana@example.org" in host.received[-1]["To"]
     assert found(host, "(Yes, behind the hall)")

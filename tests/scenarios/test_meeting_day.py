@@ -27,7 +27,7 @@ def test_a_colleague_who_cannot_come_does_not_sign_off_the_organisation_unnotice
     stage.rests()
 
     is_told = any(colleague.name in text for text in delegate.reads()[before:])
-    assert is_told or "Your organisation said: in the room" in delegate.says("meeting")
+    assert is_told or "Your organisation’s response: in the room" in delegate.says("meeting")
 
 
 def test_who_checks_in_or_is_called_is_there_whatever_they_use(stage: Town) -> None:
@@ -36,16 +36,16 @@ def test_who_checks_in_or_is_called_is_there_whatever_they_use(stage: Town) -> N
     slack, teams = (stage.delegate(platform) for platform in ("slack", "teams"))
     web = stage.delegate("web", home)
     number = re.findall(r"(\d+)\. Global Logistics Meeting", clerk.says("meetings"))[0]
-    assert "has not begun" in clerk.says(f"attendance {number}")
+    assert "has not started yet" in clerk.says(f"attendance {number}")
     clerk.says(f"site {number} Rome zone Europe/Rome")
     for person in (slack, teams, web):
         assert ": online" in person.says(f"attend {number} online")
 
     clerk.says(f"meeting {number} date in 20min")
-    assert "Moved" in clerk.presses("Move the meeting")
+    assert "Meeting rescheduled" in clerk.presses("Reschedule meeting")
 
     assert "You are checked in" in slack.says(f"attend {number} in")
-    assert "is on: check in." in teams.says(f"meeting {number}")
+    assert "is in progress. Check in now." in teams.says(f"meeting {number}")
     assert "You are checked in" in teams.says(f"attend {number} online")
     called = clerk.says(f"attendance {number} {home} absent")
     assert "Marked as absent" in called
@@ -63,13 +63,13 @@ def test_a_secretary_names_the_chair_and_marks_a_newcomer_with_buttons(stage: To
     sure(clerk, clerk.says("meeting 1 date in 20min"))
 
     clerk.says("meeting 1")
-    clerk.presses("Change the details")
+    clerk.presses("Edit meeting details")
     assert "Omar Haddad" in sure(clerk, clerk.fills(place="Rome", chair="Omar Haddad"))
 
     clerk.says("meeting 1")
-    clerk.presses("Mark who is there")
-    assert "also signed up" in clerk.fills(called="#7", how="in")
-    assert "How" in clerk.presses("Mark who is there")
+    clerk.presses("Take attendance")
+    assert "also been signed up" in clerk.fills(called="#7", how="in")
+    assert "Attending" in clerk.presses("Take attendance")
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
@@ -82,9 +82,9 @@ def test_a_secretary_ticks_all_who_have_signed_up(town: Town, platform: str) -> 
     sure(clerk, clerk.says("meeting 1 date in 20min"))
     clerk.says(f"attendance 1 “{ill}” absent")
 
-    clerk.presses("Mark who is there")
-    clerk.presses("Tick all signed up")
-    marked = clerk.fills().partition("Who is there")[0]
+    clerk.presses("Take attendance")
+    clerk.presses("Tick everyone who signed up")
+    marked = clerk.fills().partition("Attendance")[0]
 
     assert re.search(rf"in the room ?: [^:]*{near}", marked), marked
     assert re.search(rf"online ?: [^:]*{far}", marked), marked
@@ -98,15 +98,15 @@ def test_a_secretary_enters_an_apology_and_guests_with_buttons(town: Town, platf
     member = town.member(platform, next(town.organisations))
 
     assert member.name in sure(clerk, clerk.says(f"enter-apology 1 {member.mail}"))
-    told(member, "has entered your apology")
-    assert "You join online" in member.presses("Online", "has entered your apology")
+    told(member, "has recorded your apologies")
+    assert "You are attending online" in member.presses("Online", "has recorded your apologies")
 
     clerk.presses("Participants")
     clerk.presses("Add guests")
     assert "2 guests" in clerk.fills(names="Jane Doe (City Bank)\nLi Na")
     clerk.presses("Participants")
-    clerk.presses("Erase a guest")
-    assert "1 name is erased" in sure(clerk, clerk.fills(names="#1"))
+    clerk.presses("Erase guest names")
+    assert "1 name erased" in sure(clerk, clerk.fills(names="#1"))
     shown = member.says("meeting 1")
     assert "Li Na" in shown
     assert "Jane" not in shown
@@ -121,11 +121,11 @@ def test_a_secretary_unticks_a_leaver_and_corrects_the_list_afterwards(town: Tow
     clerk.says("attendance 1 form")
     assert "Marked as" in clerk.fills()
 
-    clerk.presses("Mark who is there")
-    assert "absent from now on" in clerk.fills(present="")
-    assert "absent from now on" not in clerk.presses("Was never here")
+    clerk.presses("Take attendance")
+    assert "Marked as having left" in clerk.fills(present="")
+    assert "Marked as having left" not in clerk.presses("Remove from attendance")
 
     town.later(days=4)
     assert "Correct attendance" in clerk.says("correct-attendance 1")
-    assert "Corrected" in clerk.fills(called="#7,#8")
+    assert "Correction saved" in clerk.fills(called="#7,#8")
     assert "In the room (2)" in clerk.says("participants 1")

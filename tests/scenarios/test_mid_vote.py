@@ -38,7 +38,7 @@ def _code(answer: str) -> str:
 
 def _outcome(answer: str) -> str:
     """The sentence with the result, including the turnout."""
-    found = re.search(r"(Passed|Rejected)\..*?of \d+ voted\.( Quorum reached \(\d+\)\.)?", answer)
+    found = re.search(r"(Passed|Rejected)\..*?of \d+ voted\.( Quorum reached \(\d+ required\)\.)?", answer)
     assert found, answer
     return found.group()
 
@@ -57,7 +57,7 @@ def test_nothing_that_happens_after_the_opening_changes_the_result(town: Town) -
     newcomer = town.delegate("slack")
     newcomer.says("join training")
     voters[1].says("leave training")
-    organisation = find_in(voters[0].says(f"vote {stormy}"), r"You vote for (.+?)\.")
+    organisation = find_in(voters[0].says(f"vote {stormy}"), r"You vote on behalf of (.+?)\.")
     town.member("slack", organisation, "delegate")
     town.server.stop()
     town.server.settings = {
@@ -71,4 +71,4 @@ def test_nothing_that_happens_after_the_opening_changes_the_result(town: Town) -
     result = await_result(voters[0], stormy, "voted.")
     assert _outcome(result) == expected
     assert _code(result) == code
-    assert "is not in" in newcomer.says(f"vote {stormy} yes")
+    assert "is not eligible to take part in" in newcomer.says(f"vote {stormy} yes")

@@ -24,7 +24,7 @@ def test_she_reads_a_comment_and_withdraws_an_action(forker: Forker, tmp_path: P
         ana.says("comment 1 I never promised that.")
         assert "I never promised that." in sol.opens("/notes/1").whole.text
 
-        for label, is_kept in (("Discard corrections", True), ("Send the corrections", False)):
+        for label, is_kept in (("Discard corrections", True), ("Send corrections", False)):
             sol.opens("/notes/1")
             sure(sol, sol.presses("Withdraw"))
             assert "Send the list" in ana.opens("/notes/1").whole.text

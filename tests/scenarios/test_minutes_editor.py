@@ -14,7 +14,7 @@ def test_an_item_is_edited_and_translated_in_a_chat(stage: Town) -> None:
     clerk.says("discussion: Roads are shut.")
     stage.later(days=4)
     clerk.says("note 1 draft")
-    clerk.presses("Correct it")
+    clerk.presses("Correct minutes")
     clerk.fills(passage="item-8")
 
     assert "Translate: French" in clerk.fills(**{"text-agenda": "Roads are closed."})

@@ -31,7 +31,7 @@ def _moves(stage: Town, meeting: str, days: int) -> str:
     begins = datetime.now(UTC) + timedelta(days=stage.days + days)
     clerk = stage.secretary
     answer = clerk.says(f"meeting {meeting} date {begins:%Y-%m-%d} 12:00 UTC")
-    answer = clerk.presses("Move the meeting") if "would begin" in answer else answer
+    answer = clerk.presses("Reschedule meeting") if "instead of" in answer else answer
     stage.later(seconds=CORRECTIONS.total_seconds())
     return answer
 
@@ -49,12 +49,12 @@ def test_only_the_secretariat_moves_a_meeting_and_only_into_the_future(stage: To
     person, meeting = stage.delegate("web"), _meeting(stage)
 
     assert "Only the secretariat" in person.says(f"meeting {meeting} date 2099-01-01")
-    assert "Change the date" not in person.says(f"meeting {meeting}")
+    assert "Change date" not in person.says(f"meeting {meeting}")
     assert "is in the past" in stage.secretary.says(f"meeting {meeting} date 2020-01-01")
-    assert "I cannot read “some day”" in stage.secretary.says(f"meeting {meeting} date some day")
-    assert "Change the date" in stage.secretary.says(f"meeting {meeting}")
-    assert "Change the date" in stage.secretary.presses("Change the date", "Global Logistics Meeting")
-    assert "now it begins" in sure(stage.secretary, stage.secretary.fills(date="in 100d"))
+    assert "“some day” is not a valid date" in stage.secretary.says(f"meeting {meeting} date some day")
+    assert "Change date" in stage.secretary.says(f"meeting {meeting}")
+    assert "Change date" in stage.secretary.presses("Change date", "Global Logistics Meeting")
+    assert "has been rescheduled from" in sure(stage.secretary, stage.secretary.fills(date="in 100d"))
 
 
 def test_meeting_moved_while_a_vote_is_open(stage: Town) -> None:
@@ -66,21 +66,21 @@ def test_meeting_moved_while_a_vote_is_open(stage: Town) -> None:
         person.says(f"attend {meeting} online")
     number = stage.opens("global meeting", "Meet in Rome?")
     closes = _shown(web, f"vote {number}", "Closes", "Votes so far")
-    was = {p.name: _shown(p, f"meeting {meeting}", "Begins", "Ends") for p in (slack, teams, web)}
+    was = {p.name: _shown(p, f"meeting {meeting}", "Starts", "Ends") for p in (slack, teams, web)}
 
     answer = _moves(stage, meeting, LATE)
 
-    kept = f"Vote {number} is open and still closes"
-    assert "now it begins" in answer
+    kept = f"Vote {number} is open and will still close on"
+    assert "has been rescheduled from" in answer
     assert kept in answer
     for person in (slack, teams, web):
-        now = _shown(person, f"meeting {meeting}", "Begins", "Ends")
-        message = told(person, "New date for the meeting", "said: online")
-        assert f"was to begin {was[person.name]}" in message
-        assert f"now it begins {now}" in message
-    assert "en ligne" in told(french, "Nouvelle date pour la réunion", "devait commencer")
+        now = _shown(person, f"meeting {meeting}", "Starts", "Ends")
+        message = told(person, "New date for the meeting", "response: online")
+        assert f"has been rescheduled from {was[person.name]} to" in message
+        assert f" to {now}" in message
+    assert "en ligne" in told(french, "Nouvelle date pour la réunion", "commence désormais le")
     for clerk in stage.clerks[:2]:
-        assert "before the meeting begins" in told(clerk, "has moved while votes are open", kept)
+        assert "before the meeting starts" in told(clerk, "was rescheduled while votes were open", kept)
     assert _shown(web, f"vote {number}", "Closes", "Votes so far") == closes
     stage.later(days=6)
     until(lambda: "voted." in web.says(f"result {number}"))
@@ -107,14 +107,14 @@ def test_a_vote_that_opened_with_the_meeting_is_voided_and_waits_for_it_again(st
 
     _moves(stage, meeting, LATE)
     clerk = stage.clerks[0]
-    told(clerk, f"Vote {number} is open and still closes")
+    told(clerk, f"Vote {number} is open and will still close on")
     assert "Reason" in clerk.presses(f"Cancel vote {number}")
     assert "cancelled" in sure(clerk, clerk.fills(reason="The meeting has moved."))
-    clerk.presses("Run it again")
+    clerk.presses("Rerun vote")
     clerk.fills(reason="With the meeting.")
     again = find_draft(clerk)
 
-    assert "with the meeting" in do(clerk, f"open {again}")
+    assert "when the meeting " in do(clerk, f"open {again}")
     assert f"Vote {again} is not open yet" in voter.says(f"vote {again} yes")
     stage.later(days=LATE + 1)
     until(lambda: counted(voter.says(f"vote {again} no"), "No"))
@@ -124,7 +124,7 @@ def _scheduled(stage: Town, group: str) -> str:
     """Schedules a vote on the group's mandate for the opening of the meeting; returns its number."""
     stage.secretary.says(f"motion “global meeting” “Endorse {group}?” as endorsement on {group}")
     number = str(find_draft(stage.secretary))
-    assert "with the meeting" in do(stage.secretary, f"open {number}")
+    assert "when the meeting " in do(stage.secretary, f"open {number}")
     return number
 
 
@@ -135,12 +135,12 @@ def test_prompts_and_what_opens_with_the_meeting_move_with_it(stage: Town) -> No
     stage.makes_lead(lead, "training")
     lead.says("motion “global meeting” “Endorse the mandate?” as endorsement on training")
     number = find_draft(lead)
-    assert "with the meeting" in do(stage.secretary, f"open {number}")
+    assert "when the meeting " in do(stage.secretary, f"open {number}")
     stage.later(days=SOON - 55)
     until(lambda: _reminded(lead) == 1)
 
     _moves(stage, meeting, LATE)
-    told(lead, "New date for the meeting", f"Your drafts for it: {number}.")
+    told(lead, "New date for the meeting", f"Your draft votes for this meeting: {number}.")
     stage.rests()
     assert sum("New date for the meeting" in text for text in lead.reads()) == 1
 

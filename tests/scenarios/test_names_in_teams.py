@@ -47,7 +47,7 @@ def test_a_message_that_is_posted_as_an_update(authors: Authors, channel: Channe
     client, user = authors.teams.client, authors.teams.user
     message = talk(authors, channel, "@Nadia Haddad will teach the course.", nadia)
 
-    client.submit_action(user, client.open_action(user, message, "postupdate"), which="Post it")
+    client.submit_action(user, client.open_action(user, message, "postupdate"), which="Post")
 
     assert authors.list_updates()[-1].text == "@Nadia Haddad will teach the course."
 

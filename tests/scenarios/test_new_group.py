@@ -41,17 +41,17 @@ def test_a_group_is_created_and_joined_in_a_channel_of_slack(club: Town) -> None
     club.slack.add_channel(TEAM, CHANNEL, "book-club", [sam.user, ana.user, ben.user])
 
     form = sam.says("new group", channel=CHANNEL)
-    assert "Its news and votes appear in #book-club." in form
+    assert "The group’s updates and votes will appear in #book-club." in form
     refused = sam.fills(
         **{"purpose": "Read together", "lead.picked": club.slack.world.workspaces[TEAM].bot_user}
     )
-    assert "I do not know the person" in refused
+    assert "The person you mentioned has not used Plenary yet" in refused
     sam.client.submit(sam.user, values={"purpose": "Read together", "lead.picked": ana.user})
 
     notice = club.await_in_channel("Book club is a new working group", CHANNEL)
     assert "Read together." in notice
     assert "1 person has joined" in notice
-    told(ana, "You are lead of Book club.")
+    told(ana, "You have the lead role in Book club.")
     assert "Welcome to Book club" in ben.presses("Join Book club")
     club.await_in_channel("2 people have joined", CHANNEL)
     assert "Ben Okoro" in sam.says("show book-club everything")
@@ -71,16 +71,16 @@ def test_a_private_channel_learns_once_that_each_of_its_groups_is_not_private(cl
     club.slack.add_channel(TEAM, CHANNEL, "committee", [sam.user], private=True)
 
     create_in_channel(club, "Committee")
-    warning = club.await_in_channel("This channel is private, but Committee is not", CHANNEL)
+    warning = club.await_in_channel("This channel is private, but Committee is not a private group", CHANNEL)
     create_in_channel(club, "Finance")
-    club.await_in_channel("This channel is private, but Finance is not", CHANNEL)
+    club.await_in_channel("This channel is private, but Finance is not a private group", CHANNEL)
     do(sam, "new group “Choir” purpose “Sings” with " + sam.name)
     sam.says("follow choir", channel=CHANNEL)
-    club.await_in_channel("This channel is private, but Choir is not", CHANNEL)
+    club.await_in_channel("This channel is private, but Choir is not a private group", CHANNEL)
     club.later(hours=7)
     club.rests()
 
-    assert "All members can read its updates and votes" in warning
+    assert "All members can read the group’s updates and votes" in warning
     assert sum("is private" in text for text in club.read_channel(CHANNEL)) == 3
 
 
@@ -93,7 +93,7 @@ def test_a_channel_that_becomes_private_is_warned_too(club: Town) -> None:
     club.slack.world.workspaces[TEAM].channels[CHANNEL].kind = "private"
     club.later(hours=7)
 
-    assert club.await_in_channel("This channel is private, but Committee is not", CHANNEL)
+    assert club.await_in_channel("This channel is private, but Committee is not a private group", CHANNEL)
 
 
 def appoint_secretary_in_teams(club: Town) -> TeamsPerson:
@@ -118,7 +118,7 @@ def test_a_private_channel_of_teams_is_warned_too(club: Town) -> None:
         posted = (message for message in club.teams.log.all() if message.place.channel is board)
         return " ".join(text_of(message.seen_by(sam.user)) for message in posted)
 
-    assert until(lambda: "All members can read its updates and votes" in read_board())
+    assert until(lambda: "All members can read the group’s updates and votes" in read_board())
 
 
 def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None:
@@ -134,8 +134,8 @@ def test_a_group_is_created_and_joined_in_a_channel_of_teams(club: Town) -> None
         return any(words in text_of(message.seen_by(ben)) for message in public)
 
     sam.says_in(channel, "new group")
-    sam.front = sam.sees("Create the group", "Its news and votes appear in #Pottery.")
-    assert sam.sees("Create the group", "Required: choose above or type here.")
+    sam.front = sam.sees("Create group", "The group’s updates and votes will appear in #Pottery.")
+    assert sam.sees("Create group", "Required: choose above or type here.")
     sam.fills(**{"lead.picked.person": ana.aad_id})
 
     until(lambda: find_notice("Pottery is a new working group"))

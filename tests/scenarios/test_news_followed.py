@@ -35,7 +35,7 @@ def follow_mail(stage: Town, mailboxes: MailHost, person: WebPerson, subject: st
 def invite_by_mail(stage: Town, mailboxes: MailHost) -> WebPerson:
     rosa = WebPerson(stage.server.url, "Rosa Diaz", "rosa@example.org")
     stage.clerks[0].says(f"invite “{next(stage.organisations)}” {rosa.name} {rosa.mail}")
-    follow_mail(stage, mailboxes, rosa, "invites you to", "Accept the invitation")
+    follow_mail(stage, mailboxes, rosa, "has invited you to", "Accept invitation")
     rosa.sends(next(form for form in rosa.front.forms if "code" in form.fields))
     rosa.says(f"join {GROUP}")
     return rosa
@@ -65,7 +65,7 @@ def post_and_reply(stage: Town, circle: Circle, mailboxes: MailHost, rosa: WebPe
     told(member, f"{author.name} replied to your update", SECRET)
     stage.later(days=5)
     follow_mail(stage, mailboxes, rosa, "Procurement this week", r"Dakar \| 120 \| 7\s+Reply")
-    assert "Your reply is posted" in rosa.fills(text="We need pallets too.")
+    assert "Your reply has been posted" in rosa.fills(text="We need pallets too.")
     until(lambda: circle.in_slack("pallets too") and circle.in_teams("pallets too"))
 
 
@@ -76,7 +76,7 @@ def report_and_publish(stage: Town, circle: Circle) -> None:
     author.says(f"update {GROUP}: {LATER}.")
     assert "Hidden" in sure(lead, lead.says("hide update 2 It puts a person at risk."))
     assert "2 updates" in lead.says(f"report {GROUP}")
-    assert "report sent" in lead.fills()
+    assert "Your report has been sent" in lead.fills()
 
     author.says("attend 1 in")
     briefing = member.opens("/meetings/1/briefing").html

@@ -27,7 +27,7 @@ def test_news_that_comes_after_a_draft_was_kept_is_shown_with_the_draft(stage: T
 
     member.says("update training The course in Kano is booked.")
 
-    assert "2 updates since January are attached" in lead.says("report training")
+    assert "2 updates posted since January are attached" in lead.says("report training")
 
 
 def test_a_lead_can_ask_somebody_whose_last_update_is_months_old(stage: Town) -> None:

@@ -51,18 +51,18 @@ def test_joining_takes_two_presses_an_update_one_and_a_report_three(stage: Town)
 
     plan_meeting(stage)
     stage.later(days=1)
-    assert "2 updates. Just say how the group is doing." in told(lead, "Training’s report is due")
-    assert "1 person has not written" in lead.presses("Ask for news")
-    assert "I ask 1 person" in lead.fills(text="How did Dakar go?")
-    told(slack, "Any news from", "How did Dakar go?")
+    assert "2 updates. You only need to say how the group is doing." in told(lead, "Training’s report is due")
+    assert "1 person has not posted an update" in lead.presses("Request updates")
+    assert "Requesting updates from 1 person" in lead.fills(text="How did Dakar go?")
+    told(slack, "Any updates from", "How did Dakar go?")
     stage.rests()
     slack.client.say(slack.user, "The pilot in Dakar is finished.")
     told(slack, "Post this to Training?")
-    assert "Posted to" in press("update as an answer", slack, "Post it")
+    assert "Posted to" in press("update as an answer", slack, "Post")
 
-    press("report", lead, "Finish the report")
+    press("report", lead, "Finish report")
     presses["report"] += 2  # the state, and “Send the report”
-    assert "report sent" in lead.fills(state="on-track")
+    assert "Your report has been sent" in lead.fills(state="on-track")
 
     assert "3 updates" in stage.await_in_channel("report: on track")
     for news in (
@@ -103,8 +103,8 @@ def test_a_plain_answer_to_the_request_for_the_report_leads_to_the_report(stage:
 
     lead.client.say(lead.user, "The pilot in Dakar is finished and two more are planned.")
 
-    assert "Post as update" in told(lead, "Use this for Procurement’s report?")
-    lead.presses("Finish the report", "Use this for")
+    assert "Post as update" in told(lead, "Use this text for Procurement’s report?")
+    lead.presses("Finish report", "Use this text for")
     assert "two more are planned" in lead.fills(state="on-track")
 
 
@@ -124,8 +124,8 @@ def test_a_chat_form_leaves_out_an_update_and_keeps_a_text_that_it_cannot_hold(
     form = next(form for form in co_lead.opens("/groups/training/report").forms if "form" in form.fields)
     co_lead.sends(form, **{"field-text": long, "field-keep": "yes"})
 
-    assert "too long for this form" in lead.says("report training")
-    assert "report sent" in lead.fills(**{"state": "on-track", "left-out": "12"})
+    assert "too long to edit in this form" in lead.says("report training")
+    assert "Your report has been sent" in lead.fills(**{"state": "on-track", "left-out": "12"})
 
     assert "11 updates" in co_lead.opens("/meetings/1/briefing").whole.text
     form = next(form for form in co_lead.opens("/groups/training/report").forms if "form" in form.fields)

@@ -96,7 +96,7 @@ def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
 
     assert after > before + 900
     for platform in ("slack", "teams"):
-        assert f"I cannot find vote {before}" in copied.voters[platform].presses("Yes", "Is this one gone?")
+        assert f"Vote {before} was not found" in copied.voters[platform].presses("Yes", "Is this one gone?")
         assert "is paused" in copied.voters[platform].presses("No", "Is this one kept?")
     assert copied.turnout(after) == "0"
     assert "The database was replaced with an older copy" in copied.server.log_text()
@@ -125,7 +125,7 @@ def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_on
 
     assert again == (question, ranking)
     for voter in copied.voters.values():
-        assert f"from an earlier vote {question}" in voter.presses("Yes", "Is this one gone?")
+        assert f"belongs to an earlier vote (number {question})" in voter.presses("Yes", "Is this one gone?")
         assert "Is this one new?" in voter.presses("See votes")
     assert copied.turnout(question) == "0"
     for voter in copied.voters.values():
@@ -146,7 +146,7 @@ def test_without_the_marks_what_was_open_goes_on_and_a_form_is_for_the_votes_tha
     assert copied.opens("Where will it be?", CITIES) == ranking
     places = {f"vote{ranking}#a": "1", f"vote{ranking}#b": "2"}
     for voter in copied.voters.values():
-        assert f"from an earlier vote {ranking}" in voter.fills(**places)
+        assert f"belongs to an earlier vote (number {ranking})" in voter.fills(**places)
     assert copied.turnout(ranking) == "0"
     for voter in copied.voters.values():
         assert "Where will it be?" in voter.says(f"fill {ranking}")
@@ -165,11 +165,11 @@ def test_whoever_presses_a_button_from_before_there_were_stamps_is_asked(
         voter.says(f"vote {vote}")
         asked = _as_before(voter, ["vote", str(vote), "1"])
         assert "Is this one new?" in asked, platform
-        assert "not counted yet" in asked
+        assert "has not been counted yet" in asked
     assert copied.turnout(vote) == "0"
 
     for voter in copied.voters.values():
-        assert counted(voter.presses("Yes, count it"), "Yes")
+        assert counted(voter.presses("Yes, count my vote"), "Yes")
 
 
 def _forget(copied: Copied) -> None:

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.lab  # test_council.py shows the same for seats
 DATABASES = ("sqlite", "postgres")
 REAL = True
 
-ENGLISH = "Rejected. 1 for, 1 against, 0 abstained. Needed in favour: more than 1/2. 2 of 3 voted."
+ENGLISH = "Rejected. 1 for, 1 against, 0 abstained. Required to pass: more than 1/2. 2 of 3 voted."
 FRENCH = "Rejeté."
 
 
@@ -35,7 +35,7 @@ def _cast(stage: Town) -> tuple[SlackPerson, Person, Person, Person]:
 def test_one_motion_is_voted_on_all_platforms_and_has_one_result(stage: Town) -> None:
     lead, alternate, other, late = _cast(stage)
     draft = lead.says("motion training “Adopt the common vocabulary?” closes in 5d")
-    assert "A majority of the 3 organisations" in draft
+    assert "The 3 organisations in Training will decide by majority" in draft
     assert "open until" in do(lead, "open 1")
     stage.await_in_channel("Adopt the common")
 

@@ -24,7 +24,7 @@ def joins_in_channel(town: Town, circle: Circle, name: str) -> tuple[User, Team]
     team, organisation = add_team(town, name, user), next(town.organisations)
     town.clerks[0].says(f"invite “{organisation}” {name} {user.mail}")
     circle.teams.client.mention(user, team, f"join {GROUP}")
-    assert "Not here yet" not in town.clerks[1].says(f"delegate “{organisation}” {name}")
+    assert "Not joined yet" not in town.clerks[1].says(f"delegate “{organisation}” {name}")
     town.rests()
     return user, team
 
@@ -54,9 +54,10 @@ def test_a_delegate_who_writes_only_in_a_channel_is_asked_to_vote_until_they_lea
     town.rests()
     assert count_requests(town, olga, "Adopt the catalogue?") == 0
     desk = town.secretary.says("desk")
-    assert "not here yet" not in desk.lower()
+    assert "not joined yet" not in desk.lower()
+    assert "not signed in yet" not in desk
     assert "Nora Quist" not in desk
-    assert "the platform takes no messages for this account" in desk
+    assert "The chat platform is rejecting messages to" in desk
 
 
 def test_somebody_whom_an_earlier_version_has_stored_is_found_among_the_members_of_a_team(
@@ -72,5 +73,5 @@ def test_somebody_whom_an_earlier_version_has_stored_is_found_among_the_members_
 
     named = town.clerks[1].says(f"delegate “{organisation}” Nora Quist")
 
-    assert "Not here yet" not in named
+    assert "Not joined yet" not in named
     assert organisation in text_of(until(lambda: town.teams.personal(nora))[0])

@@ -17,10 +17,10 @@ def _hand_in_draft(town: Town, platform: str) -> Person:
     lead.says("join procurement")
     town.makes_lead(lead, "procurement")
     lead.says(f"{PUBLISH}guide-draft.docx")
-    lead.presses("Ask for endorsement")
-    assert "the agenda" in lead.presses("Put it on the agenda")
+    lead.presses("Request endorsement")
+    assert "the agenda" in lead.presses("Add vote to agenda")
     town.secretary.says("secretariat")
-    town.secretary.presses("Add it")
+    town.secretary.presses("Add to agenda")
     assert "Endorse “Green tender guide”" in lead.says("agenda")
     return lead
 
@@ -31,7 +31,7 @@ def test_the_lead_hears_that_the_agenda_still_has_the_old_version(town: Town, pl
 
     answer = do(lead, f"{PUBLISH}guide-final.pdf")
 
-    assert "is about version 1" in answer
+    assert "refers to version 1" in answer
     until(lambda: any("You have just published version 2" in text for text in lead.reads()))
     lead.presses("Vote on version 2")
     assert "Endorse “Green tender guide”, version 2?" in lead.says("agenda")

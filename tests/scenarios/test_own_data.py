@@ -17,12 +17,14 @@ def test_who_asks_to_be_forgotten_is_so_after_a_week_and_their_vote_stays(stage:
     assert counted(delegate.says(f"vote {number} yes"))
 
     assert "Your votes" in delegate.says("my data")
-    assert "Stays, without the name" in delegate.says("forget me")
-    assert "you can change your mind" in delegate.presses("Yes, erase it", "Stays, without the name")
-    assert "Nothing is erased" in delegate.says("keep me")
+    assert "Will be kept, with the name removed" in delegate.says("forget me")
+    assert "You can cancel the erasure at any time before it takes place" in delegate.presses(
+        "Yes, erase data", "Will be kept, with the name removed"
+    )
+    assert "Erasure cancelled" in delegate.says("keep me")
 
     delegate.says("forget me")
-    delegate.presses("Yes, erase it", "Stays, without the name")
+    delegate.presses("Yes, erase data", "Will be kept, with the name removed")
     stage.later(days=7, hours=1)
     until(lambda: delegate.name not in colleague.says(f"delegates “{organisation}”"))
 

@@ -14,4 +14,4 @@ def test_an_address_copied_from_a_mail_invites(stage: Town, written: str) -> Non
 
     answer = stage.secretary.says(f"invite “{organisation}” {written.format(mail=mail)}")
 
-    assert "Give this code to" in answer, answer
+    assert "Share this code privately with" in answer, answer

@@ -66,7 +66,7 @@ def test_forwarded_words_are_proposed_as_a_quotation_and_are_no_command(
     answer = authors.write_in_slack("", attachments=[forward("leave training")])
 
     assert "Post this to Training?" in answer
-    authors.slack.presses("Post it", "leave training")
+    authors.slack.presses("Post", "leave training")
     assert authors.list_updates()[-1].text == f"> [Pia Novak]({PERMALINK}):\n> leave training"
 
 
@@ -89,7 +89,7 @@ def test_a_table_is_posted_from_the_menu_and_survives_an_edit_in_the_form(
     message, _ = slack.client.talk(slack.user, CHANNEL, "## June", attachments=[table])
     slack.client.shortcut(slack.user, message, "post_as_update")
     until(lambda: any("Post this to Training?" in stage.slack.text_of(m) for m in slack.private()[-1:]))
-    slack.presses("Post it", "June")
+    slack.presses("Post", "June")
 
     slack.says(f"edit {authors.list_updates()[-1].id}")
     inputs = (block["element"] for block in slack.wait_for_modal().blocks if "element" in block)

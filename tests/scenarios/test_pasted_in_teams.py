@@ -18,7 +18,7 @@ def test_a_table_is_stored_and_shown_and_a_picture_is_named(stage: Town, authors
     answer = authors.teams.says("update training: Our stock for M&E DepotTentsKitsGoma1207", activity=twin)
 
     update = authors.list_updates()[-1]
-    assert "left out" in answer
+    assert "could not be included" in answer
     assert update.text.endswith("| --- | --- | --- |\n| [Goma](https://example.org/goma) | 120 | 7 |")
     authors.teams.says(f"history {update.id}")
     assert "M&E\nDepot | Tents | Kits\nGoma (example.org) | 120 | 7" in text_of(authors.teams.chat()[-1])

@@ -28,7 +28,7 @@ def start(town: NewTown) -> list[SlackPerson]:
     town.slack.add_channel(TEAM, CHANNEL, "general", [person.user for person in people[:-1]])
     ruth = people[0]
     ruth.says(f"start {town.code}", channel=CHANNEL)
-    ruth.client.press(ruth.user, ruth.sees("Show meetings here"), "Show meetings here")
+    ruth.client.press(ruth.user, ruth.sees("Link this channel to meetings"), "Link this channel to meetings")
     town.await_in_channel("meeting")
     for person in people[1:]:
         sure(person, person.says(""))
@@ -43,7 +43,7 @@ def test_a_poll_of_all_members_reaches_a_member_who_is_not_in_the_channel(town: 
     if town.slack.modals(TEAM, ruth.user):
         ruth.client.submit(ruth.user, values={"group": "The members’ meeting"})
     town.rests()
-    ruth.client.press(ruth.user, ruth.sees("Post it", "1 gets a message"), "Post it")
+    ruth.client.press(ruth.user, ruth.sees("Post", "1 person will be notified"), "Post")
     town.await_in_channel("wedding")
     town.later(hours=24)
     town.rests()

@@ -51,7 +51,7 @@ def test_slack_shows_a_note_that_its_own_buttons_replace(stage: Town) -> None:
     removed = press_in_slack(stage, person, note, "Remove Set-up")
 
     assert second == "You chose Set-up and Stall.\n[Remove Set-up]  [Remove Stall]"
-    assert third[-1].startswith("You can choose up to 2.")
+    assert third[-1].startswith("You can choose up to 2 of the options.")
     assert third[-1].endswith(second)
     assert removed == [*third[:-1], "You chose Stall.\n[Remove Stall]"]
     until(lambda: "Set-up  [Choose]\n░░░░░░░░░░ 0\n" in stage.slack.text_of(poll))
@@ -80,7 +80,7 @@ def test_teams_answers_a_press_with_the_poll_and_a_line(
     assert "You chose Set-up and Stall." in member.presses("Stall", "Which jobs")
     town.rests()
 
-    assert "You can choose up to 2." in member.presses("Clean-up", "Which jobs")
+    assert "You can choose up to 2 of the options." in member.presses("Clean-up", "Which jobs")
     assert {"Stall", "Remove Stall"} <= {*buttons(poll.seen_by(member.user))}
     removed = member.presses("Remove Stall", "Which jobs")
 
@@ -97,7 +97,7 @@ def test_a_preview_in_teams_does_not_become_a_second_poll(
     author.says_in(channel, "poll Are you coming? It starts at 10, bring a coat")
     town.rests()
 
-    assert author.presses("Post it", "bring a coat") == "See my new message."
+    assert author.presses("Post", "bring a coat") == "I have replied in a new message."
 
     until(lambda: [one for one in town.teams.channel(channel) if "Yes" in buttons(one)])
 
@@ -110,9 +110,9 @@ def test_an_anonymous_poll_in_teams_lists_nobody(
     poll = ask_in_teams(town, author, teams_channel, f"{JOBS} anonymous")
     member.presses("Stall", "Which jobs")
     if is_closed:
-        author.presses("Close the poll", "Which jobs")
+        author.presses("Close poll", "Which jobs")
 
-    until(lambda: "1 answer" in text_of(poll.card))
+    until(lambda: "1 response" in text_of(poll.card))
 
     assert "userIds" not in poll.card.get("refresh", {})
     assert member.name not in repr(poll.activity)
@@ -124,7 +124,7 @@ def test_teams_shows_the_line_again_after_the_poll_is_edited(
     author, member = teams_voters
     poll = ask_in_teams(town, author, teams_channel, f"{JOBS} anonymous")
     member.presses("Stall", "Which jobs")
-    until(lambda: "1 answer" in text_of(poll.card))
+    until(lambda: "1 response" in text_of(poll.card))
 
     own = member.client.refresh(member.user, poll).card
     other = author.client.refresh(author.user, poll).card

@@ -26,7 +26,7 @@ def test_a_question_is_answered_with_its_first_button(stage: Town, platform: str
     question = lead.says(f"void {number} It was a test.")
 
     assert f"Cancel vote {number}?" in question
-    assert "This vote is cancelled" in sure(lead, question)
+    assert "This vote has been cancelled" in sure(lead, question)
 
 
 def test_in_teams_the_link_to_a_call_is_still_there_after_checking_in(stage: Town) -> None:
@@ -51,11 +51,11 @@ def test_in_slack_a_preview_that_was_posted_no_longer_asks_to_be_posted(stage: T
     member.client.say(member.user, "update Procurement of tents has started in Goma")
     told(member, "tents has started")
 
-    member.presses("Post it", "tents has started")
+    member.presses("Post", "tents has started")
     stage.later(seconds=120)
     stage.rests()
 
-    assert not any("Post it" in labels(message.blocks) for message in member.direct())
+    assert not any("Post" in labels(message.blocks) for message in member.direct())
 
 
 def list_lasting_buttons(person: Person) -> list[str]:
@@ -73,15 +73,15 @@ def test_a_posted_preview_says_so_after_a_reload(stage: Town, platform: str, is_
     member.says("join procurement")
     stage.rests()
     member.writes("update Procurement of blankets has started in Goma")
-    until(lambda: "Post it" in list_lasting_buttons(member))
+    until(lambda: "Post" in list_lasting_buttons(member))
 
     if is_edited:
         member.presses("Edit", "blankets")
         assert "posted" in member.fills(text="The blankets have arrived").casefold()
     else:
-        assert "posted" in member.presses("Post it", "blankets").casefold()
+        assert "posted" in member.presses("Post", "blankets").casefold()
 
-    assert "Post it" not in list_lasting_buttons(member)
+    assert "Post" not in list_lasting_buttons(member)
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
@@ -105,7 +105,7 @@ def test_a_typed_answer_closes_its_proposal_and_no_other(stage: Town, platform: 
         member.writes("update Procurement of blankets has started in Goma")
         answer = member.writes(word)
 
-        until(lambda: list_lasting_buttons(member).count("Post it") == 1)
+        until(lambda: list_lasting_buttons(member).count("Post") == 1)
         assert member.reads()[-1] == answer
     assert "Posted to Procurement" in answer
     assert list_lasting_buttons(member).count("Withdraw") == 1
@@ -118,7 +118,7 @@ def test_a_withdrawn_update_is_no_longer_shown_as_posted(stage: Town, platform: 
     stage.rests()
     member.writes("update procurement: The blankets have arrived")
     member.presses("Withdraw")
-    assert "blankets" in member.presses("Keep it")
+    assert "blankets" in member.presses("Do not withdraw")
 
     member.presses("Withdraw")
     member.presses("Yes, withdraw it")
@@ -146,14 +146,14 @@ def test_in_slack_what_a_press_has_changed_is_still_there_after_a_reload(stage: 
     assert "I can come after all" in list_lasting_buttons(member)
 
     member.says("preview-update training The blankets have arrived")
-    member.presses("Post it")
+    member.presses("Post")
     assert "Withdraw" in list_lasting_buttons(member)
 
 
 @pytest.mark.parametrize("platform", PLATFORMS)
 def test_a_refused_form_comes_back_with_everything_that_was_typed(stage: Town, platform: str) -> None:
     lead = plan_call(stage, platform)
-    lead.presses("Change the call")
+    lead.presses("Edit call")
 
     refused = lead.fills(link="zoom, ask Ana", topic="Course dates")
 

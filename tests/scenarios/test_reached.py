@@ -26,7 +26,7 @@ def test_where_the_delegates_account_is_closed_the_alternate_is_asked_at_once(st
     until(lambda: [text for text in alternate.reads() if "Who is left?" in text and "has not voted" in text])
     desk = stage.secretary.says("desk")
     assert "cannot be reached" in desk
-    assert f"{delegate.name} ({organisation}): the account is closed" in desk
+    assert f"{delegate.name} ({organisation})’s account has been closed" in desk
 
 
 @pytest.mark.parametrize("trouble", ["token_revoked", "org_login_required", "a password that has expired"])
@@ -40,7 +40,7 @@ def test_a_workspace_that_takes_nothing_loses_nothing(stage: Town, trouble: str)
     app = stage.teams.app
 
     def told() -> int:
-        return sum("A workspace is cut off" in text for text in keeper.reads())
+        return sum("A workspace is disconnected" in text for text in keeper.reads())
 
     before = told()
     if on_teams:
@@ -53,7 +53,7 @@ def test_a_workspace_that_takes_nothing_loses_nothing(stage: Town, trouble: str)
     stage.opens("training", question)
 
     until(lambda: told() == before + 1)
-    assert "1 workspace is cut off" in stage.secretary.says("desk")
+    assert "1 workspace is disconnected" in stage.secretary.says("desk")
     assert not [text for text in voter.reads() if question in text]
 
     stage.slack.heal()

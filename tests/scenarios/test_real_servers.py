@@ -73,8 +73,8 @@ def test_a_secretary_signs_in_by_mail_through_the_proxy_and_the_doctor_proves_bo
 
             doctor = pool.submit(bot.cli, "doctor", "--try", "--wait", "60")
             (mail,) = until(lambda: postfix.list_mails("A test message"))
-            assert "M&E has an ampersand" in read_text(mail)
-            assert "Café has an accent" in read_text(mail)
+            assert "“M&E” should appear with an ampersand" in read_text(mail)
+            assert "The word “café” should appear with an accent" in read_text(mail)
             sol.press(sol.get(find_in(read_text(mail), rf"{url}(/chat\?press=\S+)")), "Send")
 
             assert doctor.result().splitlines()[:3] == [

@@ -16,18 +16,18 @@ def test_a_receipt_finds_its_vote_for_whoever_cast_it(stage: Town, platform: str
 
     code = _receipt(voter, f"vote {number} yes")
 
-    said = until(lambda: [s for s in [voter.says(f"receipt {code.lower()}")] if "It says" in s])[0]
-    assert "It says: Yes" in said
+    said = until(lambda: [s for s in [voter.says(f"receipt {code.lower()}")] if "Recorded choice" in s])[0]
+    assert "Recorded choice: Yes" in said
     assert code in voter.says(f"vote {number}")
     others = other.says(f"receipt {code}")
     assert f"in vote {number}" in others
-    assert "It says" not in others
-    assert "is not a receipt" in voter.says(f"receipt {code[:-1]}")
+    assert "Recorded choice" not in others
+    assert "is not a valid receipt code" in voter.says(f"receipt {code[:-1]}")
 
     stage.later(days=5, hours=1)
-    stage.await_in_channel("Check the result")
+    stage.await_in_channel("Verify result")
 
 
 def _receipt(voter: Person, words: str) -> str:
     answer = voter.says(words)
-    return find_in(answer, r"Receipt \W?([0-9A-Z]{4}(?:-[0-9A-Z]{4}){2})")
+    return find_in(answer, r"Receipt: \W?([0-9A-Z]{4}(?:-[0-9A-Z]{4}){2})")

@@ -23,12 +23,12 @@ ASKS = "coming to the global meeting?"
 NAMES = PEOPLE[-12:]
 ADDRESSLESS, UNKNOWN, ELSEWHERE, LEFT, CLOSED, BLOCKED = NAMES[:6]
 REASONS = {
-    ADDRESSLESS: " has no account and no mail address.",
-    UNKNOWN: ": mail to this address comes back.",
-    ELSEWHERE: ": their workspace is cut off.",
-    LEFT: ": the account is closed",
-    CLOSED: ": the account is closed",
-    BLOCKED: " has removed or blocked the app.",
+    ADDRESSLESS: "{} has no account or email address.",
+    UNKNOWN: "Emails to {} are bouncing.",
+    ELSEWHERE: "{}’s workspace is disconnected.",
+    LEFT: "{}’s account has been closed",
+    CLOSED: "{}’s account has been closed",
+    BLOCKED: "{} has removed or blocked the app.",
 }
 
 
@@ -136,14 +136,18 @@ def _delivered(said: str) -> int:
 
 def _on_their_way(said: str) -> int:
     """The number of reminders whose result is unknown."""
-    come = re.search(r"Reminders: (\d+) of (\d+) sent(?:, (\d+) not reachable)?(?:, (\d+) later)?", said)
+    come = re.search(
+        r"Reminders: (\d+) of (\d+) sent(?:, (\d+) could not be reached)?(?:, (\d+) delayed)?", said
+    )
     sent, people, lost, later = (int(number or 0) for number in come.groups()) if come else (0, 0, 0, 0)
     return people - sent - lost - later
 
 
 def _unreached(said: str) -> int:
     in_trouble = _count(said, r"(\d+) pe\w+ with a role cannot be reached")
-    return in_trouble + _count(said, r"(\d+) pe\w+ with a vote or role (?:is|are) not here yet")
+    return in_trouble + _count(
+        said, r"(\d+) pe\w+ with voting rights or a role (?:has|have) not signed in yet"
+    )
 
 
 def _listed(dozen: Dozen) -> None:
@@ -160,12 +164,12 @@ def _invited(dozen: Dozen) -> None:
     dozen.host.refuse_mail = "535 5.7.8 Authentication credentials invalid"
     assert "Invite 11 people?" in clerk.says("invitations")
     clerk.fills()
-    until(lambda: "My mail does not go out" in " ".join(clerk.reads()))
-    assert "Invitations: 0 of 11 sent, 11 not reachable" in dozen.desk()
+    until(lambda: "Emails are not being sent" in " ".join(clerk.reads()))
+    assert "Invitations: 0 of 11 sent, 11 could not be reached" in dozen.desk()
     dozen.host.refuse_mail = ""
     dozen.town.later(hours=1)
     until(lambda: len(dozen.host.received) == 10)
-    said = until(lambda: s if "Being sent" not in (s := clerk.says("invitations")) else "")
+    said = until(lambda: s if "Invitations being sent" not in (s := clerk.says("invitations")) else "")
     assert f"Not delivered: {UNKNOWN}" in said
     for name in NAMES:
         if name not in (ADDRESSLESS, UNKNOWN):
@@ -189,8 +193,8 @@ def test_the_desk_counts_whom_reminders_have_reached_and_names_the_six_whom_none
     assert _unreached(dozen.desk()) == 2
 
     said = _reminded(dozen)
-    assert "10 people get a reminder" in said
-    assert all(f"{name} ({home(name)}){REASONS[name]}" in said for name in (ADDRESSLESS, UNKNOWN))
+    assert "10 people will receive a reminder" in said
+    assert all(REASONS[name].format(f"{name} ({home(name)})") in said for name in (ADDRESSLESS, UNKNOWN))
     assert _delivered(dozen.settled()) == len(dozen.reminded()) == 10
 
     dozen.loses_four()
@@ -200,7 +204,7 @@ def test_the_desk_counts_whom_reminders_have_reached_and_names_the_six_whom_none
     assert _delivered(said) == len(dozen.reminded()) == 6
     assert _unreached(said) == 6
     for name, why in REASONS.items():
-        assert f"{name} ({home(name)}){why}" in said
+        assert why.format(f"{name} ({home(name)})") in said
         assert {f"Invite {name}", f"Replace {name}"} & {*dozen.town.secretary.offered()}
 
     assert f"{BLOCKED} has removed or blocked the app. Messages not sent: 1." in dozen.doctor()

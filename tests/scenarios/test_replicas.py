@@ -118,11 +118,11 @@ def test_what_is_loaded_beside_them_is_known_to_both_at_once(replicas: tuple[Tow
 def test_a_setting_from_chat_holds_on_both_at_once(replicas: tuple[Town, Server]) -> None:
     town, other = replicas
     secretary = elsewhere(town, town.secretary, other)
-    assert "invitation 70 days before" in secretary.says("settings")
+    assert "invitation sent 70 days before" in secretary.says("settings")
 
     do(town.secretary, "set-reminders 60")
 
-    assert "invitation 60 days before" in secretary.says("settings")
+    assert "invitation sent 60 days before" in secretary.says("settings")
 
 
 def test_two_replicas_make_each_edit_once(replicas: tuple[Town, Server]) -> None:

@@ -47,9 +47,11 @@ def test_an_author_in_teams_hears_of_a_reply_in_slack_and_answers_it(stage: Town
     until(lambda: f"{circle.slack.name} replied to your update" in circle.teams.reads()[-1])
     stage.rests()
     assert "Post this reply?" in circle.teams.writes("Thank you, I will send it on Monday.")
-    assert "Your reply is posted" in circle.teams.presses("Post the reply")
+    assert "Your reply has been posted" in circle.teams.presses("Post reply")
     until(lambda: all("send it on Monday" in thread for thread in read_threads(circle)))
-    assert [thread.count("Replies here are shared") for thread in read_threads(circle)] == [1, 1]
+    assert [
+        thread.count("Replies in this thread are shared with all members") for thread in read_threads(circle)
+    ] == [1, 1]
     assert "I read it in May" not in read_threads(circle)[0]
 
     said.goes()
@@ -65,7 +67,7 @@ def test_somebody_who_is_new_to_plenary_hears_why_their_reply_is_not_shared(
 
     newcomer.client.talk(newcomer.user, CHANNEL, "I can do it", thread=circle.in_slack(NEWS))
 
-    told(newcomer, "Your reply stays in its thread")
+    told(newcomer, "Your reply is only visible in the thread where you posted it")
     assert "I can do it" not in read_threads(circle)[1]
 
 
@@ -80,7 +82,7 @@ def test_an_author_with_only_mail_answers_with_its_button(
 
     rosa = WebPerson(stage.server.url, "Rosa Diaz", "rosa@example.org")
     stage.clerks[0].says(f"invite “{next(stage.organisations)}” {rosa.name} {rosa.mail}")
-    follow("Accept the invitation", "invites you to")
+    follow("Accept invitation", "has invited you to")
     rosa.sends(next(form for form in rosa.front.forms if "code" in form.fields))
     rosa.says(f"join {GROUP}")
     rosa.says(f"update {GROUP}: {NEWS}")
@@ -97,13 +99,13 @@ def test_an_author_with_only_mail_answers_with_its_button(
     )
     until(lambda: "• I can do it" in read_threads(circle)[0])
     circle.slack.presses("Reply", NEWS)
-    assert "Your reply is posted" in circle.slack.fills(text="So can I")
+    assert "Your reply has been posted" in circle.slack.fills(text="So can I")
     stage.later(seconds=601)
 
     follow("Reply", "and 1 more replied to your update")
     (mail,) = (read_text(m) for m in mailboxes.received if m["To"] == rosa.mail and "replied" in m["Subject"])
     assert all(words in mail for words in (NEWS, PRICES, "So can I"))
-    assert "Your reply is posted" in rosa.fills(text="Thank you both")
+    assert "Your reply has been posted" in rosa.fills(text="Thank you both")
     until(lambda: all("Thank you both" in thread for thread in read_threads(circle)))
 
 

@@ -16,7 +16,7 @@ def test_removed_files_stay_removed(stage: Town) -> None:
     author.says("join training")
     for number, name in enumerate(NAMES, 1):
         attached = {"attachments": [stage.teams.files.attach(name, make_pdf(name))]}
-        assert f"Kept: {name}." in author.writes(f"update training: List {number}.", activity=attached)
+        assert f"File saved: {name}." in author.writes(f"update training: List {number}.", activity=attached)
     stage.rests()
     stage.server.cli("backup", "hourly.plenary")
     do(stage.secretary, "remove file 1 It names a patient.")

@@ -37,7 +37,7 @@ def start(town: NewTown, names: tuple[str, ...] = NAMES) -> list[SlackPerson]:
     town.slack.add_channel(TEAM, CHANNEL, "general", [person.user for person in people[:-1]])
     ruth = people[0]
     ruth.says(f"start {town.code}", channel=CHANNEL)
-    ruth.client.press(ruth.user, ruth.sees("Show meetings here"), "Show meetings here")
+    ruth.client.press(ruth.user, ruth.sees("Link this channel to meetings"), "Link this channel to meetings")
     town.await_in_channel("meeting")
     for person in people[1:]:
         sure(person, person.says(""))
@@ -87,8 +87,8 @@ def test_counted_hands_reject_a_change_that_needs_two_thirds(town: NewTown) -> N
 
     sure(ruth, ruth.fills(abstentions="0"))
 
-    town.await_in_channel("It needed two thirds.")
-    ruth.presses("Correct")
+    town.await_in_channel("A two-thirds majority was required.")
+    ruth.presses("Make a correction")
     assert re.search(r"Passed\W+Change rule 4", sure(ruth, ruth.fills(two_thirds="")))
 
 
@@ -101,7 +101,7 @@ def collect_sign_ups(town: NewTown, ruth: SlackPerson, coming: list[SlackPerson]
         person.presses("In the room", "Are you coming")
     sure(ruth, ruth.says(f"enter-sign-up 1 {', '.join(WITHOUT_PHONE)}"))
     sure(ruth, ruth.says("enter-apology 1 Paul King"))
-    told(paul, "has entered your apology")
+    told(paul, "has recorded your apologies")
     sure(ruth, ruth.says("add-guests 1 Jane Doe (City Bank)"))
 
 
@@ -113,11 +113,11 @@ def vote_on_rule_change(town: NewTown, ruth: SlackPerson, voters: list[SlackPers
     town.await_in_channel("0 of 14 have voted")
     for name in WITHOUT_PHONE:
         ruth.says("ballot")
-        assert f"Entered for {name}: No" in sure(ruth, ruth.fills(organisation=name, choice="No"))
+        assert f"Ballot entered for {name}: No" in sure(ruth, ruth.fills(organisation=name, choice="No"))
     for person in voters:
         person.presses("Yes", "Change rule 4")
     ruth.says("agenda")
-    sure(ruth, ruth.presses("End vote 1 in 1 min"))
+    sure(ruth, ruth.presses("Close vote 1 in 1 min"))
     town.later(seconds=61)
     town.await_in_channel("The secretariat entered 2 ballots.")
 
@@ -127,11 +127,11 @@ def correct_balance(ruth: SlackPerson, objector: SlackPerson) -> None:
     objector.presses("Object", "minutes are ready")
     objector.fills(reason="The balance was 1,420.")
     ruth.says("minutes 1")
-    ruth.presses("Correct it", "Version 1")
+    ruth.presses("Correct minutes", "Version 1")
     ruth.fills(passage="1. Opening and adoption of the agenda")
     ruth.fills(**{"text-agenda": "The balance is 1,420."})
-    sure(ruth, ruth.presses("Send the corrections"))
-    told(objector, "Does this settle your objection?")
+    sure(ruth, ruth.presses("Send corrections"))
+    told(objector, "Does this resolve your objection?")
 
 
 def test_a_club_of_fifteen_gets_from_the_sign_ups_to_agreed_minutes(town: NewTown) -> None:
@@ -141,7 +141,7 @@ def test_a_club_of_fifteen_gets_from_the_sign_ups_to_agreed_minutes(town: NewTow
 
     town.later(seconds=(EVENING + timedelta(minutes=1) - town.now).total_seconds())
     town.rests()
-    assert "Those who have signed up are ticked." in ruth.says("attendance")
+    assert "Everyone who signed up is ticked." in ruth.says("attendance")
     sure(ruth, ruth.fills())
     vote_on_rule_change(town, ruth, coming)
     sure(ruth, ruth.says("attendance 1 Ben Hall absent"))
@@ -153,11 +153,11 @@ def test_a_club_of_fifteen_gets_from_the_sign_ups_to_agreed_minutes(town: NewTow
     town.later(hours=16)
     town.rests()
     ruth.says("minutes 1")
-    sure(ruth, ruth.presses("Send it round", "Version 1"))
+    sure(ruth, ruth.presses("Send for review", "Version 1"))
     correct_balance(ruth, ana)
-    ana.presses("It is settled")
+    ana.presses("Mark as resolved")
     town.later(days=12)
-    town.await_in_channel("Agreed: nobody objects.")
+    town.await_in_channel("Agreed with no objections.")
 
     ruth.says("minutes 1")
     minutes = ruth.presses("Read the minutes")

@@ -100,10 +100,10 @@ def voted(town: Town, group: str, question: str) -> Ballots:
     for voter, choice in zip(voters[:3], choices, strict=False):
         voter.says(f"vote {number}")
         answer = voter.presses(choice, question if voter.platform != "web" else "")
-        assert "is in." in answer, answer
+        assert "has been recorded." in answer, answer
     for voter, choice in zip(voters[3:], choices[3:], strict=True):
-        assert "is in." in voter.says(f"vote {number} {choice}")
-    assert "You are the alternate" in alternate.says(f"vote {number} {BEECH}")
+        assert "has been recorded." in voter.says(f"vote {number} {choice}")
+    assert "As the alternate" in alternate.says(f"vote {number} {BEECH}")
     evidence = seized(town.server.database_url, wal_file(town.server.database_url))
     units = sorted((str(row["unit"]) for row in rows(evidence, "ballots", number)), key=lambda u: int(u[1:]))
     return Ballots(number, question, voters, dict(zip(units, (*choices, BEECH), strict=True)))
@@ -171,7 +171,7 @@ def test_a_backup_opens_no_ballot(town: Town, tmp_path: Path, request: pytest.Fi
         with server:
             voter = made.web[0]
             there = WebPerson(server.url, voter.name, voter.mail, jar=voter.jar)
-            until(lambda: "key of its sealed votes was lost" in there.says(f"vote {made.number}"))
+            until(lambda: "key for this vote was lost" in there.says(f"vote {made.number}"))
         after = seized(server.database_url, wal_file(server.database_url))
         assert rows(after, "counted", made.number) == []
         assert links(after, made.secret) == []
@@ -182,9 +182,12 @@ def test_a_backup_opens_no_ballot(town: Town, tmp_path: Path, request: pytest.Fi
     ("cast", "said"),
     [
         (5, "5 for, 0 against"),
-        (4, "Passed. With so few votes I show only the outcome."),
-        (3, "Passed. With so few votes I show only the outcome."),
-        (2, "Cancelled: with fewer than three votes a choice could be guessed."),
+        (4, "Passed. Because so few votes were cast, the outcome is shown without the vote counts."),
+        (3, "Passed. Because so few votes were cast, the outcome is shown without the vote counts."),
+        (
+            2,
+            "Cancelled because fewer than three votes were cast, which could have revealed how people voted.",
+        ),
     ],
 )
 def test_of_few_ballots_only_the_outcome_is_shown_and_of_fewer_nothing(
@@ -215,13 +218,13 @@ def test_a_lost_key_voids_the_vote_and_the_secretariat_is_told(town: Town) -> No
     (town.server.folder / "data" / "keys" / f"vote-{number}.key").unlink()
     for voter in voters:
         answer = voter.says(f"vote {number} no")
-        assert "I cannot seal a vote" in answer
+        assert "Your vote cannot be encrypted" in answer
         assert "Tell the secretariat" in answer
 
     town.later(days=6)
-    told(town.secretary, "keys folder")
+    told(town.secretary, "folder for keys")
     for voter in voters:
-        assert "key of its sealed votes was lost" in voter.says(f"vote {number}")
+        assert "key for this vote was lost" in voter.says(f"vote {number}")
 
 
 def test_a_key_that_outlived_the_close_in_a_crash_is_destroyed_at_the_next_start(town: Town) -> None:

@@ -33,7 +33,7 @@ def _delegates(stage: Town) -> Iterator[Person]:
     """Delegates of twenty organisations, registered for the meeting. The first use different platforms."""
     for number in range(20):
         person = stage.delegate(PLATFORMS[number] if number < len(PLATFORMS) else "web")
-        for meeting in re.findall(r"(\d+)\. (?!See |Sign )", person.says("meetings")):
+        for meeting in re.findall(r"(\d+)\. (?!See |View |Sign )", person.says("meetings")):
             assert "in the room" in person.says(f"attend {meeting} in")
         yield person
 
@@ -42,7 +42,7 @@ def _vote_of(stage: Town, election: int) -> int:
     """Lets the secretary schedule the drafted vote for the opening of the meeting; returns its number."""
     page = shown(stage.secretary, f"election {election}", "Draft of vote")
     draft = find_in(page, r"Draft of vote (\d+)")
-    assert "with the meeting" in do(stage.secretary, f"open {draft}")
+    assert "when the meeting " in do(stage.secretary, f"open {draft}")
     return int(draft)
 
 
@@ -77,18 +77,20 @@ def _standing(stage: Town, candidates: dict[str, Person]) -> tuple[int, int, int
     )
     first, *others = candidates.values()
     for person in others:
-        assert "is nominated" in first.says(f"nominate {ngo} {person.mail}")
-        until(lambda one=person: any("nominates you" in text for text in one.reads()))
-        assert "You are a candidate" in person.presses("Accept", "nominates you")
+        assert "has been nominated" in first.says(f"nominate {ngo} {person.mail}")
+        until(lambda one=person: any("has nominated you" in text for text in one.reads()))
+        assert "You are a candidate" in person.presses("Accept", "has nominated you")
     assert "You are a candidate" in first.says(f"nominate {ngo} me")
-    assert "not of this seat’s constituency" in first.says(f"nominate {ngo} {ministers[0].mail}")
+    assert "does not belong to the constituency for this seat" in first.says(
+        f"nominate {ngo} {ministers[0].mail}"
+    )
     for person in ministers:
         assert "You are a candidate" in person.says(f"nominate {public} me")
     for person in (first, ministers[0]):
         assert "You are a candidate" in person.says(f"nominate {observer} me")
     stage.later(days=3, hours=1)
-    page = shown(first, f"election {public}", "elected,")
-    assert page.count("elected, Governmental seat") == 2
+    page = shown(first, f"election {public}", "elected (")
+    assert page.count("elected (Governmental seat") == 2
     assert "Governmental seat 1 | — | vacant" in first.says("show sag")
     return ngo, public, observer
 
@@ -112,14 +114,14 @@ def test_twenty_organisations_elect_the_advisory_group(stage: Town) -> None:
     assert "can be challenged until" in stage.secretary.says(f"certify {vote}")
     again = _reopened(stage, observer, watched)
     stage.later(days=5, hours=1)
-    assert "Final since" in confirm(stage.secretary, f"certify {vote}")
+    assert "The result became final on" in confirm(stage.secretary, f"certify {vote}")
 
     board = shown(voters[3], "show sag", candidates["c"].name)
     for number, key in enumerate("cos", 1):
         assert re.search(rf"NGO seat {number} (\| )?{candidates[key].name} \(", board), board
-    page = shown(voters[3], f"election {observer}", "Not filled: Elected observer")
+    page = shown(voters[3], f"election {observer}", "Still vacant: Elected observer")
     assert f"{again}, final" in page
-    assert "elected, Governmental seat 2" in voters[3].says(f"election {public}")
+    assert "elected (Governmental seat 2)" in voters[3].says(f"election {public}")
 
 
 def _vote(voters: list[Person], vote: int, candidates: dict[str, Person]) -> None:
@@ -133,10 +135,10 @@ def _vote(voters: list[Person], vote: int, candidates: dict[str, Person]) -> Non
 
 
 def _counted(person: Person, vote: int, candidates: dict[str, Person]) -> None:
-    result = shown(person, f"result {vote}", "Chosen")
-    chosen = find_in(result, r"Chosen, in this order: (.*?)\. ")
+    result = shown(person, f"result {vote}", "Selected")
+    chosen = find_in(result, r"Selected, in order of preference: (.*?)\. ")
     assert re.findall(r"(\w+ \w+) \(", chosen) == [candidates[key].name for key in "cos"]
-    assert "Quota: 6, from 20 ballots for 3 seats." in result
+    assert "Quota: 6, based on 20 ballots for 3 seats." in result
 
 
 def _reopened(stage: Town, election: int, vote: int) -> int:

@@ -16,10 +16,10 @@ def test_a_secretary_changes_the_place_and_the_notice(town: Town, platform: str,
     secretary.says("settings")
     secretary.presses("Meetings")
     assert f"Room {days}" in secretary.fills(place=f"Room {days}")
-    secretary.presses("Change the meetings")
+    secretary.presses("Update meeting schedule")
     secretary.presses("Reminders")
     secretary.fills(notice=days)
-    secretary.presses("Change the reminders")
+    secretary.presses("Change reminders")
 
-    assert f"invitation {days} days before" in town.secretary.says("settings")
+    assert f"invitation sent {days} days before" in town.secretary.says("settings")
     assert f"Room {days}" in town.secretary.says("meeting")

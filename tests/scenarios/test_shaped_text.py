@@ -137,10 +137,10 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
 def test_files_are_linked_or_said_to_be_left_out(stage: Town, authors: Authors) -> None:
     stock = {"name": "stock.xlsx", "permalink": "https://example.org/stock.xlsx"}
     answer = authors.write_in_slack("update training: Our figures", files=[stock, {"name": "map.png"}])
-    assert "I keep only a link to stock.xlsx. Others may need access" in answer
-    assert "I left out map.png" in answer
+    assert "Only a link to stock.xlsx is saved. Other people may need permission" in answer
+    assert "so map.png could not be included" in answer
     assert authors.list_updates()[-1].text == "Our figures\n\n[stock.xlsx](https://example.org/stock.xlsx)"
-    assert "I left out stock.xlsx" in authors.write_in_slack("groups", files=[stock])
+    assert "so stock.xlsx could not be included" in authors.write_in_slack("groups", files=[stock])
 
     plan = {
         "contentType": "reference",
@@ -149,7 +149,7 @@ def test_files_are_linked_or_said_to_be_left_out(stage: Town, authors: Authors) 
     }
     picture = {"contentType": "image/*", "contentUrl": "https://example.org/v3/attachments/1"}
     answer = authors.teams.says("update training Our plan", activity={"attachments": [plan, picture]})
-    assert "I left out an attachment" in answer
+    assert "so an attachment could not be included" in answer
     assert authors.list_updates()[-1].text == "Our plan\n\n[Plan.docx](https://example.org/Our%20plan.docx)"
 
 
@@ -196,8 +196,8 @@ def test_an_oversized_text_is_refused(stage: Town, authors: Authors, platform: s
     before = len(authors.list_updates())
     person = getattr(authors, platform)
 
-    assert "Too long" in person.says("update training " + "word " * 1000)
-    assert "Too long" in person.says("update training " + "word " * 22_000)
+    assert "too long" in person.says("update training " + "word " * 1000)
+    assert "too long" in person.says("update training " + "word " * 22_000)
     assert len(authors.list_updates()) == before
 
 
@@ -208,7 +208,7 @@ def test_a_form_names_its_limit_only_for_a_longer_text_and_keeps_that(
     person, text = getattr(authors, platform), f"{'word ' * 700}{platform}"
     assert "3000" not in person.says("update training")
 
-    assert "Too long: 3505 characters of 3000" in person.fills(text=text)
+    assert "too long (3505 characters, maximum 3000)" in person.fills(text=text)
 
     form = (
         stage.slack.modals(TEAM, person.user)[-1].blocks
@@ -259,7 +259,7 @@ def test_editing_the_message_changes_its_preview(stage: Town, authors: Authors, 
     )
     told(person, "in Goma")
     assert not any("Gomma" in message for message in person.reads())
-    person.presses("Post it", "Goma")
+    person.presses("Post", "Goma")
 
     assert [u.text for u in authors.list_updates()[before:]] == [
         f"Training of trainers took place in Goma, {platform}"
@@ -282,8 +282,8 @@ def test_other_edited_messages_do_nothing_again(stage: Town, authors: Authors) -
     slack.client.rewrite(poll, poll.text.replace("Mondy", "Monday"))
     teams.client.edit(typed, f"vote {number} yes.")
 
-    until(lambda: sum("has changed nothing" in stage.slack.text_of(m) for m in slack.private()[seen:]) == 2)
-    assert any("has changed nothing" in message for message in teams.reads())
+    until(lambda: sum("had no effect" in stage.slack.text_of(m) for m in slack.private()[seen:]) == 2)
+    assert any("had no effect" in message for message in teams.reads())
     assert all(counted(person.says(f"vote {number}"), "No") for person in (slack, teams))
     polls = [m for m in stage.slack.messages(TEAM, CHANNEL) if m.author != slack.user]
     assert not any("Monday" in stage.slack.text_of(message) for message in polls)
@@ -294,7 +294,7 @@ def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, autho
     message, _ = slack.client.talk(slack.user, CHANNEL, MRKDWN)
     slack.client.shortcut(slack.user, message, "post_as_update")
     until(lambda: any("Post this to Training?" in stage.slack.text_of(m) for m in slack.private()[-1:]))
-    assert "Posted to" in slack.presses("Post it", "The pilot")
+    assert "Posted to" in slack.presses("Post", "The pilot")
     assert authors.list_updates()[-1].text == MARKDOWN
 
     teams.says("help")
@@ -302,5 +302,5 @@ def test_any_message_can_be_posted_as_an_update_from_its_menu(stage: Town, autho
     chosen = {"value": {"messagePayload": {"body": {"content": HTML.replace("update training: ", "")}}}}
     teams.dialog = teams.client.open_action(teams.user, typed, "postupdate", activity=chosen)
     assert LINES in text_of(teams.dialog.card)
-    posted = teams.client.submit_action(teams.user, teams.dialog, which="Post it")
+    posted = teams.client.submit_action(teams.user, teams.dialog, which="Post")
     assert "Posted to" in text_of(posted.card)

@@ -50,7 +50,7 @@ def post_from_menu(authors: Authors, text: str, **more: Any) -> Message:
     seen = len(slack.private())
     slack.client.shortcut(slack.user, message, "post_as_update")
     until(lambda: slack.private()[seen:])
-    slack.presses("Post it")
+    slack.presses("Post")
     return message
 
 
@@ -113,13 +113,19 @@ def test_a_late_file_joins_a_preview_or_is_named_as_left_out(stage: Town, author
     seen = len(authors.slack.private())
     mention(authors, "preview-update training Here is the price list.", **how)
     read_answers(authors, seen)
-    authors.slack.presses("Post it")
+    authors.slack.presses("Post")
     seen = len(authors.slack.private())
 
     mention(authors, "contact Is this the right list?", **how)
 
     assert list_texts(authors) == [f"Here is the price list.\n\n{PRICES_LINK}"]
-    assert until(lambda: [text for text in read_answers(authors, seen) if "left out prices.pdf" in text])
+    assert until(
+        lambda: [
+            text
+            for text in read_answers(authors, seen)
+            if "Files are not stored here, so prices.pdf could not be included" in text
+        ]
+    )
 
 
 def test_a_removed_file_leaves_its_update_and_nothing_else_changes(stage: Town, authors: Authors) -> None:

@@ -15,10 +15,10 @@ def test_a_delegate_reads_and_writes_spanish(stage: Town, platform: str) -> None
     assert f"Shall we meet, {platform}?" in asked
     assert "Ha votado Sí" in delegate.presses("Sí", f"Shall we meet, {platform}?")
     assert "Ha votado No" in delegate.says(f"votamos no en la {number}, gracias")
-    assert "Puede cambiarlo hasta" in delegate.says(f"votar {number} sí")
+    assert "Puede cambiar su voto hasta" in delegate.says(f"votar {number} sí")
     assert "You voted No" in other.says(f"vote {number} no")
     assert "Lo que puede hacer" in delegate.says("ayuda")
-    assert "Ver todas las votaciones" in delegate.presses("Para mi función")
+    assert "Ver todas las votaciones" in delegate.presses("Ayuda para mi función")
 
     stage.later(days=5, hours=1)
     # Rejected, or without a quorum if others were in the group before.

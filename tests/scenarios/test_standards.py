@@ -30,21 +30,21 @@ def test_a_confidential_approval_shows_how_many_and_never_who(
 
     for person, approved in ((slack, "a,b"), (teams, "b,c"), (web, "b")):
         form = person.says(f"fill {number}")
-        assert "You vote for" in form
+        assert "You vote on behalf of" in form
         answer = person.fills(**{f"vote{number}": approved})
-        assert re.search(r"Your vote .*is in", answer)
+        assert re.search(r"Your vote .*has been recorded", answer)
         assert "You voted " not in answer
-    assert "is in." in typist.says(f"vote {number} B, C")
+    assert "has been recorded." in typist.says(f"vote {number} B, C")
     assert "Les membres ne voient jamais votre choix" in francophone.says(f"voter {number}")
     assert "est enregistré" in francophone.says(f"voter {number} Dara")
-    assert "is in." in typist.says(f"vote {number} C")
+    assert "has been recorded." in typist.says(f"vote {number} C")
 
     result = stage.await_closing(number, days=7)
 
-    assert "Chosen, in this order: Bo, Cleo." in result
+    assert "Selected, in order of preference: Bo, Cleo." in result
     assert "5 of 9 voted." in result
     assert re.search(r"B\. Bo\W+3", result), result
-    assert "Who voted how" not in result
+    assert "How everyone voted" not in result
     french = francophone.says(f"résultat {number}")
     assert "Choix, dans cet ordre : Bo, Cleo" in french
     assert "Leave" not in francophone.says("quitter “Groupe Formats”")
@@ -62,8 +62,11 @@ def test_three_to_one_meets_at_least_three_quarters_and_is_not_more(
 
     passed = stage.await_closing(enough)
     assert "Passed. 6 for, 2 against" in passed
-    assert "For: 6 of 8 (75.00%), counting the votes for and against. Needed: at least 3/4." in passed
-    assert "Quorum reached (3)." in passed
+    assert (
+        "In favour: 6 of 8 (75.00%), based on the votes for and against. Required to pass: at least 3/4."
+        in passed
+    )
+    assert "Quorum reached (3 required)." in passed
 
 
 def test_an_abstention_spoils_unanimity_of_all_ballots(stage: Town, formats_group: list[Person]) -> None:
@@ -73,7 +76,7 @@ def test_an_abstention_spoils_unanimity_of_all_ballots(stage: Town, formats_grou
     result = stage.await_closing(number, days=7)
 
     assert "Rejected. 5 for, 0 against, 1 abstained." in result
-    assert "Needed: all of them" in result
+    assert "Required to pass: unanimity" in result
 
 
 def test_of_seven_seats_four_pass_and_abstainers_count_for_the_quorum_only(stage: Town) -> None:
@@ -90,11 +93,11 @@ def test_of_seven_seats_four_pass_and_abstainers_count_for_the_quorum_only(stage
     _cast(failing, board, "yes", "yes", "yes", "abstain", "abstain", "abstain", "abstain")
     _cast(short, board, "yes", "yes", "yes")
 
-    assert "Too few votes: nothing is decided." in stage.await_closing(short, days=3)
+    assert "Too few votes were cast, so no decision was made." in stage.await_closing(short, days=3)
 
     passed, failed = (stage.await_closing(number) for number in (passing, failing))
     assert "Passed. 4 for, 3 against" in passed
-    assert "For: 4 of 7 (57.14%), counting all who can vote" in passed
+    assert "In favour: 4 of 7 (57.14%), based on all eligible voters" in passed
     assert "Rejected. 3 for, 0 against, 4 abstained." in failed
-    assert "Quorum reached (4)." in failed
-    assert "One seat, one vote." not in failed
+    assert "Quorum reached (4 required)." in failed
+    assert "Each seat has one vote." not in failed

@@ -31,7 +31,7 @@ def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_the
 
     for person in most:
         form = person.says(f"fill {known}")
-        assert "You vote for yourself." in form
+        assert "You vote on your own behalf." in form
         answer = person.fills(**_places(known, a="1", b="2", c="?"))
         assert "Ana > Bo (no opinion: Cleo)" in answer
         person.says(f"fill {unknown}")
@@ -40,10 +40,10 @@ def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_the
         assert "Cleo > Ana > Bo" in third.says(f"vote {number} C > A > B")
 
     result = stage.await_closing(known, days=14)
-    assert "Chosen: Cleo." in result
+    assert "Selected: Cleo." in result
     assert "3 of 3 voted." in result
-    assert re.search(r"Preferred to.* C.* A.* B", result), result
-    assert "Chosen: Ana." in stage.await_closing(unknown)
+    assert re.search(r"Ballots ranking the row’s option above the column’s.* C.* A.* B", result), result
+    assert "Selected: Ana." in stage.await_closing(unknown)
 
 
 def _places(number: int, **places: str) -> dict[str, str]:
@@ -61,9 +61,9 @@ def test_a_press_against_asks_for_the_reason_of_the_veto(
         for number in (vetoed, mended):
             assert counted(other.says(f"vote {number} yes"))
 
-    assert "A single vote against, with its reason, is a veto" in critic.says(f"vote {vetoed}")
+    assert "A single vote against counts as a veto and must include a reason" in critic.says(f"vote {vetoed}")
     asked = critic.presses("No", f"Rewrite it, {platform}?")
-    assert "A vote against is a veto and needs its reason" in asked
+    assert "A vote against counts as a veto, so you must give a reason" in asked
     assert "3 of 4 have voted" in others[0].says(f"vote {vetoed}")
     answer = critic.fills(reason="It breaks every release")
     assert counted(answer, "No")
@@ -74,7 +74,7 @@ def test_a_press_against_asks_for_the_reason_of_the_veto(
 
     result = stage.await_closing(vetoed, days=3)
     assert "Rejected. 3 for, 1 against" in result
-    assert f"Veto of {critic.name}: “It breaks every release”" in result
+    assert f"Vetoed by {critic.name}: “It breaks every release”" in result
     assert "Passed. 4 for, 0 against" in stage.await_closing(mended)
 
 
@@ -88,7 +88,7 @@ def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, add_maintainers: Ad
     result = stage.await_closing(number, days=3)
 
     assert "Rejected. 2 for, 0 against, 1 abstained." in result
-    assert "For: 2; needed: at least 3." in result
+    assert "In favour: 2. Minimum required: 3." in result
 
 
 @pytest.mark.parametrize(
@@ -113,15 +113,15 @@ def test_two_thirds_of_all_with_at_most_a_quarter_against(
     for (yes, no), outcome in outcomes.items():
         result = stage.await_closing(votes[yes, no])
         assert f"{outcome} {yes} for, {no} against" in result
-        assert f"For: {yes} of {roll}" in result
-        assert f"Against: {no} of {roll} who can vote" in result
+        assert f"In favour: {yes} of {roll}" in result
+        assert f"Against: {no} of {roll} eligible voters" in result
 
 
 def _links(gone: Person, kept: Person) -> None:
     """Enters a code of one account in the other, up to the final question."""
     gone.says(f"link {code_in(kept.says('link'))}")
     gone.presses("Yes, that is me")
-    told(kept, "Was that you?")
+    told(kept, "Was it you?")
     kept.says("link pending")
 
 
@@ -136,9 +136,9 @@ def test_two_accounts_of_one_person_have_one_ballot(stage: Town, add_maintainers
     assert "You voted No" in twin.says(f"vote {number} no")
     assert counted(person.says(f"vote {number}"), "No")
     assert "1 of 1 have voted" in person.says(f"vote {number}")
-    assert "You are not in this vote" in stranger.says(f"vote {number} yes")
-    assert "You are not in vote" in stranger.says(f"why {number}")
-    assert "You vote for yourself." in person.says(f"why {number}")
+    assert "You are not eligible to take part in this vote" in stranger.says(f"vote {number} yes")
+    assert "You are not eligible to take part in vote" in stranger.says(f"why {number}")
+    assert "You vote on your own behalf." in person.says(f"why {number}")
 
 
 def test_two_people_on_a_roll_become_one_only_once_it_has_closed(
@@ -148,15 +148,18 @@ def test_two_people_on_a_roll_become_one_only_once_it_has_closed(
     number = _opens(stage, "“Rename the branch?” as charter")
     _links(two, one)
 
-    assert f"can vote for themselves in vote {number}" in one.presses("Yes, that is me")
+    assert (
+        f"These two profiles cannot be merged yet, because each has its own ballot in vote {number}"
+        in one.presses("Yes, that is me")
+    )
 
 
 def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, add_maintainers: AddPeople) -> None:
     people = add_maintainers(*PLATFORMS)
     stage.secretary.says("follow maintainers", channel=CHANNEL)
     draft = stage.secretary.says("motion maintainers “Tabs or spaces?” “Tabs” “Spaces” as mood")
-    assert "nothing is decided" in draft
-    number = int(stage.secretary.presses("Open the vote", "Tabs or spaces?").partition("poll ")[2].split()[0])
+    assert "the result is not binding" in draft
+    number = int(stage.secretary.presses("Open voting", "Tabs or spaces?").partition("poll ")[2].split()[0])
 
     def notice() -> str:
         return next((text for text in stage.read_channel() if "Tabs or spaces?" in text), "")
@@ -173,16 +176,16 @@ def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, add_ma
 
     result = stage.await_closing(number, days=1)
     assert f"Result of straw poll {number}" in result
-    assert "Most chose Spaces. 3 of 3 voted." in result
+    assert "Most popular: Spaces. 3 of 3 voted." in result
 
 
 def test_people_object_for_themselves(stage: Town, add_maintainers: AddPeople) -> None:
     one, two = add_maintainers("slack", "web")
     number = _opens(stage, "“Meet in the evening?” as lazy-consensus")
-    assert "You can object." in one.says(f"vote {number}")
+    assert "You can raise an objection." in one.says(f"vote {number}")
 
-    assert "You object." in one.says(f"object {number} I have children")
+    assert "You have objected." in one.says(f"object {number} I have children")
 
     assert f"{one.name} objects: “I have children”" in two.says(f"vote {number}")
     assert "Only the person who objected" in two.says(f"retract {number}")
-    assert "Nobody objects any more" in one.says(f"retract {number}")
+    assert "There are no remaining objections" in one.says(f"retract {number}")

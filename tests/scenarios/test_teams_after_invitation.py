@@ -25,7 +25,7 @@ def test_she_is_known_or_the_secretariat_has_a_task(town: Town) -> None:
     start = in_teams.says("")
     town.rests()
 
-    assert "The secretariat has to check" in start
+    assert "The secretariat needs to confirm" in start
     assert "Mei Tanaka" in town.secretary.says("secretariat")
 
 
@@ -34,13 +34,13 @@ def test_she_types_the_emailed_code_and_posts_her_held_update(town: Town, mailbo
     organisation = next(town.organisations)
     town.secretary.says(f"invite “{organisation}” {user.name} {user.mail}")
     in_browser = MailPerson(town.server.url, user.name, user.mail, host=mailboxes)
-    invitation = read_text(until(lambda: in_browser.list_mails("invites you to"))[-1])
+    invitation = read_text(until(lambda: in_browser.list_mails("has invited you to"))[-1])
     in_browser.signs_in(invitation.partition("code=")[2].partition(">")[0])
     in_browser.says("join training")
     in_teams = TeamsPerson(town.teams, town.teams.client(town.server.url), user)
     in_teams.installs()
-    assert "I can email a code there" in in_teams.reads()[-1]
-    assert "once you are confirmed" in in_teams.writes(
+    assert "I can email a code to that address" in in_teams.reads()[-1]
+    assert "once your membership has been confirmed" in in_teams.writes(
         "update We have trained forty drivers in Goma this week."
     )
 
@@ -49,11 +49,11 @@ def test_she_types_the_emailed_code_and_posts_her_held_update(town: Town, mailbo
     code = code_in(read_text(mail))
     answer = in_teams.writes(f"@Plenary {code.lower().replace('-', ' ')}")
 
-    assert "Both accounts are yours now" in answer
+    assert "Both accounts are now linked to you" in answer
     assert user.mail.partition("@")[2].removesuffix(".onmicrosoft.com") in read_text(mail)
     assert organisation in in_teams.says("me")
-    until(lambda: [text for text in in_teams.reads() if "This is not posted yet" in text])
-    in_teams.presses("Post it", "This is not posted yet")
+    until(lambda: [text for text in in_teams.reads() if "This update has not been posted yet" in text])
+    in_teams.presses("Post", "This update has not been posted yet")
     assert "forty drivers" in in_browser.says("updates training")
     assert "Mei Tanaka" not in town.secretary.says("secretariat")
     assert code[:5].lower() not in town.server.log_text().lower()

@@ -22,7 +22,7 @@ def test_a_stranger_gets_the_public_card_and_is_not_stored(town: Town, circle: C
     client.joins(nora, circle.channel.team)
     first, second = ((town.now + timedelta(days=ahead)).date() for ahead in (10, 17))
     circle.teams.says_in(circle.channel, f"poll Which day? {first} 15:00, {second} 15:00")
-    circle.teams.presses("Post it", "Which day?")
+    circle.teams.presses("Post", "Which day?")
     poll = until(lambda: circle.find_public_in_teams("Which day?"))
     town.rests()
 
@@ -46,9 +46,9 @@ def test_only_an_update_from_a_channel_gets_the_note_about_files(circle: Circle)
     text = f"update {GROUP}: See the prices."
     author.client.mention(author.user, circle.channel, text, activity={"attachments": [file]})
 
-    assert told(author, "I cannot see files")
+    assert told(author, "Plenary cannot access files")
     assert "prices.pdf" not in repr(until(lambda: circle.in_teams("See the prices.")).activity)
-    assert "I cannot see files" not in author.says(f"update {GROUP}: The van is back.")
+    assert "Plenary cannot access files" not in author.says(f"update {GROUP}: The van is back.")
 
 
 def test_a_sign_up_is_confirmed_once(stage: Town) -> None:
@@ -59,8 +59,8 @@ def test_a_sign_up_is_confirmed_once(stage: Town) -> None:
     told(person, "Are you coming")
     stage.rests()
 
-    assert "You join online" in person.presses("Online")
+    assert "You are attending online" in person.presses("Online")
 
     stage.rests()
     person.reloads()
-    assert sum("You join online" in text for text in person.reads()) == 1
+    assert sum("You are attending online" in text for text in person.reads()) == 1

@@ -55,7 +55,7 @@ def test_a_ballot_to_fill_in_lies_in_a_dialog_that_no_edit_reaches(
     places = {"a": "2", "b": "1", "c": ""}
     answer = first.fills(**{f"vote{number}#{option}": place for option, place in places.items()})
 
-    assert "1 Nairobi 2 Dakar No rank Panama You have not voted yet." in " ".join(first.looked_at.split())
+    assert "1 Nairobi 2 Dakar Not ranked Panama You have not voted yet." in " ".join(first.looked_at.split())
     assert counted(answer, "Nairobi > Dakar")
     until(lambda: "2 of" in text_of(shown))
 
@@ -79,7 +79,7 @@ def test_a_bare_choice_under_the_notice_leads_to_its_button_and_other_talk_does_
     assert "Nobody has voted" in text_of(shown) or "0 of" in text_of(shown)
     typed = first.client.talk(first.user, teams_channel, "yes", thread=shown)
 
-    assert told(first, "Vote Yes for", "Shall we paint the van?")
+    assert told(first, "Vote Yes on behalf of", "Shall we paint the van?")
     assert not any("You voted" in text for text in first.reads())
     assert "You voted Yes" in first.presses("Vote Yes", "Shall we paint the van?")
     first.client.talk(first.user, teams_channel, "no", thread=shown)  # to somebody else
@@ -89,7 +89,7 @@ def test_a_bare_choice_under_the_notice_leads_to_its_button_and_other_talk_does_
 
     second = teams_voters[1]
     second.client.mention(second.user, teams_channel, "no", thread=shown)
-    assert told(second, "Vote No for", "Shall we paint the van?")
+    assert told(second, "Vote No on behalf of", "Shall we paint the van?")
     assert "You voted No" in second.presses("Vote No", "Shall we paint the van?")
 
 
@@ -110,7 +110,7 @@ def test_a_colleague_who_is_mentioned_is_shown_by_name(stage: Town, teams_voters
         lambda: first.client.message(first.user, f"update procurement: Thanks, @{second.name}!", **named)
     )
     assert told(first, f"Thanks, @{second.name}!")
-    assert "people of" in first.writes(f"@{second.name}", **named)
+    assert "people from" in first.writes(f"@{second.name}", **named)
     assert second.user.aad_id not in "".join(first.reads())
 
 
@@ -150,7 +150,7 @@ def test_a_poll_for_a_date_is_in_the_zone_of_each_reader(
     in_kathmandu = {"entities": [{"type": "clientInfo", "timezone": "Asia/Kathmandu"}]}
 
     assert "15:45" in text_of(second.client.refresh(second.user, shown, activity=in_kathmandu).card or {})
-    pressed = first.client.press(first.user, shown, "In my time zone", activity=in_kathmandu)
+    pressed = first.client.press(first.user, shown, "Show in my time zone", activity=in_kathmandu)
     assert "20:45" in text_of(pressed.card or {})
 
 
@@ -159,14 +159,14 @@ def test_a_lead_finds_a_date_and_plans_the_call_from_the_channel(
 ) -> None:
     lead, member = teams_voters
     lead.says_in(teams_channel, "poll Next call? tomorrow 11:00 UTC, tomorrow 16:00 UTC")
-    lead.presses("Post it", "Next call?")
-    shown = notice(stage, teams_channel, "Choose all that suit you")
+    lead.presses("Post", "Next call?")
+    shown = notice(stage, teams_channel, "Select all that apply")
     assert "12:00 (Rome)" in text_of(shown)
-    assert "In my time zone" in buttons(shown.card)
+    assert "Show in my time zone" in buttons(shown.card)
 
     member.presses(buttons(shown.card)[1], "Next call?")
-    lead.presses("Close the poll", "Next call?")
+    lead.presses("Close poll", "Next call?")
 
-    notice(stage, teams_channel, "Next call: most chose")
-    lead.presses("Plan the call", "Next call?")
+    notice(stage, teams_channel, "Next call: the top choice is")
+    lead.presses("Schedule call", "Next call?")
     assert "Procurement call" in lead.fills(link="https://meet.example.org/j/7")

@@ -56,9 +56,9 @@ def test_a_tool_reads_until_its_token_is_ended(stage: Town, platform: str) -> No
     until(lambda: "Last used on" in person.says("tools"))
 
     listed = find_in(person.says("tools"), rf"Token (\d+): {re.escape(name)}")
-    question = person.presses(f"End token {listed}")
+    question = person.presses(f"Revoke token {listed}")
     assert read(stage, "results", token)[0] == 200
-    assert "reads nothing here any more" in sure(person, question)
+    assert "no longer has access to Plenary" in sure(person, question)
     assert read(stage, "results", token)[0] == 401
 
 
@@ -67,12 +67,12 @@ def test_a_tool_hears_that_a_vote_opens_and_closes(stage: Town, platform: str) -
         person = clerk(stage, platform)
         made = person.says(f"webhook {tool.address}/{platform} opened closed")
         assert "whsec_" in made
-        assert "I send 127.0.0.1" in person.presses("Send a test")
+        assert "A test event is being sent to 127.0.0.1" in person.presses("Send test event")
         until(lambda: [one["type"] for one in tool.heard] == ["ping"])
 
         tool.answers = [500]
         number = stage.opens("training", f"Does it hear {platform}?", stage.delegate("slack"))
-        until(lambda: "It answers with error 500." in person.says("tools"))
+        until(lambda: "The server responded with error 500." in person.says("tools"))
         tool.answers = [200]
         stage.later(days=6)
 
@@ -83,4 +83,4 @@ def test_a_tool_hears_that_a_vote_opens_and_closes(stage: Town, platform: str) -
 
         until(lambda: heard() == ["vote.opened", "vote.closed"])
         listed = find_in(person.says("tools"), r"Webhook (\d+): 127")
-        assert "gets no more news" in person.presses(f"End webhook {listed}")
+        assert "will no longer receive events" in person.presses(f"Delete webhook {listed}")

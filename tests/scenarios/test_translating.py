@@ -16,7 +16,7 @@ def test_a_draft_is_translated_before_it_opens_and_never_after(stage: Town, plat
     draft = lead.says(f"motion training “Where, {platform}?” “Dakar” “Nairobi” as group-choice")
     if platform != "web":
         draft = lead.presses("Details", f"Where, {platform}?")
-    assert "The question is not in French, Spanish" in draft
+    assert "The question has not been translated into French, Spanish" in draft
     assert "Translate" in lead.presses("Translate", f"Where, {platform}?")
     assert "Translate into French" in lead.fills(language="fr")
     few = lead.fills(question=f"Où, {platform} ?", options="Dakar")
@@ -24,11 +24,11 @@ def test_a_draft_is_translated_before_it_opens_and_never_after(stage: Town, plat
     lead.says(f"motion training “Again, {platform}?”")
     number = find_draft(lead)
     lead.says(f"translate {number} fr “Encore, {platform} ?”")
-    assert "is not a language to translate" in lead.says(f"translate {number} en “Again?”")
+    assert "cannot be translated into" in lead.says(f"translate {number} en “Again?”")
     opened = do(lead, f"open {number}")
     assert "open until" in opened
 
     assert f"Encore, {platform} ?" in french.says(f"voter {number}")
     assert "non traduit" not in french.says(f"voter {number}")
     assert f"Again, {platform}?" in lead.says(f"vote {number}")
-    assert "is not a draft any more" in lead.says(f"translate {number} fr “Plus tard ?”")
+    assert "is no longer a draft" in lead.says(f"translate {number} fr “Plus tard ?”")

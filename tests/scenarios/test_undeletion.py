@@ -32,14 +32,14 @@ def test_an_update_comes_back_in_its_messages_and_in_the_search_as_often_as_it_w
     for _ in range(2):
         dara.client.erase(typed)
         until(lambda: "Depot Ten" not in read_channel(stage))
-        told(dara, "Your update in Training is withdrawn")
+        told(dara, "Your update in Training has been withdrawn")
 
         dara.client.undelete(typed)
         dara.client.undelete(typed)
 
         until(lambda: "Depot Ten" in read_channel(stage))
-        until(lambda: not any("is withdrawn" in text for text in dara.reads()))
-        told(dara, "Your update in Training is back")
+        until(lambda: not any("has been withdrawn" in text for text in dara.reads()))
+        told(dara, "Your update in Training has been restored")
     assert read_channel(stage).count("Depot Ten") == len(authors.list_updates()) == 1
     assert "Depot Ten" in authors.slack.says("search truck")
 
@@ -52,7 +52,7 @@ def test_an_update_stays_away_if_it_was_also_withdrawn_or_hidden(stage: Town, au
             if is_deleted_first:
                 dara.client.erase(typed)
             if "Hide this update?" in person.says(line.format(number)):
-                person.presses("Hide the update")
+                person.presses("Hide update")
             dara.client.erase(typed)
 
             dara.client.undelete(typed)
@@ -68,9 +68,9 @@ def test_a_comment_comes_back_unless_it_was_taken_back_or_hidden(stage: Town, ci
     typed = [client.talk(circle.teams.user, circle.channel, words, thread=thread) for words in comments]
     until(lambda: all(circle.echoed("slack", words) for words in comments))
     circle.teams.says("unsay 2")
-    assert "Taken back" in circle.teams.presses("Take it back")
+    assert "Withdrawn" in circle.teams.presses("Withdraw")
     stage.secretary.says("hide 3 It is rude.")
-    stage.secretary.presses("Hide it")
+    stage.secretary.presses("Hide")
     for message in typed:
         client.erase(message)
     until(lambda: not any(circle.echoed("slack", words) for words in comments))

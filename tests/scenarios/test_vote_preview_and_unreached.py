@@ -27,7 +27,7 @@ def start(town: NewTown) -> list:
     town.slack.add_channel(TEAM, CHANNEL, "general", [person.user for person in people[:-1]])
     ruth = people[0]
     ruth.says(f"start {town.code}", channel=CHANNEL)
-    ruth.client.press(ruth.user, ruth.sees("Show meetings here"), "Show meetings here")
+    ruth.client.press(ruth.user, ruth.sees("Link this channel to meetings"), "Link this channel to meetings")
     town.await_in_channel("meeting")
     for person in people[1:]:
         sure(person, person.says(""))
@@ -37,14 +37,14 @@ def start(town: NewTown) -> list:
 def test_people_who_have_never_signed_in_are_not_counted_as_recipients(town: NewTown) -> None:
     ruth, *_ = start(town)
     ruth.says("secretariat")
-    ruth.presses("Load a list")
+    ruth.presses("Import a list")
     ruth.fills(list="Jack Neill,jack@mail.example\nMaud Price,maud@mail.example")
-    assert "2 people are added" in ruth.fills()
-    assert "I cannot reach" in ruth.says("announce everybody: No rehearsal today")
+    assert "2 people have been added" in ruth.fills()
+    assert "cannot be reached" in ruth.says("announce everybody: No rehearsal today")
 
     town.rests()
     ruth.says("vote Raise the fee to 45 pounds?")
     preview = ruth.fills()
 
-    assert "The 7 members decide" in preview
+    assert "All 7 members can vote" in preview
     assert "Maud Price" in preview, "The preview must name those whom the vote cannot reach."

@@ -199,7 +199,7 @@ class Town:
             self.settle()
         clerk = next(self._clerks)
         clerk.says(f"motion {group} “{question}” {among} closes {closes}")
-        opened = clerk.presses("Open the vote", question)
+        opened = clerk.presses("Open voting", question)
         return int(opened.partition("Vote ")[2].partition(" is open")[0])
 
     def await_closing(self, number: int, *, days: float = 0) -> str:
@@ -282,7 +282,7 @@ class Town:
     def admit(self) -> None:
         """Lets people write from the other workspace and the tenant, and the secretary admit these."""
         self.secretary.says("help")
-        assert "admitted" in self.newcomer("slack", team=OTHER_TEAM).says("")
+        assert "not connected" in self.newcomer("slack", team=OTHER_TEAM).says("")
         self.newcomer("teams")
         for tenant in (OTHER_TEAM, self.teams.tenant):
             assert "take part" in self.secretary.says(f"admit {tenant}")
@@ -364,7 +364,7 @@ def settings(folder: Path, slack: FakeSlack, teams: FakeTeams, community: str) -
 def _handovers(person: Person) -> int:
     """The number of notices in Teams. A notice could be mistaken for the next answer."""
     read = person.reads() if isinstance(person, TeamsPerson) else ()
-    begins = ("To start with", "Pour commencer", "Para empezar")
+    begins = ("Getting started", "Pour commencer", "Para empezar")
     return sum(any(words in text for words in begins) for text in read)
 
 

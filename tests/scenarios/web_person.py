@@ -103,7 +103,7 @@ class WebPerson:
         return next((button.label for form in forms for button in form.buttons if is_yes(button.value)), None)
 
     def reads(self) -> list[str]:
-        messages = self.opens("/messages").whole.text.rpartition("Messages to you")[2]
+        messages = self.opens("/messages").whole.text.rpartition("Your messages")[2]
         return [m for m in reversed(re.split(r"(?=Sent )", messages)) if m.startswith("Sent ")]
 
     def opens(self, path: str) -> Page:

@@ -90,5 +90,5 @@ def test_a_member_hears_once_of_a_regular_call_and_of_a_colleagues_vote(ordinary
         return [sum(words in sent.text for sent in messages) for messages in mailboxes]
 
     assert count("Reminder: Training call") == [1, 1, 0, 1]
-    assert count("Training’s call begins") == [0, 14, 0, 14]
-    assert count("Training votes: ") == [0, 0, 0, len(inboxes.VOTES)]
+    assert count("The Training call starts") == [0, 14, 0, 14]
+    assert count("Vote in Training: ") == [0, 0, 0, len(inboxes.VOTES)]

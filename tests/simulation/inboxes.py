@@ -77,7 +77,7 @@ def list_messages(stage: Stage, person: Person) -> list[Sent]:
 
 def join_sessions(messages: list[Sent]) -> list[Sent]:
     """Counts the answer to a sign-up once, although each session needs an invitation of its own."""
-    return [sent for sent in messages if not re.match(r"For your calendar: .*Session [23]", sent.text)]
+    return [sent for sent in messages if not re.match(r"Invitation: .*Session [23]", sent.text)]
 
 
 def count_half_year(messages: list[Sent]) -> int:

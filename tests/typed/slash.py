@@ -58,5 +58,5 @@ def slash(office: Office, name: str, text: str) -> Typed:
     here = ConversationKey(Platform.SLACK, "T1", CHANNEL, personal=False)
     with patch.object(dispatch, "execute", wraps=dispatch.execute) as execute:
         reply = office.replies(Request(uuid4().hex, sender, here, *split_command(text), is_addressed=True))
-    assert reply.view.title != "I could not do this", text
+    assert reply.view.title != "Something went wrong", text
     return Typed(execute.call_args.args[1].command.name if execute.called else "", reply)

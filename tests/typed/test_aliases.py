@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
@@ -14,6 +15,8 @@ from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, list_commands, read_untouched
 from tests.typed.slash import slash
+
+UNKNOWN = re.compile(r"I do not (know|recognise)|was not recognised")
 
 
 @pytest.fixture
@@ -49,7 +52,7 @@ def test_no_alias_acts_or_is_unknown_in_any_language(team: Office, name: str) ->
 
     assert DESTINATIONS.keys() == set(Alias)
     assert [line for line, typed in answers.items() if typed.has_acted] == []
-    unknown = {line for line, typed in answers.items() if "I do not know" in typed.reply.view.title}
+    unknown = {line for line, typed in answers.items() if UNKNOWN.search(typed.reply.view.title)}
     assert unknown <= {"create", "créer", "crear"}  # they need a name
 
 
@@ -58,6 +61,25 @@ def test_no_alias_is_the_name_of_a_command() -> None:
     resolved = {word: REGISTRY.resolve(*split_command(word)) for word in words}
 
     assert [word for word, (command, args) in resolved.items() if command and not args.tokens] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "line", "old", "command"),
+    [
+        ("Lea", "recuse 1", "stay out 1", "recuse"),
+        ("Sam", "import", "load", "load"),
+        ("Mia", "email mia@example.org", "mail mia@example.org", "mail"),
+        ("Lea", "request updates training", "ask for news training", "ask for news"),
+        ("Sam", "group training reactivate", "group training revive", "group"),
+    ],
+)
+def test_a_new_word_reaches_the_same_command_as_the_old_one(
+    team: Office, name: str, line: str, old: str, command: str
+) -> None:
+    typed, before = slash(team, name, line), slash(team, name, old)
+
+    assert typed.command == before.command == command
+    assert read_view(typed.reply.view) == read_view(before.reply.view)
 
 
 def test_undo_asks_about_the_latest_update_or_poll(club: ChatClub) -> None:
@@ -161,7 +183,7 @@ def test_an_agenda_item_is_previewed(club: ChatClub) -> None:
 def test_meeting_next_shows_the_call_if_no_meeting_is_planned(club: ChatClub) -> None:
     club.does("Jo", "call woodwork Thursday 19:00")
 
-    assert "next call" in read_view(club.chats("Kim", "meeting next"))
+    assert "next Woodwork call" in read_view(club.chats("Kim", "meeting next"))
 
 
 def test_polls_lists_the_open_polls(club: ChatClub) -> None:

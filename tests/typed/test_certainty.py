@@ -12,8 +12,8 @@ from tests.typed.stage import Stage
 TITLES = {
     "announce": "Send this to the 2 people in Training?",
     "contact": "Send this to the secretariat?",
-    "item": "Propose this for",
-    "poll": ("Draft", "Ask quickly"),
+    "item": "Propose this item for",
+    "poll": ("Draft", "New poll"),
 }
 """How the title of each command's preview or form begins."""
 
@@ -75,7 +75,7 @@ def test_no_guess_overrules_a_command_before_a_capital_letter(
 
     assert not answer.reply.refused
     assert text in answer.text + answer.written
-    assert "Not coming" not in answer.reply.view.title
+    assert "Send apologies" not in answer.reply.view.title
 
 
 @pytest.mark.parametrize("command", TITLES)
@@ -112,14 +112,14 @@ def test_a_message_that_sounds_like_a_request_asks_first_and_offers_the_request(
     labels = [button.label for button in as_card(answer.reply.view).buttons]
 
     assert answer.reply.is_question
-    assert labels[0] == "Send the message"
-    assert "Forget me" in labels
+    assert labels[0] == "Send message"
+    assert "Erase my data" in labels
 
 
 @pytest.mark.parametrize(
     ("line", "title"),
     [
-        ("contact list", "4 people of 1 organisation"),
+        ("contact list", "4 people from 1 organisation"),
         ("contact details of Blue Ridge Relief", "Blue Ridge Relief"),
         ("contact for Training?", "Training"),
     ],
@@ -142,7 +142,7 @@ def test_an_update_that_sounds_like_a_request_asks_first_and_offers_the_request(
 
     assert not answer.changed
     assert card.title == "Post this to Training?"
-    assert "Not coming to the global meeting" in [button.label for button in card.buttons]
+    assert "Send apologies for the global meeting" in [button.label for button in card.buttons]
 
 
 @pytest.mark.parametrize("line", ["update on the vote?", "update 12", "name of the next meeting"])

@@ -132,8 +132,8 @@ def test_a_proposed_call_shows_the_hours_of_both_places(stage: Stage) -> None:
     button = proposal.buttons[0]
     planned = stage.office.asks("lead", button.command, Args.from_button(*button.args))
 
-    assert "14:00 to 15:00 in Nairobi" in lines(proposal)
-    assert "That is 11:00 for you." in lines(proposal)
+    assert "14:00 to 15:00 (Nairobi time)" in lines(proposal)
+    assert "The call starts at 11:00 in your time zone." in lines(proposal)
     assert not planned.is_question
     assert "2026-09-03 11:00" in lines(planned.view)
 

@@ -69,7 +69,7 @@ def test_a_plain_sentence_that_begins_with_a_command_changes_nothing(
 
     for sentence in list_sentences(command):
         for name in ("lead", "secretary"):
-            assert "I could not do this" not in office.chats_form(name, sentence).title, sentence
+            assert "Something went wrong" not in office.chats_form(name, sentence).title, sentence
 
     assert digests(office.url, OF_ANY_ANSWER) == before
 

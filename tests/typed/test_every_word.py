@@ -114,8 +114,8 @@ def test_an_absence_may_begin_later(timely: Timely) -> None:
         ("away from Monday until Friday", "2026-09-07 00:00 UTC until 2026-09-11"),
         ("away from 5 September until 2 weeks", "2026-09-05 00:00 UTC until 2026-09-19"),
         ("away from 25 August until 10 September", "You are away until 2026-09-10"),
-        ("away from 1 February until 10 January", "The last day is before the first"),
-        ("away from 1 March until 5 March", "This replaces your absence from 2027-06-01"),
+        ("away from 1 February until 10 January", "The end date is before the start date"),
+        ("away from 1 March until 5 March", "This replaces the away dates you had set from 2027-06-01"),
     ],
 )
 def test_the_end_of_an_absence_counts_from_its_first_day(timely: Timely, line: str, answer: str) -> None:
@@ -129,7 +129,7 @@ def test_words_after_an_address_are_no_part_of_an_invited_name(stage: Stage) -> 
     answer = stage.types("secretary", "invite “Blue Ridge Relief” Tom Weber tom@example.org as delegate")
 
     assert not answer.changed
-    assert "I do not understand “as delegate” here" in answer.text
+    assert "“as delegate” was not recognised" in answer.text
 
 
 def test_a_city_with_another_place_after_it_sets_no_time_zone(stage: Stage) -> None:
@@ -149,7 +149,7 @@ def test_a_remark_after_a_date_stops_the_command(stage: Stage, line: str, remark
 
     assert not answer.changed
     assert isinstance(answer.reply.view, Card)
-    assert answer.reply.view.title == f"I do not understand “{remark}” here"
+    assert answer.reply.view.title == f"“{remark}” was not recognised"
     (button,) = answer.reply.view.buttons
     assert not stage.office.asks("secretary", button.command, Args.from_button(*button.args)).refused
 

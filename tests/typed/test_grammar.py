@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from itertools import product
 
 import pytest
@@ -53,7 +54,7 @@ def test_every_example_reaches_its_command(team: Office, language: str) -> None:
             line = write_line(noun, verb, route, "training", WORDS(language))
             typed = slash(team, "Sam", line)
             assert typed.command in list_commands(route), line
-            assert "I do not understand" not in str(typed.reply.view), line
+            assert not re.search("was not recognised|is not a valid", str(typed.reply.view)), line
 
 
 @pytest.mark.parametrize(
@@ -79,13 +80,13 @@ def test_every_example_reaches_its_command(team: Office, language: str) -> None:
         ("Mia", "update delete my last", "Withdraw update 1?"),
         ("Mia", "updates list --last 5", "Help: update"),
         ("Mia", "poll create --help", "Help: poll"),
-        ("Mia", "poll start Lunch? Pizza, Curry", "Ask this as a quick poll?"),
-        ("Mia", "action done 1", "Is this done?"),
-        ("Mia", "action close", "Is this done?"),
+        ("Mia", "poll start Lunch? Pizza, Curry", "Post this as a poll?"),
+        ("Mia", "action done 1", "Mark this action item as done?"),
+        ("Mia", "action close", "Mark this action item as done?"),
         ("Mia", "vote status", "Vote 1: Training"),
-        ("Lea", "call cancel training", "Cancel the call?"),
-        ("Mia", 'poll create "Lunch?" "Pizza" "Curry"', "Ask this as a quick poll?"),
-        ("Mia", "poll close the shop? Yes, No", "Ask this as a quick poll?"),
+        ("Lea", "call cancel training", "Cancel this call?"),
+        ("Mia", 'poll create "Lunch?" "Pizza" "Curry"', "Post this as a poll?"),
+        ("Mia", "poll close the shop? Yes, No", "Post this as a poll?"),
     ],
 )
 def test_a_verb_finds_its_thing_and_asks_first(team: Office, name: str, line: str, title: str) -> None:
@@ -111,7 +112,7 @@ def test_a_leads_new_meeting_is_a_call(team: Office) -> None:
 
 
 def test_the_meetings_include_the_readers_next_call(team: Office) -> None:
-    assert "Your next calls" in str(slash(team, "Mia", "meeting list").reply.view)
+    assert "Your upcoming calls" in str(slash(team, "Mia", "meeting list").reply.view)
 
 
 @pytest.mark.parametrize(
@@ -254,7 +255,7 @@ def test_a_choice_past_the_limit_changes_nothing(team: Office) -> None:
 
     *_, third = (team.presses("Lea", poll, option, CHANNEL) for option in ("Saw", "Drill", "Lathe"))
 
-    assert third.title == "You can choose up to 2"
+    assert third.title == "You can choose up to 2 of the options"
     assert [*team.do(lambda tx: tx.quick_polls.answers(2)).values()] == [(1, 2)]
 
 

@@ -14,7 +14,7 @@ from bot.views import Card, Prose, write_words
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
-SECRETARIAT = "Write to the secretariat"
+SECRETARIAT = "Contact the secretariat"
 
 
 def ask(stage: Stage, line: str, who: str = "delegate") -> Card:
@@ -58,14 +58,14 @@ def test_a_guess_that_would_work_gets_its_button(tmp_path: Path) -> None:
 
         card = office.chats("Mia", "update my email address")
 
-    assert card.buttons[0].label == "My mail address"
+    assert card.buttons[0].label == "My email address"
 
 
 def test_a_first_guess_that_would_be_refused_gets_the_reason_instead(stage: Stage) -> None:
     card = ask(stage, "update my email address")
 
     assert "mail" not in [button.command for button in card.buttons]
-    assert "My mail address: Mail is not set up here" in write_words(card.body)
+    assert "My email address: Email is not set up for this community" in write_words(card.body)
 
 
 def test_no_other_guess_is_offered_that_would_be_refused(stage: Stage) -> None:
@@ -79,7 +79,7 @@ def test_an_objection_is_not_offered_for_a_vote_that_takes_none(stage: Stage) ->
     card = ask(stage, "I object to the minutes")
 
     assert "object" not in [button.command for button in card.buttons]
-    assert "There is no vote for this right now" in write_words(card.body)
+    assert "There are no votes to choose from at the moment" in write_words(card.body)
 
 
 @pytest.mark.parametrize("line", ["please add me to Procurement", "I object to the minutes", "sign me up"])
@@ -90,8 +90,8 @@ def test_no_two_buttons_do_the_same(stage: Stage, line: str) -> None:
 
 
 def test_the_command_that_a_line_begins_with_is_only_offered_if_it_would_work(stage: Stage) -> None:
-    assert "Send the report" in [button.label for button in ask(stage, "report deadline", "lead").buttons]
-    assert "Send the report" not in [button.label for button in ask(stage, "report deadline").buttons]
+    assert "Send report" in [button.label for button in ask(stage, "report deadline", "lead").buttons]
+    assert "Send report" not in [button.label for button in ask(stage, "report deadline").buttons]
 
 
 def test_a_title_may_have_the_word_that_comes_before_a_number_of_days(prepared: Office) -> None:
@@ -167,7 +167,7 @@ def test_a_proposed_call_keeps_its_day_and_its_link(stage: Stage) -> None:
     [
         ("who else is in the training wg", "Training"),
         ("which points are on the agenda so far", "Agenda"),
-        ("xyzzy generator?", "Nothing found"),
+        ("xyzzy generator?", "No results"),
         ("thanks a lot, that helps", "I am here if you need me"),
     ],
 )
@@ -204,7 +204,7 @@ def test_an_apology_for_a_call_offers_nothing_about_the_global_meeting(prepared:
     ],
 )
 def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line: str) -> None:
-    assert "Not a vote" not in [button.label for button in ask(stage, line).buttons]
+    assert "I did not mean to vote" not in [button.label for button in ask(stage, line).buttons]
 
 
 @pytest.mark.parametrize(
@@ -236,7 +236,7 @@ def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, comma
     ("line", "label"),
     [
         ("call me Bintou", "Change my name"),
-        ("je cherche le dernier rapport du groupe formation", "Report of Training"),
+        ("je cherche le dernier rapport du groupe formation", "Report from Training"),
     ],
 )
 def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: str, label: str) -> None:
@@ -248,7 +248,7 @@ def test_a_sentence_that_begins_like_a_command_gets_guesses(stage: Stage, line: 
     [
         ("vote 1 was opened by accident, annul it", "Cancel vote 1"),
         ("update 7 has a phone number in it, others should not see that", "Hide an update"),
-        ("I want to find out which of three dates suits most people", "Make a poll"),
+        ("I want to find out which of three dates suits most people", "Create poll"),
     ],
 )
 def test_a_sentence_that_fits_a_command_by_chance_gets_guesses(stage: Stage, line: str, label: str) -> None:
@@ -360,7 +360,7 @@ def test_these_short_forms_are_understood(stage: Stage, who: str, line: str, fir
 def test_a_mistyped_command_gets_the_offer_of_a_similar_one(stage: Stage) -> None:
     card = ask(stage, "delgte")
 
-    assert card.title == "I do not know “delgte”"
+    assert card.title == "“delgte” was not recognised"
     assert [button.command for button in card.buttons] == ["delegate", "delegates", "help", "contact"]
 
 
@@ -404,10 +404,10 @@ def test_unknown_words_that_get_a_guessed_answer_can_be_searched_for(stage: Stag
 @pytest.mark.parametrize(
     ("line", "label"),
     [
-        ("our calls should be weekly from now on", "Change the series"),
-        ("we must end the series of calls", "Cancel the series"),
-        ("action 2 is finished", "An action is done"),
+        ("our calls should be weekly from now on", "Edit series"),
+        ("we must end the series of calls", "Cancel series"),
+        ("action 2 is finished", "Mark action item as done"),
     ],
 )
 def test_a_guess_with_nothing_to_choose_says_so(stage: Stage, line: str, label: str) -> None:
-    assert f"There is nothing to choose for “{label}”" in stage.types("lead", line).text
+    assert f"No options are available for “{label}”" in stage.types("lead", line).text

@@ -129,7 +129,7 @@ def test_a_sentence_that_ends_a_role_does_not_propose_to_give_it(prepared: Offic
 
     answer = prepared.chats("secretary", "remove Ana Reyes as co-lead of training")
 
-    assert answer.title == "End Ana Reyes’ role as co-lead of Training?"
+    assert answer.title == "Remove Ana Reyes’ role as co-lead in Training?"
 
 
 def test_a_proposal_names_another_year(stage: Stage) -> None:
@@ -173,5 +173,5 @@ def test_the_vote_of_another_organisation_is_not_proposed_as_ones_own(prepared: 
 def test_a_wish_to_close_a_vote_too_early_gets_the_reason_instead_of_a_form(stage: Stage) -> None:
     answer = stage.types("secretary", "close vote 2 because everyone has voted")
 
-    assert "Vote 2 cannot close early" in answer.text
+    assert "Vote 2 cannot be closed early" in answer.text
     assert "everyone has voted" in answer.text

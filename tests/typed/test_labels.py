@@ -11,14 +11,20 @@ from adapters.text.catalogues import languages
 from bot.domain.groups.groups import Role
 from bot.ports import Transaction
 from bot.views import Card, Form
-from tests.rigs.office import REGISTRY, WORDS, Office
+from tests import texts
+from tests.rigs.office import REGISTRY, WORDS, Office, as_form, read_untouched
 from tests.typed.stage import Stage
 
 pytestmark = pytest.mark.slow
 
-LOST = re.compile(r"What would you like|I do not know|I could not do|Nothing found for|results? for “")
-COMMANDS = ("Pause 3 days", "Pause 4 weeks")
+LOST = re.compile(
+    r"What would you like|I do not (know|recognise)|was not recognised|not one of the available options"
+    r"|Something went wrong|results? for “"
+)
+COMMANDS = ("Pause for 3 days", "Pause for 4 weeks")
 """Labels that are certain commands, and act at once."""
+OLD_COMMANDS = ("Pause 3 days", "Pause 4 weeks")
+"""The same labels as they were released."""
 
 
 @pytest.fixture(scope="module")
@@ -50,10 +56,10 @@ def list_commands(card: object) -> list[str]:
 @pytest.mark.parametrize("language", languages())
 def test_every_label_leads_somewhere_and_changes_nothing(stage: Stage, language: str) -> None:
     l10n = WORDS(language)
-    texts = list_plain_labels() - {*COMMANDS}
-    assert len(texts) > 400
+    labels = list_plain_labels() - {*COMMANDS}
+    assert len(labels) > 400
 
-    answers = {line: stage.types("secretary", line) for line in map(l10n.words, sorted(texts))}
+    answers = {line: stage.types("secretary", line) for line in map(l10n.words, sorted(labels))}
 
     assert [line for line, answer in answers.items() if answer.changed] == []
     assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []
@@ -65,10 +71,17 @@ def test_every_released_label_leads_somewhere_and_changes_nothing(stage: Stage) 
     released = {label.text for label in WORDS("en").list_released_labels() if "{" not in label.text}
     assert len(released) > 1500
 
-    answers = {line: stage.types("secretary", line) for line in sorted(released - in_use)}
+    answers = {line: stage.types("secretary", line) for line in sorted(released - in_use - {*OLD_COMMANDS})}
 
     assert [line for line, answer in answers.items() if answer.changed] == []
     assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []
+
+
+def test_every_reworded_label_leads_to_a_text_of_today() -> None:
+    labels = {(rewording.label,) for rewording in WORDS("en").list_rewordings()}
+
+    assert len(labels) > 300
+    assert labels - texts.found().texts.keys() == set()
 
 
 def test_every_released_label_has_its_command() -> None:
@@ -78,8 +91,8 @@ def test_every_released_label_has_its_command() -> None:
 @pytest.mark.parametrize(
     ("line", "command", "value"),
     [
-        ("Name a lead", "role", "lead"),
-        ("Plan a call: Training", "call", "training"),
+        ("Appoint lead", "role", "lead"),
+        ("Schedule a call: Training", "call", "training"),
         ("Prepare this vote in Training", "motion", "training"),
     ],
 )
@@ -92,15 +105,61 @@ def test_a_label_opens_its_form_with_its_values(stage: Stage, line: str, command
 
 
 @pytest.mark.parametrize(
+    ("old", "new", "value"),
+    [
+        ("Name a lead", "Appoint lead", "lead"),
+        ("Plan a call: Training", "Schedule a call: Training", "training"),
+        ("Nommer point focal", "Nommer le point focal", "focal-point"),
+        ("Prévoir un appel : Training", "Planifier un appel : Training", "training"),
+    ],
+)
+def test_an_old_label_opens_the_same_form_with_its_values(
+    stage: Stage, old: str, new: str, value: str
+) -> None:
+    form = as_form(stage.types("secretary", old).reply.view)
+
+    assert form == stage.types("secretary", new).reply.view
+    assert value in [*read_untouched(form).values(), *dict(form.args).values()]
+
+
+@pytest.mark.parametrize(
+    ("language", "old", "new"),
+    [("en", "Show the group", "View group"), ("fr", "Afficher le groupe", "Voir le groupe")],
+)
+def test_an_old_label_presses_the_reworded_button_of_the_latest_message(
+    prepared: Office, language: str, old: str, new: str
+) -> None:
+    """Only the button names the group."""
+    prepared.do(lambda tx: tx.people.set(tx.people.find_by_name("delegate")[0].id, language=language))
+    without_button = prepared.chats_form("delegate", old)
+    card = prepared.chats("delegate", "join preparedness")
+    (button,) = (button for button in card.buttons if button.label == new)
+
+    typed = prepared.chats_form("delegate", old)
+
+    assert typed == prepared.chats_form("delegate", button)
+    assert typed != without_button
+
+
+@pytest.mark.parametrize(("old", "new"), [*zip(OLD_COMMANDS, COMMANDS, strict=True)])
+def test_a_label_that_is_a_command_acts_in_both_wordings(stage: Stage, old: str, new: str) -> None:
+    answer = stage.types("delegate", old)
+
+    assert answer.changed
+    assert answer.reply.view.title == "Reminders are paused"
+    assert answer == stage.types("delegate", new)
+
+
+@pytest.mark.parametrize(
     ("who", "line", "first_step"),
     [
-        ("lead", "Cancel the call", "call"),
-        ("lead", "Close the poll", "poll"),
-        ("secretary", "Cancel the election", "call-election"),
+        ("lead", "Cancel call", "call"),
+        ("lead", "Close poll", "poll"),
+        ("secretary", "Cancel election", "call-election"),
         ("delegate", "Write a statement", "home"),
         ("delegate", "Read replies", "updates"),
         ("delegate", "Next item", "agenda"),
-        ("delegate", "Change a comment", "comments"),
+        ("delegate", "Edit comment", "comments"),
     ],
 )
 def test_a_label_without_its_thing_offers_the_first_step_to_those_who_may_take_it(
@@ -128,7 +187,7 @@ def test_nothing_to_report_is_a_report_only_for_those_who_write_it(
 
 
 def test_a_label_of_several_commands_asks_which(stage: Stage) -> None:
-    assert sorted(list_commands(stage.types("secretary", "See the draft").reply.view)) == [
+    assert sorted(list_commands(stage.types("secretary", "View draft").reply.view)) == [
         "drafts",
         "election",
     ]

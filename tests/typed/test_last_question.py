@@ -56,10 +56,10 @@ def ask_to_vote(office: Prompted) -> None:
 def ask_for_news(office: Prompted) -> None:
     office.says("clerk", "meeting new Spring date 2027-01-12 09:00")
     office.does("lea", "ask for news training")
-    assert any(sent.user == "mia" and "Any news" in sent.text for sent in office.later(minutes=30))
+    assert any(sent.user == "mia" and "Any updates" in sent.text for sent in office.later(minutes=30))
 
 
-@pytest.mark.parametrize("word", ["yes", "ok", "go ahead", "Oui", "yes please", "post it", "👍"])
+@pytest.mark.parametrize("word", ["yes", "ok", "go ahead", "Oui", "yes please", "post", "post it", "👍"])
 def test_yes_presses_the_button_of_a_proposal(prepared: Office, word: str) -> None:
     assert says(prepared, NEWS, "thanks", word).title == "Posted to Training"
     assert list_posted(prepared) == [NEWS]
@@ -92,7 +92,7 @@ def test_after_an_hour_yes_only_leads_to_the_button(prepared: Office) -> None:
 
     asked = says(prepared, "yes")
 
-    assert asked.title == "Which question do you mean?"
+    assert asked.title == "Which question are you answering?"
     assert list_posted(prepared) == []
     prepared.chats("delegate", asked.buttons[0])
     assert list_posted(prepared) == [NEWS]
@@ -104,7 +104,7 @@ def test_yes_answers_neither_of_two_questions(chatting: Prompted) -> None:
 
     asked = chatting.chats("mia", "yes")
 
-    assert [button.label for button in asked.buttons] == ["Post it", "Vote Yes"]
+    assert [button.label for button in asked.buttons] == ["Post", "Vote Yes"]
     assert list_choices(chatting, 1) == list_posted(chatting) == []
 
 
@@ -141,7 +141,7 @@ def test_a_choice_leads_to_the_button_of_the_vote_that_was_just_shown(
 
 @pytest.mark.parametrize("again", ["yes", "ok"])
 def test_somebody_who_types_it_again_learns_how_to_vote(prepared: Office, again: str) -> None:
-    assert says(prepared, "yes").title == "Vote Yes for Blue Ridge Relief?"
+    assert says(prepared, "yes").title == "Vote Yes on behalf of Blue Ridge Relief?"
 
     assert "Press the button, or type" in repr(says(prepared, again))
     assert list_choices(prepared, 1) == []
@@ -190,7 +190,7 @@ def test_any_text_after_a_request_for_news_is_proposed_next_to_no_news(chatting:
 
     assert proposal.title == "Post this to Training?"
     assert text in repr(proposal)
-    assert "No news" in [button.label for button in proposal.buttons]
+    assert "Nothing to report" in [button.label for button in proposal.buttons]
 
 
 def test_a_wish_after_a_request_for_news_is_offered_too(chatting: Prompted) -> None:
@@ -205,7 +205,7 @@ def test_a_wish_after_a_request_for_news_is_offered_too(chatting: Prompted) -> N
 def test_no_news_answers_the_request_for_news(chatting: Prompted, words: str) -> None:
     ask_for_news(chatting)
 
-    assert chatting.chats("mia", words).title == "Noted: no news"
+    assert chatting.chats("mia", words).title == "Noted: nothing to report"
 
 
 @pytest.mark.parametrize(("then", "times"), [("agenda", 1), ("yes", 0), ("no", 0), ("no news", 0)])
@@ -215,8 +215,8 @@ def test_a_text_that_is_not_posted_is_proposed_once_more(chatting: Prompted, the
     chatting.chats("mia", NEWS)
     chatting.chats("mia", then)
 
-    assert not [sent for sent in chatting.later(hours=20) if "not posted yet" in sent.text]
-    again = [sent for sent in chatting.later(days=4) if "not posted yet" in sent.text]
+    assert not [sent for sent in chatting.later(hours=20) if "not been posted yet" in sent.text]
+    again = [sent for sent in chatting.later(days=4) if "not been posted yet" in sent.text]
     assert [NEWS in repr(sent.card) for sent in again] == [True] * times
 
 
@@ -225,15 +225,15 @@ def test_a_new_request_for_news_does_not_bring_back_an_old_unposted_text(chattin
     ask_for_news(chatting)
     chatting.chats("mia", NEWS)
     chatting.later(days=4)
-    (proposal,) = chatting.list_current("mia", "not posted yet")
+    (proposal,) = chatting.list_current("mia", "not been posted yet")
     assert NEWS in repr(proposal.card)
     chatting.later(days=12)
 
     chatting.does("lea", "ask for news training")
 
-    assert any(sent.user == "mia" and "Any news" in sent.text for sent in chatting.later(days=1))
-    (proposal,) = chatting.list_current("mia", "not posted yet")
-    assert proposal.card.title == "This question is settled"
+    assert any(sent.user == "mia" and "Any updates" in sent.text for sent in chatting.later(days=1))
+    (proposal,) = chatting.list_current("mia", "not been posted yet")
+    assert proposal.card.title == "No further action is needed"
 
 
 def test_a_question_does_not_continue_an_unposted_answer(chatting: Prompted) -> None:
@@ -252,7 +252,7 @@ def test_several_lines_after_a_request_for_news_are_one_proposal(chatting: Promp
 
     proposal = chatting.chats("mia", "12 were local")
 
-    (again,) = (sent.card for sent in chatting.later(days=4) if "not posted yet" in sent.text)
+    (again,) = (sent.card for sent in chatting.later(days=4) if "not been posted yet" in sent.text)
     for card in (proposal, again):
         assert NEWS in repr(card)
         assert "12 were local" in repr(card)
@@ -285,7 +285,12 @@ def test_no_after_a_request_for_news_is_no_vote(chatting: Prompted) -> None:
     [
         ("lead", "cancel call 1", "move call 1 2026-09-17 14:00", "2026-09-17"),
         ("secretary", "move the meeting to 28 October", "meeting 1 date 2026-11-04", "2026-11-04"),
-        ("lead", "set up a call on 18 Sept 10:00", "call training 2026-09-18 10:00-12:00", "It would"),
+        (
+            "lead",
+            "set up a call on 18 Sept 10:00",
+            "call training 2026-09-18 10:00-12:00",
+            "After this change",
+        ),
     ],
 )
 def test_a_question_that_is_no_longer_true_is_asked_again(
@@ -326,4 +331,4 @@ def test_words_that_led_to_a_sign_up_are_not_proposed_as_news(
 
     chatting.chats("mia", "attend 1 in")
 
-    assert sum("not posted yet" in sent.text for sent in chatting.later(days=4)) == times
+    assert sum("not been posted yet" in sent.text for sent in chatting.later(days=4)) == times

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
@@ -14,38 +14,12 @@ from bot.reply_json import encode_reply
 from bot.requests import Args, Reply
 from bot.views import Card, Element, Form, Text, plain
 from tests.rigs.office import REGISTRY, read_untouched
+from tests.typed.line_files import LINES, Line, lines
 from tests.typed.stage import Stage
 
-LINES = sorted(Path(__file__).parent.glob("lines*.txt"))
 RELEASED = sorted(Path(__file__).parents[1].glob("released/*/lines*.txt"))
 UNDERSTOOD = 0.95
 """The share of lines that must be understood. For others the bot asks or refuses."""
-
-
-@dataclass(frozen=True, slots=True)
-class Line:
-    """A line with the equivalent command, or with words that the answer must contain."""
-
-    who: str
-    typed: str
-    command: str = ""
-    names: tuple[str, ...] = ()
-    is_offered: bool = False
-    """whether the answer only has a button for the command"""
-
-
-def lines(file: Path) -> Iterator[Line]:
-    who, command, names, is_offered = "", "", (), False
-    for line in file.read_text("utf-8").splitlines():
-        mark, _, rest = line.partition(" ")
-        if line.startswith("@"):
-            who = line[1:]
-        elif mark in ("=", "~"):
-            command, names, is_offered = rest, (), mark == "~"
-        elif mark == "?":
-            command, names, is_offered = "", tuple(filter(None, rest.split(" | "))), False
-        elif line and not (mark == "#" or line == "#"):
-            yield Line(who, line, command, names, is_offered)
 
 
 class Judge:
@@ -98,7 +72,7 @@ def _told(reply: Reply) -> set[str]:
         return {view.command, *(f"{name}={text}" for name, text in read_untouched(view).items() if text)}
     end = next((at for at, part in enumerate(view.body) if _offers_others(part)), None)
     text = encode_reply(Reply(replace(view, body=view.body[:end])))
-    if view.title == "What is kept about you":  # it counts the previews of earlier lines
+    if view.title == "Data stored about you":  # it counts the previews of earlier lines
         text = re.sub(r"\d+", "0", text)
     return {re.sub(r"“[^”]*”|\?q=[^\"]*|\b\w{4}-\w{4}-\w{4}\b", "“”", text)}
 
@@ -146,4 +120,4 @@ def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(
 def test_no_command_fails_on_words_that_say_nothing(stage: Stage, said: str) -> None:
     answers = {name: stage.types("secretary", f"{name} {said}").text for name in REGISTRY.commands}
 
-    assert [name for name, text in answers.items() if "I could not do this" in text] == []
+    assert [name for name, text in answers.items() if "Something went wrong" in text] == []

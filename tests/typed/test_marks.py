@@ -114,7 +114,7 @@ def test_a_similar_name_does_not_take_the_place_of_a_sentence(
 def test_a_name_may_have_a_sign_or_marks_around_it(staffed: Office) -> None:
     staffed.member("Nia Okoro")
 
-    assert "I know nobody called" not in staffed.says("clerk", "role training @Nia Okoro as lead")
+    assert "No one called" not in staffed.says("clerk", "role training @Nia Okoro as lead")
     assert "“Ada Obi”" not in staffed.says("clerk", "invite “Blue Ridge Relief” “Ada Obi” ada@example.org")
 
 
@@ -148,7 +148,7 @@ def test_an_invitation_may_name_the_person_first(staffed: Office, line: str) -> 
 def test_the_answer_names_the_unknown_word_and_not_the_one_after_it(
     staffed: Office, typed: str, unknown: str
 ) -> None:
-    assert f"I find no {unknown} called “Xyzzy”" in reads(staffed, "clerk", typed)
+    assert f"No {unknown} called “Xyzzy” was found" in reads(staffed, "clerk", typed)
 
 
 @pytest.mark.parametrize("blank", [" ", "\u00a0", "\u202f"])
@@ -177,7 +177,7 @@ def test_news_that_nearly_begins_with_a_command_is_offered_as_an_update(office: 
 
     reply = office.asks("ana", *split_command("hive 2 is dead, probably varroa."), is_addressed=False)
 
-    assert reply.view.buttons[0].label == "Post it"
+    assert reply.view.buttons[0].label == "Post"
     assert "hive 2 is dead, probably varroa." in repr(reply.view)
 
 

@@ -47,7 +47,7 @@ def test_the_answer_offers_what_was_meant(team: Office, who: str, line: str, com
     answer = team.chats(who, line)
 
     assert command in list_commands(answer)
-    assert "does not use that" not in answer.title
+    assert "not available in this community" not in answer.title
 
 
 @pytest.mark.parametrize(
@@ -67,9 +67,9 @@ def test_a_question_is_answered_like_its_command(team: Office, who: str, line: s
 @pytest.mark.parametrize(
     ("line", "label"),
     [
-        ("please add me to Preparedness", "As observer"),
-        ("Buenas, me gustaría sumarme al grupo de Preparedness como observadora", "As observer"),
-        ("I'd like to join Preparedness as an observer", "Join the group"),
+        ("please add me to Preparedness", "Join as observer"),
+        ("Buenas, me gustaría sumarme al grupo de Preparedness como observadora", "Join as observer"),
+        ("I'd like to join Preparedness as an observer", "Join group"),
     ],
 )
 def test_one_press_joins_as_an_observer(team: Office, line: str, label: str) -> None:

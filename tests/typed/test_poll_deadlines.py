@@ -51,7 +51,7 @@ def test_a_deadline_that_is_too_soon_for_a_vote_leads_to_a_poll(
 ) -> None:
     refusal = as_card(slash(team, "Lea", line).reply.view)
 
-    assert "The earliest deadline is 2026-09-0" in read_view(refusal)
+    assert "The earliest possible deadline is 2026-09-0" in read_view(refusal)
 
     (offer,) = refusal.buttons
     form = as_form(team.chats_form("Lea", offer, CHANNEL))
@@ -65,7 +65,7 @@ def test_a_deadline_that_is_too_soon_for_a_vote_leads_to_a_poll(
 def test_the_earliest_deadline_is_accepted(team: Office) -> None:
     refusal = slash(team, "Lea", 'motion training "Lunch?" closes tomorrow').reply
 
-    assert "The earliest deadline is 2026-09-03 09:00 UTC." in read_view(refusal.view)
+    assert "The earliest possible deadline is 2026-09-03 09:00 UTC." in read_view(refusal.view)
     assert not slash(team, "Lea", 'motion training "Lunch?" closes 2026-09-03 09:00').reply.refused
 
 

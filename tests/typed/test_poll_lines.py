@@ -80,9 +80,9 @@ def test_a_text_without_options_is_previewed_whole(team: Office, text: str) -> N
 
     assert find_new_poll(team) is None
     assert f"{text}\nYes · No\n" in read_view(preview)
-    assert [button.label for button in preview.buttons] == ["Post it", "Edit"]
+    assert [button.label for button in preview.buttons] == ["Post", "Edit"]
 
-    team.presses("Mia", preview, "Post it", CHANNEL)
+    team.presses("Mia", preview, "Post", CHANNEL)
 
     poll = expect(find_new_poll(team))
     assert (poll.question, poll.options) == (text, YES_NO)
@@ -123,7 +123,7 @@ def test_the_preview_shows_the_settings_and_its_form_has_what_was_understood(tea
 
     form = as_form(team.chats_form("Mia", preview.buttons[1], CHANNEL))
 
-    assert "Several answers allowed" in read_view(preview)
+    assert "Allow multiple answers" in read_view(preview)
     assert read_untouched(form).items() >= {"question": "Can you come?", "options": "Monday\nTuesday"}.items()
 
 
@@ -137,7 +137,7 @@ def test_a_poll_that_sends_private_messages_asks_first(team: Office, question: s
     assert find_new_poll(team) is None
     assert "3 Sep" in read_view(preview)
 
-    team.presses("Lea", preview, "Post it", CHANNEL)
+    team.presses("Lea", preview, "Post", CHANNEL)
 
     poll = expect(find_new_poll(team))
     assert poll.question == question

@@ -54,9 +54,9 @@ def test_the_turnout_of_the_open_vote_is_the_title(two_votes: Office, line: str)
 def test_only_the_secretariat_learns_who_has_not_voted(two_votes: Office, line: str) -> None:
     name = two_votes.do(Office.home).name
 
-    assert two_votes.chats("Sol", line).title == f"No vote yet: {name}"
+    assert two_votes.chats("Sol", line).title == f"Not yet voted: {name}"
     assert name not in repr(two_votes.chats("Lea", line))
-    assert "Only the secretariat sees" in lines(two_votes.chats("Lea", line))
+    assert "Only the secretariat can see" in lines(two_votes.chats("Lea", line))
 
 
 def test_with_several_open_votes_each_has_its_turnout(two_votes: Office) -> None:
@@ -77,7 +77,7 @@ def test_with_several_open_votes_each_has_its_turnout(two_votes: Office) -> None
 def test_a_closed_vote_is_found_by_its_question(two_votes: Office, line: str) -> None:
     card = two_votes.chats("Mia", line)
 
-    assert card.title == "Passed: vote 1"
+    assert card.title == "Vote 1 passed"
     assert OARS in lines(card)
 
 
@@ -97,7 +97,7 @@ def test_a_choice_in_a_closed_vote_is_not_proposed_for_the_open_one(two_votes: O
 
 
 def test_the_deadline_of_reports_is_the_title(team: Office) -> None:
-    assert team.chats("Lea", "when's our report due?").title == "No meeting is planned yet"
+    assert team.chats("Lea", "when's our report due?").title == "No meeting is scheduled yet"
     team.says("Sol", "meeting new “Global meeting” date 2026-10-05")
 
     card = team.chats("Lea", "when's our report due?")
@@ -113,7 +113,7 @@ def test_only_hosts_learn_who_cannot_come_to_a_call(team: Office) -> None:
 
     card = team.chats("Lea", "who comes to the call?")
 
-    assert card.title == "1 of 2 is expected at the Training call"
+    assert card.title == "1 of 2 people is expected at the Training call"
     assert "Mia" in lines(card)
     assert "Mia" not in lines(team.chats("Tom", "who comes to the training call?"))
 
@@ -122,7 +122,7 @@ def test_only_hosts_learn_who_cannot_come_to_a_call(team: Office) -> None:
 def test_what_is_new_is_counted_and_not_searched(team: Office, line: str) -> None:
     team.does("Lea", "update training: We trained 24 staff.")
 
-    assert team.chats("Mia", line).title == "What is new: 1 update"
+    assert team.chats("Mia", line).title == "What’s new: 1 update"
 
 
 def test_a_club_has_no_proxies(tmp_path: Path) -> None:
@@ -132,5 +132,5 @@ def test_a_club_has_no_proxies(tmp_path: Path) -> None:
 
         card = club.chats("Mia", "can Tom vote for me? I'm on a trip")
 
-    assert card.title == "I cannot give your vote to a proxy"
+    assert card.title == "Proxy voting is not available"
     assert [button.command for button in card.buttons] == ["votes", "away", "contact"]

@@ -13,9 +13,9 @@ from bot.requests import ConversationKey, Request, split_command
 from bot.service.parser.message import prepare_message
 from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, Office, as_card, list_commands
+from tests.typed.line_files import LINES, Line, lines
 from tests.typed.slash import CHANNEL, slash
 from tests.typed.stage import Stage
-from tests.typed.test_lines import LINES, Line, lines
 
 UNKNOWN = "I do not know the command"
 FOREIGN = Path(__file__).with_name("foreign_commands.txt")

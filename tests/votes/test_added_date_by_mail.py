@@ -14,7 +14,7 @@ from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import as_form, list_commands, read_untouched
 
 POLL = "poll When do we meet? 20 September 10:00, 21 September 15:00"
-OFFER = " person got the poll by email and does not see this change."
+OFFER = " person received the poll by email and will not see this change."
 
 
 @pytest.fixture
@@ -41,14 +41,14 @@ def test_a_member_with_only_mail_can_choose_the_new_date(mailed: MailOffice) -> 
     assert f"1{OFFER}" in read_view(answer)
     assert not mailed.waits("ana")
 
-    tell = next(button for button in answer.buttons if button.label == "Tell them by email")
+    tell = next(button for button in answer.buttons if button.label == "Notify by email")
     titles = [mailed.asks("jo", tell.command, Args.from_button(*tell.args)).view.title for _ in range(2)]
 
-    assert titles == ["The correction is on its way", "Nobody else needs a correction"]
+    assert titles == ["The correction is on its way", "There is no one left to notify about the correction"]
     (letter,) = mailed.waits("ana")
     assert letter.mail["Subject"].endswith("Correction: When do we meet?")
     assert "22 Sept" in letter.text
-    assert "Nobody else" in mailed.says("jo", "correctpoll 1")
+    assert "There is no one left to notify" in mailed.says("jo", "correctpoll 1")
 
 
 @pytest.mark.parametrize("line", ["addoption 1 22 September 9:00", "poll extend 1 by 2 days"])
@@ -85,4 +85,4 @@ def test_a_reader_on_the_web_does_not_fix_the_options(mailed: MailOffice) -> Non
     mailed.confirms("jo", "askgroup procurement “Lunch?” “Pizza” “Shushi”")
     mailed.waits("eva")
 
-    assert "Poll changed" in mailed.does("jo", "editpoll 2 “Lunch?” “Pizza” “Sushi”")
+    assert "Poll updated" in mailed.does("jo", "editpoll 2 “Lunch?” “Pizza” “Sushi”")

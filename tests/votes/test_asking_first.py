@@ -32,8 +32,8 @@ def test_a_typed_open_asks_before_five_people_are_asked_and_the_button_does_not(
 
     question = timely.asks("clerk", *split_command("open 1"))
 
-    assert read_view(question.view).count("get a message") == 1
-    assert "5 get a message now." in read_view(question.view)
+    assert read_view(question.view).count("will be notified") == 1
+    assert "5 people will be notified now." in read_view(question.view)
     assert get_vote(timely).state is VoteState.DRAFT
     timely.asks("clerk", "open", Args.from_button("1"))
     assert get_vote(timely).state is VoteState.OPEN
@@ -107,7 +107,7 @@ def test_a_guessed_straw_poll_keeps_the_name_of_the_group_in_its_question(booth:
 def test_a_guessed_quick_poll_is_proposed(booth: Office) -> None:
     question = guess(booth, "voter", "askgroup", group="training", question="Tea or coffee?")
 
-    assert question.view.title == "Ask Training in a quick poll?"
+    assert question.view.title == "Send this poll to Training?"
     assert booth.do(lambda tx: tx.quick_polls.get(1)) is None
     assert booth.agrees("voter", question).posted
 
@@ -126,7 +126,7 @@ def test_a_sentence_changes_only_what_it_names_in_a_draft(booth: Office) -> None
 def test_the_form_of_a_draft_changes_only_what_was_touched(booth: Office) -> None:
     booth.says("voter", "motion training “Where?” “Lima” “Oslo” as group-ranking")
     form = open_form(booth, "voter", "redraft 1")
-    assert save(booth, "voter", form).view.title == "Nothing changed"
+    assert save(booth, "voter", form).view.title == "No changes were made"
     booth.says("voter", "redraft 1 “Where next?”")
 
     assert save(booth, "voter", form, question="Which city?").refused
@@ -147,14 +147,14 @@ def test_a_translation_begins_with_the_stored_one(booth: Office) -> None:
         "question": "Où ?",
         "options": "Lima\nRoma",
     }
-    assert save(booth, "voter", form).view.title == "Nothing changed"
+    assert save(booth, "voter", form).view.title == "No changes were made"
 
 
 @pytest.mark.parametrize("line", ["reason 1", "reword 1"])
 def test_an_older_form_does_not_overwrite_a_reason(debate: Timely, line: str) -> None:
     debate.says("ana", "vote 1 yes because It helps")
     form = open_form(debate, "ana", line)
-    assert save(debate, "ana", form).view.title == "Nothing changed"
+    assert save(debate, "ana", form).view.title == "No changes were made"
     debate.says("ana", "reason 1 It helps a lot")
 
     assert save(debate, "ana", form, text="It is cheap").refused

@@ -45,7 +45,7 @@ def test_no_option_may_be_called_like_the_number_or_the_letter_of_another(office
 
     answer = office.says("lead", f"motion training “How many?” {names} as group-choice")
 
-    assert "is the number or the letter of another option" in answer
+    assert "could be mistaken for another option’s number or letter" in answer
     assert office.do(lambda tx: tx.votes.get(1)) is None
 
 
@@ -63,8 +63,8 @@ def test_a_place_that_is_no_number_is_refused_with_the_option_it_was_given_to(
 ) -> None:
     answer = office.fills("lead", "cast", {f"vote{ranking}#a": "1", f"vote{ranking}#b": place})
 
-    assert "Give Nairobi a whole number" in answer
-    assert "1 for your favourite" in answer
+    assert "Rank Nairobi with a whole number" in answer
+    assert "Enter 1 for your first choice" in answer
     assert not list_choices(office, ranking)
 
 
@@ -84,7 +84,7 @@ def test_a_ranking_can_be_looked_at_in_words_and_is_cast_by_the_form_that_shows_
     office.fills("lead", "cast", fields)
     shown = as_form(office.asks("lead", "cast", office.last.args).view)
     assert [part.pairs for part in shown.intro if isinstance(part, Fields)] == [
-        (("1", ("Panama",)), ("2", ("Nairobi",)), ("No rank", ("Dakar",)))
+        (("1", ("Panama",)), ("2", ("Nairobi",)), ("Not ranked", ("Dakar",)))
     ]
     assert not list_choices(office, ranking)
 
@@ -101,7 +101,7 @@ def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, 
             [Filled(counted, Unit("o1", "Nile Aid"), "a>b=c", "")], {}, WORDS("en")
         )
         said = " ".join(plain(part.spans) for part in form.intro if isinstance(part, Text))
-        assert ("Nairobi, Panama share a rank." in said) is warns
+        assert ("You gave Nairobi, Panama the same rank." in said) is warns
 
 
 def test_a_look_at_no_ranking_is_refused(office: Office, ranking: int) -> None:
@@ -123,7 +123,7 @@ def test_a_ballot_that_comes_again_after_another_changes_nothing_and_shows_what_
 
     answer = office.gets(first)
 
-    assert "I already have this vote. Nothing changed." in answer
+    assert "Your vote has already been recorded. Nothing has changed." in answer
     assert "Panama" in answer
     assert list_choices(office, ranking) == ["c"]
     assert "You voted Dakar > Nairobi" in office.says("lead", f"vote {ranking} a > b")
@@ -137,8 +137,8 @@ def test_of_two_ballots_in_one_form_each_counts_once(office: Office, ranking: in
 
     answer = office.gets(form)
 
-    assert "Your vote is in." in answer
-    assert "I already have this vote" in answer
+    assert "Your vote has been recorded." in answer
+    assert "Your vote has already been recorded" in answer
     assert list_choices(office, ranking) == ["a"]
     assert list_choices(office, ranking + 1) == ["a"]
 
@@ -146,7 +146,9 @@ def test_of_two_ballots_in_one_form_each_counts_once(office: Office, ranking: in
 def test_a_reason_too_long_to_keep_is_refused_rather_than_cut(office: Office, ranking: int) -> None:
     answer = office.says("lead", f"recuse {ranking} {'x' * 1001}")
 
-    assert "Your reason is too long: 1001 characters of 1000" in answer
+    assert "Your reason is too long (1001 characters)" in answer
+    assert "The limit is " in answer
+    assert "1000" in answer
     assert not office.do(lambda tx: tx.ballots.recused_units(ranking))
 
 
@@ -158,6 +160,6 @@ def test_an_organisation_that_stays_out_is_not_offered_the_ballot(
 
     card = office.chats("lead", f"{command} {ranking}")
 
-    assert "stays out of this vote" in repr(card)
+    assert "is recused from this vote" in repr(card)
     assert [button.label for button in card.buttons] == ["Details"]
     assert office.do(lambda tx: list_waiting_votes(tx, tx.people.find_by_name("lead")[0])) == []

@@ -34,7 +34,7 @@ def test_a_late_ballot_is_refused(office: Office, late: timedelta) -> None:
 
     office.now = closes_at + late
 
-    assert "does not count" in office.says("delegate", f"vote {number} no")
+    assert "was not counted" in office.says("delegate", f"vote {number} no")
     assert [ballot.choice for ballot in office.do(lambda tx: tx.ballots.current_ballots(number))] == ["yes"]
 
 
@@ -50,9 +50,13 @@ def test_after_the_close_nobody_reads_that_their_counted_vote_does_not_count(
 
     answer = office.says("delegate", line.format(number))
 
-    assert "Too late" in answer
-    assert "Your vote arrived" not in answer
-    assert ("Your earlier vote stays" in answer) == ("does not count" in answer) == line.startswith("vote")
+    assert "has already closed" in answer
+    assert "Your vote was received on" not in answer
+    assert (
+        ("Your earlier vote still counts" in answer)
+        == ("was not counted" in answer)
+        == line.startswith("vote")
+    )
 
 
 def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
@@ -128,7 +132,7 @@ def test_nobody_votes_for_two_organisations(office: Office) -> None:
 
     office.do(move)
 
-    assert "You already voted for another organisation" in office.says("ana", "vote 1 no")
+    assert "You have already voted on behalf of another organisation" in office.says("ana", "vote 1 no")
     assert list_choices(office) == ["yes"]
 
 
@@ -136,10 +140,10 @@ def test_an_organisation_that_stays_out_cannot_vote(office: Office) -> None:
     add_voters(office)
     start_vote(office)
     office.confirms("ana", "stay out 1")
-    assert "chose to stay out" in office.says("ana", "fill 1")
-    assert "No vote is waiting" in office.says("ana", "fill")
+    assert "is recused" in office.says("ana", "fill 1")
+    assert "You have no pending votes" in office.says("ana", "fill")
 
-    assert "chose to stay out of this vote" in office.says("ana", "vote 1 yes")
+    assert "is recused from this vote" in office.says("ana", "vote 1 yes")
     assert list_choices(office) == []
 
 

@@ -75,7 +75,7 @@ def test_a_sealed_vote_needs_three_ballots_for_a_result_and_five_for_figures(
 def test_a_sealed_vote_without_its_key_takes_no_ballot_and_is_cancelled_at_its_close(timely: Timely) -> None:
     start_vote(timely, "yes", "yes", "yes", secrecy=Secrecy.SEALED)
     timely.seals.destroy(1)
-    assert "The key of vote 1 is missing" in timely.reads("dan", "vote 1 yes")
+    assert "the key for vote 1 is missing" in timely.reads("dan", "vote 1 yes")
 
     timely.later(days=WINDOW.days)
 
@@ -140,9 +140,11 @@ def test_a_scheduled_vote_that_cannot_open_is_a_draft_for_its_openers(timely: Ti
     timely.later(days=1)
 
     assert get_vote(timely).state is VoteState.DRAFT
-    assert "Open it yourself" in timely.told("chair")
+    assert "Try opening the vote manually" in timely.told("chair")
     card = expect(timely.shows("chair", "not-opened", 1, timely.now))
-    assert "Nobody could vote in it" in str(timely.chats("chair", card.buttons[0]))
+    assert "This vote cannot be opened because there are no eligible voters" in str(
+        timely.chats("chair", card.buttons[0])
+    )
 
 
 def test_only_somebody_who_may_extend_a_vote_is_offered_to(timely: Timely) -> None:

@@ -125,7 +125,7 @@ def test_the_room_is_those_who_are_there_now(club: Office) -> None:
     club.open_motion("Sam", "plenary “Take a break?” as show-of-hands")
 
     assert list_roll(club) == ["Ana", "Ben", "Sam"]
-    assert "marked as there" in club.says("Dev", "vote 1 yes")
+    assert "marked as present when the vote opened" in club.says("Dev", "vote 1 yes")
     vote_yes(club, "Ana", "Ben", "Sam")
     assert read(club).result is Result.PASSED
 
@@ -150,7 +150,7 @@ def test_a_newcomer_is_not_told_to_sign_up(club: Office) -> None:
     club.open_motion("Sam", "plenary “Renew the lease?”")
     Club.member(club, "Eva")
 
-    assert "Everybody who was a member by then" in club.says("Eva", "vote 1 yes")
+    assert "Everyone who was a member when the vote opened" in club.says("Eva", "vote 1 yes")
 
 
 def test_the_message_and_the_request_say_who_decides_and_until_when(club: Office) -> None:
@@ -160,11 +160,11 @@ def test_the_message_and_the_request_say_who_decides_and_until_when(club: Office
     _, facts, *buttons = list_lines(club.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), "")))
     request = club.says("Cleo", "own 1")
 
-    assert facts.startswith("The 5 members decide, in secret · 2 of 5 have voted · until ")
-    assert facts.endswith(", or until all have")
+    assert facts.startswith("All 5 members can vote (secret vote) · 2 of 5 have voted · open until ")
+    assert facts.endswith(", or until everyone has voted")
     assert [*filter(None, buttons)] == ["Yes", "No", "Abstain", "Details"]
-    assert "in secret" in request
-    assert "or until all have voted" in request
+    assert "(secret vote)" in request
+    assert "or until everyone has voted" in request
 
 
 SIGNED_UP = FILE + "profiles:\n  plenary-motion: {name: Motion, body: plenary}\n"

@@ -58,7 +58,7 @@ def test_somebody_who_has_left_the_group_is_no_longer_offered_its_dates(led: Tim
 
     led.does("ben", "leave training")
 
-    assert "There is no such poll" in led.says("ben", "answer 1 2")
+    assert "This poll was not found" in led.says("ben", "answer 1 2")
     assert led.shows("ben", "date-asked", 1, led.now) is None
 
 
@@ -69,9 +69,9 @@ def test_the_lead_hears_the_result_and_only_a_lead_is_offered_the_call(led: Time
     led.later(days=3)
 
     result = led.told("ana")
-    assert "Next call: most chose 2026-09-18" in result
+    assert "Next call: the top choice is 2026-09-18" in result
     assert "[call training 2026-09-18 10:00 UTC]" in result
-    assert "Plan the call" not in led.says("ben", "answers 1 own")
+    assert "Schedule call" not in led.says("ben", "answers 1 own")
 
 
 def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
@@ -79,17 +79,17 @@ def test_a_tie_offers_each_of_its_dates(led: Timely) -> None:
     led.says("ben", "answer 1 1")
     led.says("cleo", "answer 1 3")
 
-    assert "Next call: a tie between" in led.reads("ana", "endpoll 1")
+    assert "Next call: there is a tie between" in led.reads("ana", "endpoll 1")
     result = led.chats("ana", "answers 1 own")
 
     assert list_labels(result) == [
-        "Plan the call: Thu, 17 Sept, 15:00 UTC",
-        "Plan the call: Sat, 19 Sept, 10:00 UTC",
-        "Who answered",
+        "Schedule call: Thu, 17 Sept, 15:00 UTC",
+        "Schedule call: Sat, 19 Sept, 10:00 UTC",
+        "See who answered",
         "Reopen",
-        "Delete the poll",
+        "Delete poll",
     ]
-    assert "2026-09-19" in str(as_form(led.presses("ana", result, "Plan the call: Sat, 19 Sept, 10:00 UTC")))
+    assert "2026-09-19" in str(as_form(led.presses("ana", result, "Schedule call: Sat, 19 Sept, 10:00 UTC")))
     led.later(days=3)
     assert "tie" not in led.told("ana")
 
@@ -104,9 +104,9 @@ def test_a_member_asks_a_group_for_a_date_too(led: Timely) -> None:
 @pytest.mark.parametrize("line", ["poll Where? Rome, Lima", POLL.replace("poll", "poll training")])
 def test_the_draft_of_a_straw_poll_offers_to_ask_everybody_instead(led: Timely, line: str) -> None:
     draft = led.chats("ana", line)
-    assert list_labels(draft)[:2] == ["Open the vote", "Ask everybody"]
+    assert list_labels(draft)[:2] == ["Open voting", "Poll the whole group"]
 
-    asked = led.presses("ana", led.presses("ana", draft, "Ask everybody"), "Post it")
+    asked = led.presses("ana", led.presses("ana", draft, "Poll the whole group"), "Post")
 
     assert asked.title == draft.title
     assert expect(led.do(lambda tx: tx.quick_polls.get(1))).dates is ("15:00" in line)
@@ -126,13 +126,13 @@ def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -
     assert "ana@example.org: Next call?" in post.sent()
     first, second, *others = list_labels(post.mailbox.taken[-1][1])
     assert (first, second) == ("Thu, 17 Sept, 15:00 UTC", "Fri, 18 Sept, 10:00 UTC")
-    assert others == ["Who answered", "Take back my answer"]
+    assert others == ["See who answered", "Withdraw my answer"]
 
 
 def test_the_poll_in_place_of_a_draft_keeps_its_settings(led: Timely) -> None:
     draft = led.chats("ana", "poll Where? Rome, Lima closes in 5d --several")
 
-    led.presses("ana", led.presses("ana", draft, "Ask everybody"), "Post it")
+    led.presses("ana", led.presses("ana", draft, "Poll the whole group"), "Post")
 
     poll = expect(led.do(lambda tx: tx.quick_polls.get(1)))
     assert (poll.several, (poll.closes_at - led.now).days) == (True, 5)
@@ -151,8 +151,8 @@ def test_a_poll_closes_in_good_time_before_its_first_date(led: Timely, dates: st
 @pytest.mark.parametrize(
     ("choice", "result"),
     [
-        (1, "The dates that people chose have passed"),
-        (2, "has passed: 2026-09-02 15:00 UTC. Of the remaining options, most chose 2026-09-18"),
+        (1, "All the dates that people chose have already passed"),
+        (2, "(2026-09-02 15:00 UTC) has already passed. Most popular of the remaining dates: 2026-09-18"),
     ],
 )
 def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int, result: str) -> None:
@@ -170,7 +170,7 @@ def test_a_date_that_has_passed_cannot_be_chosen_or_win(led: Timely, choice: int
 
 def test_people_choose_several_dates_or_none_of_them(led: Timely) -> None:
     proposal = led.chats("ana", "poll When? Tue 10:00, Wed 15:00, none of these")
-    poll = led.presses("ana", proposal, "Post it")
+    poll = led.presses("ana", proposal, "Post")
     assert list_labels(poll)[:3] == ["Tue, 8 Sept, 10:00 UTC", "Wed, 2 Sept, 15:00 UTC", "none of these"]
     first = "2026-09-08 10:00 UTC"
     second = "2026-09-02 15:00 UTC"
@@ -180,14 +180,14 @@ def test_people_choose_several_dates_or_none_of_them(led: Timely) -> None:
         assert f"You chose {answer}." in led.reads("ben", f"answer 1 {option}")
 
     result = led.reads("ana", "endpoll 1")
-    assert "most chose none of these" in result
+    assert "top choice is none of these" in result
     assert "[call" not in result
 
 
 def test_for_weekdays_the_first_button_asks_everybody(led: Timely) -> None:
     draft = led.chats("ana", "poll When do we call? Tuesday, Wednesday")
-    assert list_labels(draft)[:2] == ["Ask everybody", "Open the vote"]
+    assert list_labels(draft)[:2] == ["Poll the whole group", "Open voting"]
 
-    led.presses("ana", led.presses("ana", draft, "Ask everybody"), "Post it")
+    led.presses("ana", led.presses("ana", draft, "Poll the whole group"), "Post")
 
     assert "[answer 1 2]" in led.told("ben")

@@ -52,7 +52,9 @@ def test_a_missed_deadline_leaves_48_hours_and_says_why(asked: Makers) -> None:
     sleep(asked, 21)
 
     assert read_call(asked).closes_at == asked.now + timedelta(hours=48)
-    assert "out of service at the first deadline" in asked.told("Ana")
+    assert "extended by 48 hours because Plenary was unavailable at the original deadline" in asked.told(
+        "Ana"
+    )
     asked.does("Ana", "object 1 “The sum is wrong.”")
     assert "Ana objects" in asked.reads("Ben", "vote 1")
 
@@ -61,16 +63,16 @@ def test_silence_in_the_added_time_is_consent(asked: Makers) -> None:
     sleep(asked, 21)
 
     assert is_published_within_a_week(asked)
-    assert "out of service" not in asked.reads("Ana", "result 1")
+    assert "unavailable" not in asked.reads("Ana", "result 1")
 
 
 def test_after_two_missed_deadlines_the_secretary_publishes(asked: Makers) -> None:
     sleep(asked, 21)
     sleep(asked, 3)
 
-    assert "out of service at both deadlines" in asked.reads("Ana", "result 1")
+    assert "unavailable at both the original and the extended deadline" in asked.reads("Ana", "result 1")
     told = asked.told("Sam")
-    assert "both deadlines" in told
+    assert "both the original and the extended deadline" in told
     assert "[note 1 publish]" in told
     assert not is_published_within_a_week(asked)
     assert "Published as" in asked.does("Sam", "note 1 publish")

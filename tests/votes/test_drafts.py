@@ -35,7 +35,7 @@ def test_a_draft_is_found_again_by_whoever_wrote_it(office: Office) -> None:
 
     assert "Adopt the list?" in office.says("lead", "drafts")
     assert "Adopt the list?" not in office.says("other", "drafts")
-    assert f"Draft {number}, only you see it" in office.says("lead", f"drafts {number}")
+    assert f"Draft {number} (visible only to you)" in office.says("lead", f"drafts {number}")
     assert "can do that" in office.says("other", f"drafts {number}")
 
 
@@ -44,7 +44,7 @@ def test_the_discussion_of_a_draft_gives_nothing_of_it_away(office: Office) -> N
 
     for words in (f"comments {number}", f"comment {number} Which list?", f"unclear {number} Which list?"):
         answer = office.says("other", words)
-        assert "I cannot find vote" in answer
+        assert "Vote 1 was not found" in answer
         assert "Adopt the list?" not in answer
 
 
@@ -138,7 +138,7 @@ def test_a_draft_is_no_vote_to_anybody_else(office: Office) -> None:
 
     assert "Adopt the list?" in office.says("lead", f"vote {number}")
     for command in ("vote", "why vote"):
-        assert "cannot find vote" in office.says("other", f"{command} {number}")
+        assert f"Vote {number} was not found" in office.says("other", f"{command} {number}")
 
 
 def test_a_private_draft_is_no_vote_to_others_who_may_open_votes(staffed: Office) -> None:
@@ -148,7 +148,7 @@ def test_a_private_draft_is_no_vote_to_others_who_may_open_votes(staffed: Office
         f"drafts {number}", f"open {number}", f"redraft {number} “Burn the list?”", f"discard {number}",
         f"void {number} Wrong.", f"vote {number}", f"translate {number} fr “Non ?”", f"reuse {number}",
     ):  # fmt: skip
-        assert f"I cannot find vote {number}" in staffed.says("clerk", words), words
+        assert f"Vote {number} was not found" in staffed.says("clerk", words), words
     assert get_vote(staffed, number).state is VoteState.DRAFT
 
     staffed.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("lead")[0].id))
@@ -161,8 +161,8 @@ def test_a_discarded_draft_is_gone_and_can_be_written_again(office: Office) -> N
     assert "Draft discarded" in office.confirms("lead", f"discard {number}")
 
     assert "You have no drafts" in office.says("lead", "drafts")
-    assert "is not a draft any more" in office.says("lead", f"discard {number}")
-    assert "is not a draft any more" in office.says("lead", f"redraft {number} “Once more?”")
+    assert "is no longer a draft" in office.says("lead", f"discard {number}")
+    assert "is no longer a draft" in office.says("lead", f"redraft {number} “Once more?”")
     assert filled(office.says("lead", f"reuse {number}"))["question"] == "Adopt the list?"
 
 
@@ -204,11 +204,11 @@ def test_a_form_about_a_draft_shows_what_it_asks_to_those_who_may_see_it(office:
 @pytest.mark.parametrize("line", ["drafts {}", "translate {} fr “Adopter la liste ?”"])
 def test_a_draft_that_cannot_open_says_why_instead_of_offering_it(office: Office, line: str) -> None:
     line = line.format(drafted(office, "motion training “Adopt the list?”"))
-    assert "Nobody could vote in it" in (answer := office.does("lead", line))
-    assert "Open the vote" not in answer
+    assert "there are no eligible voters" in (answer := office.does("lead", line))
+    assert "Open voting" not in answer
     office.add_voting_lead("voter")
 
-    assert "Open the vote" in office.does("lead", line)
+    assert "Open voting" in office.does("lead", line)
 
 
 @pytest.mark.parametrize("line", ["move {}", "extend {} 2027-01-05"])

@@ -34,7 +34,7 @@ pytestmark = pytest.mark.slow
 
 FINAL = sha256(b"final").hexdigest()
 COSTS = sha256(b"costs").hexdigest()
-PUBLIC = "its file becomes public"
+PUBLIC = "its file will become public"
 
 
 def attach(office: Timely, subject: str, content: bytes | None, name: str = "guide.pdf") -> StoredFile:
@@ -157,7 +157,7 @@ def test_the_hashes_stay_behind_details_after_the_files_are_removed(planned: Tim
     for number in (1, 2):
         planned.confirms("Sam", f"remove file {number} It names a person.")
 
-    assert "The file of this version has been removed." in planned.reads("Cleo", "vote 1")
+    assert "The file for this version has been removed." in planned.reads("Cleo", "vote 1")
     planned.later(days=6)
     result = planned.reads("Cleo", "vote 1")
     assert f"SHA-256 of the removed file: {FINAL} SHA-256 of the removed file: {COSTS}" in result
@@ -166,10 +166,10 @@ def test_the_hashes_stay_behind_details_after_the_files_are_removed(planned: Tim
 def test_a_vote_on_a_version_whose_file_was_removed_says_so(planned: Timely) -> None:
     planned.confirms("Sam", "remove file 1 It names a person.")
 
-    assert "The file of this version has been removed." in lines(planned.chats("Sam", "drafts 1"))
+    assert "The file for this version has been removed." in lines(planned.chats("Sam", "drafts 1"))
     open_at_meeting(planned)
     planned.later(hours=2)
-    assert "The file of this version has been removed." in planned.told("Ana")
+    assert "The file for this version has been removed." in planned.told("Ana")
     assert read_opening(planned)["file"] == FINAL
 
 
@@ -177,9 +177,9 @@ def test_nobody_asks_for_endorsement_while_the_file_is_downloaded(publishers: Ti
     receipt = publish(publishers)
     attach(publishers, "output:1:1", None)
 
-    answer = publishers.presses("Ana", receipt, "Ask for endorsement")
+    answer = publishers.presses("Ana", receipt, "Request endorsement")
 
-    assert answer.title == "The file of version 1 is still being downloaded"
+    assert answer.title == "The file for version 1 is still being downloaded"
 
 
 def test_a_paper_that_is_still_downloaded_at_the_opening_has_no_hash(planned: Timely) -> None:

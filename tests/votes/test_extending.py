@@ -33,7 +33,7 @@ def test_an_extended_vote_takes_ballots_until_its_later_close_and_is_counted_the
     assert get_vote(timely).state is VoteState.CLOSED
     sheet = timely.reads("ana", "result 1")
     assert "1 of 1 voted" in sheet
-    assert "given more time" in sheet
+    assert "deadline extended" in sheet
     assert "Two delegates are travelling." in sheet
 
 
@@ -55,7 +55,7 @@ def test_everybody_else_who_was_asked_is_told_once_with_the_reason(timely: Timel
     timely.confirms("ana", EXTENSION)
 
     told = timely.told("ben")
-    assert f"It now closes {running.read(closes + 2 * DAY)}" in told
+    assert f"The new deadline is {running.read(closes + 2 * DAY)}" in told
     assert "Two delegates are travelling." in told
     assert not timely.told("ben")
 
@@ -91,7 +91,9 @@ def test_the_button_for_a_closed_vote_opens_no_form(timely: Timely, closes: date
 
 def test_a_vote_is_not_made_shorter(timely: Timely, closes: datetime) -> None:
     for until in ("in 2 days", f"{closes:%Y-%m-%d %H:%M}"):
-        assert "already" in timely.says("ana", f"extend 1 {until} because We are done.")
+        assert "must be later than the current one" in timely.says(
+            "ana", f"extend 1 {until} because We are done."
+        )
         assert running.close(timely) == closes
 
 

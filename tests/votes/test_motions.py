@@ -12,9 +12,9 @@ from manifest import list_communities
 from tests.rigs.office import Office, as_form, find_group, read_untouched
 from tests.rigs.reading import lines
 
-OF_A_GROUP = ["group-decision", "group-choice", "group-ranking", "straw-poll", "consensus-call"]
+OF_A_GROUP = ["group-decision", "group-ranking", "straw-poll", "consensus-call"]
 OF_THE_MEETING = [
-    "plenary-motion", "plenary-choice", "show-of-hands", "by-mail",
+    "plenary-motion", "show-of-hands", "by-mail",
     "endorsement", "seat-election", "record-call",
 ]  # fmt: skip
 
@@ -51,7 +51,7 @@ def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(w
 
     found = offered(with_clerk, "motion")
 
-    assert found[:5] == OF_A_GROUP
+    assert found[: len(OF_A_GROUP)] == OF_A_GROUP
     assert not (others - {"group-decision"}) & set(found)
 
 
@@ -63,11 +63,11 @@ def test_the_preview_in_a_chat_begins_with_the_question_and_says_who_decides(led
     preview = led_group.chats("Ana", "motion training Adopt the map?")
 
     assert preview.title == "Adopt the map?"
-    assert "within 5 days" in read(preview)
-    assert [button.label for button in preview.buttons[:3]] == ["Open the vote", "Edit", "Keep as a draft"]
-    assert "Adopt the map?" in str(led_group.presses("Ana", preview, "Keep as a draft"))
-    assert "only you see it" in led_group.presses("Ana", preview, "Details").title
-    assert "is open until" in read(led_group.presses("Ana", preview, "Open the vote"))
+    assert "for 5 days" in read(preview)
+    assert [button.label for button in preview.buttons[:3]] == ["Open voting", "Edit", "Save draft"]
+    assert "Adopt the map?" in str(led_group.presses("Ana", preview, "Save draft"))
+    assert "visible only to you" in led_group.presses("Ana", preview, "Details").title
+    assert "is open until" in read(led_group.presses("Ana", preview, "Open voting"))
 
 
 def test_a_question_that_is_sent_twice_is_one_draft(led_group: Office) -> None:
@@ -83,23 +83,21 @@ def test_who_may_not_start_a_vote_learns_who_can_and_sends_them_the_question(led
     assert refusal.title == "Ana leads Training and can start formal votes"
 
     for _ in range(2):  # people press twice
-        assert "sent it to Ana" in read(led_group.presses("Ben", refusal, "Send the question"))
+        assert "sent to Ana" in read(led_group.presses("Ben", refusal, "Send question"))
 
-    (task,) = (
-        button for button in led_group.chats("Ana", "to do").buttons if button.label == "Prepare the vote"
-    )
+    (task,) = (button for button in led_group.chats("Ana", "to do").buttons if button.label == "Prepare vote")
     preview = led_group.chats("Ana", task)
     assert preview.title == "Adopt the list?"
-    led_group.presses("Ana", preview, "Open the vote")
-    assert "Prepare the vote" not in str(led_group.chats("Ana", "to do"))
-    assert "asks this already" in led_group.presses("Ben", refusal, "Send the question").title
+    led_group.presses("Ana", preview, "Open voting")
+    assert "Prepare vote" not in str(led_group.chats("Ana", "to do"))
+    assert "already asks this question" in led_group.presses("Ben", refusal, "Send question").title
 
 
 def test_a_members_deadline_reaches_the_lead_and_the_quick_poll(led_group: Office) -> None:
     refusal = led_group.chats("Ben", "vote training Which venue? Goma, Dakar until 30 September 17:00")
 
-    led_group.presses("Ben", refusal, "Send the question")
-    poll = led_group.presses("Ben", refusal, "Ask as a quick poll")
+    led_group.presses("Ben", refusal, "Send question")
+    poll = led_group.presses("Ben", refusal, "Ask as a poll")
 
     assert f"{led_group.do(lambda tx: tx.votes.get(1)).closes_at:%F %R}" == "2026-09-30 17:00"
     assert read_untouched(poll)["closes"] == "30 September 17:00"
@@ -110,7 +108,7 @@ def test_the_rules_that_a_member_names_reach_the_lead(led_group: Office) -> None
     impossible = led_group.chats("Ben", f"{line} seats 2")
     assert "suggest" not in [button.command for button in impossible.buttons]
 
-    led_group.presses("Ben", led_group.chats("Ben", line), "Send the question")
+    led_group.presses("Ben", led_group.chats("Ben", line), "Send question")
 
     assert led_group.do(lambda tx: tx.votes.get(1)).rule.profile == "group-ranking"
 
@@ -125,20 +123,20 @@ def test_the_names_of_several_leads_follow_a_title_that_says_why(led_group: Offi
 
     refusal = led_group.chats("Ben", "motion Adopt the list?")
 
-    assert refusal.title == "A group’s lead starts its formal votes"
+    assert refusal.title == "Formal votes are started by the group’s lead"
     assert "Eva (Procurement)" in read(refusal)
 
 
 def test_a_close_that_is_too_soon_is_refused_with_the_earliest_one(led_group: Office) -> None:
     refusal = led_group.chats("Ana", "motion training “Adopt the list?” closes in 1h")
 
-    assert "The earliest deadline is 2026-09-23 09:00" in lines(refusal)
+    assert "The earliest possible deadline is 2026-09-23 09:00" in lines(refusal)
 
 
 def test_an_option_that_is_a_keyword_reaches_the_lead_as_an_option(led_group: Office) -> None:
     refusal = led_group.chats("Ben", "motion training “Which list?” “public” “secret” “none”")
 
-    led_group.presses("Ben", refusal, "Send the question")
+    led_group.presses("Ben", refusal, "Send question")
 
     draft = led_group.do(lambda tx: tx.votes.get(1))
     assert [dict(option.names)["en"] for option in draft.rule.options] == ["public", "secret", "none"]
@@ -157,29 +155,32 @@ def test_no_question_is_sent_to_the_lead_of_a_group_that_cannot_vote(
 
 def test_a_lead_gets_three_questions_from_a_member_until_one_is_answered(led_group: Office) -> None:
     for question in ("Adopt one?", "adopt one", "Adopt two?", "Adopt three?"):
-        assert "sent it to Ana" in read(led_group.chats("Ben", f"suggest training “{question}”"))
-    assert "your last 3 questions" in led_group.chats("Ben", "suggest training “Adopt four?”").title
+        assert "sent to Ana" in read(led_group.chats("Ben", f"suggest training “{question}”"))
+    assert (
+        "the last 3 questions that you suggested"
+        in led_group.chats("Ben", "suggest training “Adopt four?”").title
+    )
 
     drafts = led_group.chats("Ana", "drafts")
     assert "three" in str(drafts)
-    led_group.presses("Ana", led_group.presses("Ana", drafts, "Discard"), "Discard the draft")
-    assert "sent it to Ana" in read(led_group.chats("Ben", "suggest training “Adopt four?”"))
+    led_group.presses("Ana", led_group.presses("Ana", drafts, "Discard"), "Discard draft")
+    assert "sent to Ana" in read(led_group.chats("Ben", "suggest training “Adopt four?”"))
 
 
 def test_a_former_lead_is_no_longer_asked_to_prepare_a_suggested_vote(led_group: Office) -> None:
     led_group.chats("Ben", "suggest training “Adopt one?”")
-    assert "Prepare the vote" in str(led_group.chats("Ana", "to do"))
+    assert "Prepare vote" in str(led_group.chats("Ana", "to do"))
 
     led_group.does("Ana", "leave training")
 
-    assert "Prepare the vote" not in str(led_group.chats("Ana", "to do"))
+    assert "Prepare vote" not in str(led_group.chats("Ana", "to do"))
     assert "You have no drafts." in read(led_group.chats("Ana", "drafts"))
 
 
 def test_who_may_not_start_a_vote_asks_the_same_as_a_quick_poll(led_group: Office) -> None:
     refusal = led_group.chats("Ben", "motion training Adopt the plan?", "C1")
 
-    assert led_group.presses("Ben", refusal, "Ask as a quick poll", "C1").title == "Adopt the plan?"
+    assert led_group.presses("Ben", refusal, "Ask as a poll", "C1").title == "Adopt the plan?"
 
 
 def test_somebody_outside_a_group_is_not_offered_to_ask_it_in_a_quick_poll(led_group: Office) -> None:
@@ -203,7 +204,7 @@ def test_the_form_in_a_chat_asks_only_what_most_votes_need(led_group: Office) ->
 
 
 def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(led_group: Office) -> None:
-    led_group.presses("Ana", led_group.chats("Ana", "motion training Adopt the harbour?"), "Open the vote")
+    led_group.presses("Ana", led_group.chats("Ana", "motion training Adopt the harbour?"), "Open voting")
 
     shown = led_group.chats("Ana", "votes").body
     menu, others = (part for part in shown if isinstance(part, Actions))
@@ -217,7 +218,7 @@ def test_a_chat_lists_the_open_votes_and_has_all_in_one_menu(led_group: Office) 
 def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(led_group: Office) -> None:
     answer = led_group.says("Ana", "motion training Which city? Rome, Italy; Lima, Peru as group-decision")
 
-    assert "there are no options to name" in answer
+    assert "cannot add options to a vote under these rules" in answer
     assert "group-choice" in answer
     assert "Draft" in led_group.says("Ana", "motion training Adopt the list? It is short, and we need it.")
 
@@ -225,4 +226,4 @@ def test_options_after_the_question_are_no_part_of_a_yes_or_no_vote(led_group: O
 def test_a_close_with_a_minus_is_not_read_without_it(with_clerk: Office) -> None:
     for closes in ("in -3 days", "-3 days"):
         answer = with_clerk.says("Clerk", f"motion training “Adopt it?” closes {closes}")
-        assert "as a time" in answer
+        assert "is not a valid date or time" in answer

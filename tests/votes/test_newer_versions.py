@@ -31,8 +31,8 @@ from tests.votes.versions import (
 
 pytestmark = pytest.mark.slow
 
-ABOUT_FIRST = "is about version 1"
-NEWER = "This vote is about version 1. A newer one exists: version 2."
+ABOUT_FIRST = "refers to version 1"
+NEWER = "This vote is on version 1, but a newer version (2) is available."
 
 
 @pytest.fixture
@@ -44,7 +44,7 @@ def planned(publishers: Timely) -> Timely:
 
 def list_questions(office: Timely, name: str) -> list[Card]:
     cards = (card for _, _, card in office.do(lambda tx: deliver(tx, only=name)))
-    return [card for card in cards if " is about version " in card.title]
+    return [card for card in cards if " refers to version " in card.title]
 
 
 def receive_question(office: Timely, name: str = "Ana") -> Card:
@@ -69,7 +69,7 @@ def list_labels(card: Card) -> list[str]:
 
 
 def has_task(office: Timely) -> bool:
-    return "is about version" in office.reads("Sam", "secretariat")
+    return "refers to version" in office.reads("Sam", "secretariat")
 
 
 def get_item(office: Timely) -> Item:
@@ -84,13 +84,13 @@ def test_the_leads_are_asked_and_the_secretariat_has_a_task(planned: Timely) -> 
     receipt = publish(planned)
 
     own = receive_question(planned)
-    assert own.title == f"The vote on {day.day} {day:%B} is about version 1"
+    assert own.title == f"The vote on {day.day} {day:%B} refers to version 1"
     assert f"You have just published version 2 of “{TITLE}”." in lines(own)
     assert list_labels(own) == ["Vote on version 2", "Keep version 1"]
     assert f"Training has published version 2 of “{TITLE}”." in lines(receive_question(planned, "Ben"))
     assert list_questions(planned, "Cleo") == list_questions(planned, "Sam") == []
     assert own.title in lines(receipt)
-    assert "Ask for endorsement" not in list_labels(receipt)
+    assert "Request endorsement" not in list_labels(receipt)
     assert has_task(planned)
 
 
@@ -113,7 +113,7 @@ def test_switching_keeps_the_number_the_item_and_the_background(planned: Timely)
 
     answer = planned.presses("Ben", receive_question(planned, "Ben"), "Vote on version 2")
 
-    assert answer.title.endswith("is about version 2")
+    assert answer.title.endswith("refers to version 2")
     rule = get_vote(planned).rule
     assert rule.subject == "output:1:2"
     assert dict(rule.question)["en"] == f"Endorse “{TITLE}”, version 2?"
@@ -122,10 +122,10 @@ def test_switching_keeps_the_number_the_item_and_the_background(planned: Timely)
     assert get_item(planned) == item
     assert "We tested it in Goma." in planned.reads("Ana", "drafts 1")
     assert not has_task(planned)
-    assert "The vote is about version 2." in lines(redraw(planned))
-    assert "Ask for endorsement" not in list_labels(planned.chats("Ana", "outputs training"))
+    assert "The vote is on version 2." in lines(redraw(planned))
+    assert "Request endorsement" not in list_labels(planned.chats("Ana", "outputs training"))
     open_at_meeting(planned)
-    assert "A newer one exists" not in planned.reads("Ana", "vote 1")
+    assert "a newer version" not in planned.reads("Ana", "vote 1")
 
 
 def test_a_typed_question_keeps_its_words_and_gets_the_new_number_and_link(publishers: Timely) -> None:
@@ -189,8 +189,8 @@ def test_only_the_secretariat_switches_once_the_agenda_has_closed(planned: Timel
 
     for answer in (pressed, edited, lines(redraw(planned))):
         assert "only the secretariat can switch" in answer
-        assert "In the secretariat: Sam." in answer
-    assert list_labels(redraw(planned)) == ["Write to the secretariat", "Keep version 1"]
+        assert "Secretariat contacts: Sam." in answer
+    assert list_labels(redraw(planned)) == ["Contact the secretariat", "Keep version 1"]
     assert get_vote(planned).rule.subject == "output:1:1"
     planned.says("Sam", "switch-version 1")
     assert get_vote(planned).rule.subject == "output:1:2"
@@ -216,7 +216,7 @@ def test_without_a_decision_the_vote_opens_on_the_earlier_version_and_says_so(pl
     assert not has_task(planned)
     assert not redraw(planned).buttons
     for label in list_labels(question):
-        assert "has opened on version 1" in planned.presses("Ana", question, label).title
+        assert "has already opened with version 1" in planned.presses("Ana", question, label).title
     assert get_vote(planned).rule.subject == "output:1:1"
 
 
@@ -226,9 +226,9 @@ def test_an_open_vote_never_changes(planned: Timely) -> None:
 
     receipt = publish(planned)
 
-    assert "Vote 1 is open, and stays on version 1." in lines(receipt)
+    assert "Vote 1 is already open and still applies to version 1." in lines(receipt)
     assert list_questions(planned, "Ana") == []
-    assert "has opened on version 1" in planned.reads("Sam", "switch-version 1")
+    assert "has already opened with version 1" in planned.reads("Sam", "switch-version 1")
     assert get_vote(planned) == before
 
 
@@ -251,7 +251,7 @@ def test_an_old_button_decides_nothing_about_a_third_version(planned: Timely, la
 
     answer = planned.presses("Ana", question, label)
 
-    assert answer.title == "The newest version is now version 3"
+    assert answer.title == "The latest version is now version 3"
     assert has_task(planned)
     assert "has published version 3" in lines(redraw(planned))
     planned.presses("Ana", answer, "Vote on version 3")
@@ -263,7 +263,7 @@ def test_keeping_comes_too_late_after_a_switch(planned: Timely) -> None:
     question = receive_question(planned)
     planned.says("Ben", "switch-version 1")
 
-    assert planned.presses("Ana", question, "Keep version 1").title == "The vote is about version 2"
+    assert planned.presses("Ana", question, "Keep version 1").title == "The vote is on version 2"
 
 
 def test_the_question_ends_with_its_item_and_comes_back_with_it(planned: Timely) -> None:
@@ -274,8 +274,8 @@ def test_the_question_ends_with_its_item_and_comes_back_with_it(planned: Timely)
     planned.chats("Sam", replace(question.buttons[0], command="item", args=(item_id, "drop")))
 
     assert not has_task(planned)
-    assert "no longer on an agenda" in lines(redraw(planned))
-    assert "no longer on an agenda" in planned.presses("Ana", question, "Vote on version 2").title
+    assert "no longer on any meeting’s agenda" in lines(redraw(planned))
+    assert "no longer on any meeting’s agenda" in planned.presses("Ana", question, "Vote on version 2").title
     planned.chats("Sam", replace(question.buttons[0], command="item", args=(item_id, "accept")))
     assert has_task(planned)
 
@@ -287,28 +287,28 @@ def test_the_question_ends_with_a_discarded_draft(planned: Timely) -> None:
     planned.confirms("Ana", "discard 1")
 
     assert not has_task(planned)
-    assert planned.presses("Ana", question, "Vote on version 2").title == "This vote is cancelled"
+    assert planned.presses("Ana", question, "Vote on version 2").title == "This vote has been cancelled"
 
 
 def test_a_vote_is_not_switched_to_a_version_that_has_its_own(planned: Timely) -> None:
     publish(planned)
     hand_in(planned, planned.chats("Ana", "motion plenary “Endorse the new one?” as endorsement on 1"))
 
-    assert "Version 2 has its own vote on the agenda" in planned.reads("Sam", "switch-version 1")
-    assert "Version 2 has its own vote on the agenda" in planned.reads("Sam", "secretariat")
+    assert "already includes a separate vote on version 2" in planned.reads("Sam", "switch-version 1")
+    assert "already includes a separate vote on version 2" in planned.reads("Sam", "secretariat")
 
 
 def test_only_its_mover_hears_of_a_private_draft_until_it_is_handed_in(publishers: Timely) -> None:
-    preview = publishers.presses("Ana", publish(publishers), "Ask for endorsement")
+    preview = publishers.presses("Ana", publish(publishers), "Request endorsement")
 
     receipt = publish(publishers, name="Ben")
 
     assert ABOUT_FIRST not in lines(receipt)
     assert list_questions(publishers, "Ben") == []
-    assert "I cannot find vote 1" in publishers.reads("Ben", "switch-version 1")
-    assert receive_question(publishers).title == "Draft 1 is about version 1"
+    assert "Vote 1 was not found" in publishers.reads("Ben", "switch-version 1")
+    assert receive_question(publishers).title == "Draft 1 refers to version 1"
     assert not has_task(publishers)
-    handed_in = publishers.presses("Ana", preview, "Put it on the agenda")
+    handed_in = publishers.presses("Ana", preview, "Add vote to agenda")
     assert NEWER in lines(handed_in)
     assert "Vote on version 2" in list_labels(handed_in)
     assert ABOUT_FIRST in receive_question(publishers, "Ben").title
@@ -319,10 +319,10 @@ def test_an_old_request_for_endorsement_leads_to_the_new_version(publishers: Tim
     receipt = publish(publishers)
     publish(publishers)
 
-    answer = publishers.presses("Ana", receipt, "Ask for endorsement")
+    answer = publishers.presses("Ana", receipt, "Request endorsement")
 
     assert answer.title == "Version 2 has replaced version 1"
-    assert "version 2" in publishers.presses("Ana", answer, "Ask for endorsement").title
+    assert "version 2" in publishers.presses("Ana", answer, "Request endorsement").title
 
 
 def test_choosing_the_new_version_in_the_form_also_changes_the_question(planned: Timely) -> None:
@@ -338,9 +338,9 @@ def test_the_question_warns_if_only_the_earlier_version_has_a_file(planned: Time
 
     publish(planned)
 
-    assert "Version 2 has no file." in lines(redraw(planned))
+    assert "Version 2 has no attachment." in lines(redraw(planned))
     planned.do(lambda tx: attach_file(tx, "output:1:2", b"final"))
-    assert "no file" not in lines(redraw(planned))
+    assert "no attachment" not in lines(redraw(planned))
 
 
 def test_a_new_mandate_asks_the_same_question(publishers: Timely) -> None:
@@ -352,9 +352,11 @@ def test_a_new_mandate_asks_the_same_question(publishers: Timely) -> None:
         "Ana", "amend", {"group": "training", "objectives": "Train 100 people", "end": "2028-12-31"}
     )
 
-    assert "It is in force" in publishers.does("Sam", "adopt training under “Decision 4”")
+    assert "This version of the mandate is now in force" in publishers.does(
+        "Sam", "adopt training under “Decision 4”"
+    )
 
     question = receive_question(publishers)
-    assert "Version 2 of the mandate of Training is in force." in lines(question)
+    assert "Version 2 of the Training mandate is now in force." in lines(question)
     publishers.presses("Ana", question, "Vote on version 2")
     assert get_vote(publishers).rule.subject == "mandate:training:2"

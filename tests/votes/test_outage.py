@@ -12,7 +12,7 @@ def test_the_result_and_a_late_voter_read_the_same_closing_time(timely: Timely, 
     timely.later(days=5, hours=3)
 
     assert f"Closed: {running.read(closes)}" in timely.reads("ana", "result 1")
-    assert f"closed {running.read(closes)}" in timely.reads("ana", "vote 1 yes")
+    assert f"Voting ended {running.read(closes)}" in timely.reads("ana", "vote 1 yes")
 
 
 def test_members_hear_that_an_outage_covered_the_close(timely: Timely, closes: datetime) -> None:
@@ -20,8 +20,8 @@ def test_members_hear_that_an_outage_covered_the_close(timely: Timely, closes: d
 
     timely.later(days=5, hours=3)
 
-    assert "out of service" in timely.reads("ana", "result 1")
-    assert f"It closed {running.read(closes)}" in timely.told("ana")
+    assert "unavailable" in timely.reads("ana", "result 1")
+    assert f"Voting closed on {running.read(closes)}" in timely.told("ana")
 
 
 def test_a_vote_counted_in_time_speaks_of_no_outage(timely: Timely, closes: datetime) -> None:
@@ -30,5 +30,5 @@ def test_a_vote_counted_in_time_speaks_of_no_outage(timely: Timely, closes: date
     timely.later(days=5, minutes=1)
 
     assert running.read(closes) in timely.reads("ana", "result 1")
-    assert "out of service" not in timely.reads("ana", "result 1")
-    assert "It closed" not in timely.told("ana")
+    assert "unavailable" not in timely.reads("ana", "result 1")
+    assert "Voting closed on" not in timely.told("ana")

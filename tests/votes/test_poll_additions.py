@@ -71,7 +71,7 @@ def test_the_author_switches_additions_off_and_on(club: ChatClub) -> None:
 
 def test_a_typed_edit_keeps_additions_allowed(club: ChatClub) -> None:
     club.chats("Kim", "editpoll 1 closes in 5d", "C1")
-    club.presses("Kim", club.chats("Kim", "poll extend 1 by 2 days", "C1"), "Save the poll", "C1")
+    club.presses("Kim", club.chats("Kim", "poll extend 1 by 2 days", "C1"), "Save poll", "C1")
 
     poll = read_poll(club)
     assert (poll.closes_at - poll.opened_at).days == 7
@@ -81,7 +81,7 @@ def test_a_typed_edit_keeps_additions_allowed(club: ChatClub) -> None:
 def test_a_closed_or_full_poll_takes_no_option(club: ChatClub) -> None:
     for number in range(2, MOST_OPTIONS):
         club.chats("Lee", f"addoption 1 Dish {number}", "C1")
-    assert "at most 20 options" in read_view(club.chats_form("Lee", "addoption 1 Sushi", "C1"))
+    assert "up to 20 options" in read_view(club.chats_form("Lee", "addoption 1 Sushi", "C1"))
 
     club.chats("Kim", "endpoll 1", "C1")
 
@@ -145,7 +145,7 @@ def test_a_poll_for_a_date_offers_a_picker_and_takes_only_dates(club: ChatClub) 
     (field,) = as_form(club.chats_form("Lee", "addoption 2", "C1")).inputs
     assert isinstance(field, Line)
     assert field.holds == "moment"
-    assert "needs a day and an hour" in read_view(club.chats_form("Lee", "addoption 2 Online", "C1"))
+    assert "needs a date and a time" in read_view(club.chats_form("Lee", "addoption 2 Online", "C1"))
     club.chats("Lee", "addoption 2 12 September 16:00", "C1")
     assert read_poll(club, 2).options[2:] == ("2026-09-12T16:00:00+00:00",)
 
@@ -156,5 +156,5 @@ def test_a_guest_of_a_groups_channel_can_add_an_option_there_only(club: ChatClub
     club.chats("Jo", "follow woodwork", "C2")
     club.chats("Kim", 'askgroup woodwork "Wood?" "Oak" "Ash" --add-options')
 
-    assert "There is no such poll" in read_view(club.chats("Max", "addoption 2 Elm", "C1"))
+    assert "This poll was not found" in read_view(club.chats("Max", "addoption 2 Elm", "C1"))
     assert club.chats("Max", "addoption 2 Elm", "C2").title == "Option added"

@@ -56,7 +56,7 @@ def test_the_authors_answer_follows_its_words(club: ChatClub) -> None:
     poll = read_poll(club)
 
     assert club.do(lambda tx: tx.quick_polls.count(poll)) == (1, [0, 0, 1])
-    assert "Answer again" in read_view(edit(club, options="Sushi\nCurry").view)
+    assert "You will need to answer again" in read_view(edit(club, options="Sushi\nCurry").view)
 
 
 def test_after_another_answer_options_can_only_be_added(club: ChatClub) -> None:
@@ -106,7 +106,7 @@ def test_deleting_removes_its_words_also_from_an_old_message(club: ChatClub, nam
     club.jump_to("09-05 09:00")
     club.jump_to("12-01 09:00")
 
-    club.presses(name, club.chats(name, "poll delete", "C1"), "Delete the poll", "C1")
+    club.presses(name, club.chats(name, "poll delete", "C1"), "Delete poll", "C1")
     club.settle()
 
     assert "This poll was deleted" in club.read_all()
@@ -134,12 +134,12 @@ def test_a_secretary_ends_a_poll_of_another_conversation_without_reading_it(club
 
 
 def test_it_says_that_names_are_shown_and_can_be_repeated_after_the_close(club: ChatClub) -> None:
-    assert "Names are shown" in club.read_all()
-    assert list_labels(club, "Lee") == ["Pizza", "Shushi", "Who answered", "Take back my answer"]
+    assert "Names are visible" in club.read_all()
+    assert list_labels(club, "Lee") == ["Pizza", "Shushi", "See who answered", "Withdraw my answer"]
 
     club.chats("Sam", "endpoll 1", "C1")
 
-    assert list_labels(club, "Lee") == ["Who answered", "Ask again"]
+    assert list_labels(club, "Lee") == ["See who answered", "Repeat poll"]
 
 
 @pytest.mark.parametrize(

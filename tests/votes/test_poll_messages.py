@@ -46,7 +46,7 @@ def test_a_row_names_five_people_and_counts_the_others(club: ChatClub) -> None:
         "Pizza: 7 · Ada, Bo, Cy, Di, Ed and 2 more [Pizza]",
         "Curry: 1 · Lee [Curry]",
         "Soup: 0 [Soup]",
-        "Names are shown · Kim asks · 8 answers · closes 2026-09-04 09:00 UTC",
+        "Names are visible · Asked by Kim · 8 responses · closes 2026-09-04 09:00 UTC",
     ]
 
 
@@ -84,7 +84,7 @@ def test_show_my_answer_says_what_the_reader_chose_or_that_they_have_not(club: C
     club.presses("Lee", poll, "No", "C1")
 
     assert "You chose No." in read_view(club.presses("Lee", poll, "Show my answer", "C1"))
-    assert "You have not chosen any option." in read_view(club.presses("Jo", poll, "Show my answer", "C1"))
+    assert "You have not selected an option." in read_view(club.presses("Jo", poll, "Show my answer", "C1"))
 
 
 def test_a_closed_poll_keeps_its_rows_without_buttons(club: ChatClub) -> None:
@@ -93,10 +93,10 @@ def test_a_closed_poll_keeps_its_rows_without_buttons(club: ChatClub) -> None:
     club.jump_to("09-05 09:00")
 
     assert read_view(read_shared(club, "Lunch?")).splitlines()[1:5] == [
-        "Curry, with 1 of 1 answer.",
+        "Top choice: Curry, with 1 of 1 response.",
         "Pizza: 0",
         "Curry: 1 · Lee",
-        "Names are shown · 1 answer · poll closed",
+        "Names are visible · 1 response · poll closed",
     ]
 
 
@@ -159,6 +159,6 @@ def test_a_favourite_that_has_passed_is_named_in_the_result(club: ChatClub) -> N
     club.jump_to("09-05 09:00")
 
     assert read_view(club.chats("Jo", "answers 1 own", "C1")).splitlines()[1] == (
-        "The favourite date has passed: 2026-09-03 10:00 UTC. "
-        "Of the remaining options, most chose 2026-09-10 10:00 UTC."
+        "The most popular date (2026-09-03 10:00 UTC) has already passed. "
+        "Most popular of the remaining dates: 2026-09-10 10:00 UTC."
     )

@@ -55,10 +55,10 @@ def test_only_the_members_outside_the_channel_get_a_message(team: Timely) -> Non
     open_channel(team, "cleo")
 
     preview = team.chats("ben", POLL)
-    assert "2 see it in a channel. 1 gets a message now." in read_view(preview)
+    assert "2 people will see it in a channel. 1 person will be notified now." in read_view(preview)
     assert "cleo" not in read_view(preview)
     assert not count_polls(team)
-    team.presses("ben", preview, "Post it")
+    team.presses("ben", preview, "Post")
 
     names = ("ana", "ben", "cleo", "eva")
     assert [team.told(name).count("[answer 1 2]") for name in names] == [0, 0, 1, 0]
@@ -76,7 +76,7 @@ def test_a_form_asks_first(team: Timely) -> None:
     fields = {"group": "training", "question": "Lunch?", "options": "Pizza, large\nCurry", "several": "yes"}
 
     question = team.asks("ben", "askgroup", Args.from_form(fields))
-    assert "2 get a message now." in read_view(question.view)
+    assert "2 people will be notified now." in read_view(question.view)
     assert not count_polls(team)
     team.agrees("ben", question)
 
@@ -93,7 +93,7 @@ def test_asking_again_asks_first_and_sends_messages(team: Timely) -> None:
 
     assert "[answer 2 2]" in team.told("cleo")
     team.says("ben", "endpoll 2")
-    assert "one poll a day" in team.says("ben", "repoll 1")
+    assert "one poll per day" in team.says("ben", "repoll 1")
 
 
 def test_an_answer_does_not_change_the_messages_of_the_others(team: Timely) -> None:
@@ -112,9 +112,9 @@ def test_a_plain_member_sends_one_poll_a_day_even_after_deleting_it(team: Timely
     team.now += timedelta(hours=23)
 
     refusal = team.reads("ben", OTHER)
-    assert "You can send one poll a day" in refusal
-    assert "from 2026-09-02 09:00 UTC. Until then, ask your group’s lead" in refusal
-    assert "ask in a channel" in read_view(team.chats("ben", OTHER))
+    assert "You can only send one poll per day" in refusal
+    assert "another poll after 2026-09-02 09:00 UTC. In the meantime, ask your group’s lead" in refusal
+    assert "post it in a channel" in read_view(team.chats("ben", OTHER))
     assert team.chats("ben", "poll “Tea?” “Yes” “No”", "C2").title == "Tea?"
 
     team.now += timedelta(hours=1)
@@ -124,7 +124,7 @@ def test_a_plain_member_sends_one_poll_a_day_even_after_deleting_it(team: Timely
 def test_a_second_press_is_no_second_poll(team: Timely) -> None:
     preview = team.chats("ben", POLL)
 
-    titles = [team.presses("ben", preview, "Post it").title for _ in range(2)]
+    titles = [team.presses("ben", preview, "Post").title for _ in range(2)]
 
     assert titles == ["Lunch?", "Lunch?"]
     assert count_polls(team) == 1
@@ -147,7 +147,7 @@ def test_a_secretarys_poll_reaches_everybody(team: Timely) -> None:
 
 def test_a_leads_poll_to_everybody_says_that_it_is_on_the_web_only(team: Timely) -> None:
     preview = team.chats("ana", "askgroup plenary Party? yes please, no thanks or maybe")
-    assert "on the web only. Nobody gets a message." in read_view(preview)
+    assert "on the website. No one will be notified." in read_view(preview)
 
     assert "on the web only" in team.reads("ana", TO_ALL)
     assert "answer" not in team.told("eva")
@@ -158,7 +158,7 @@ def test_a_leads_poll_to_everybody_says_that_it_is_on_the_web_only(team: Timely)
 def test_a_channels_poll_says_who_will_see_it(team: Timely, line: str) -> None:
     view = team.chats_form("ben", line, "C2")
 
-    assert "Only the people in this conversation will see it." in read_view(view)
+    assert "Only the people in this conversation will see the poll." in read_view(view)
 
 
 def test_an_email_has_the_answers_and_the_invited_get_none(tmp_path: Path) -> None:
@@ -169,10 +169,10 @@ def test_an_email_has_the_answers_and_the_invited_get_none(tmp_path: Path) -> No
         assert office.waits("ivy")
 
         question = office.asks("clerk", *split_command(TO_ALL))
-        assert "1 gets a message now. I cannot reach Ivy Chen." in read_view(question.view)
+        assert "1 person will be notified now. Ivy Chen cannot be reached." in read_view(question.view)
         office.agrees("clerk", question)
 
         (letter,) = office.waits("ana")
         assert letter.mail["Subject"].endswith("Party?")
-        assert "This poll asks all members." in letter.text
+        assert "This poll was sent to all members." in letter.text
         assert not [one for one in office.letters if "Party?" in one.text and one is not letter]

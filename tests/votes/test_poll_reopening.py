@@ -33,7 +33,7 @@ def list_labels(club: ChatClub, name: str, number: int = 1) -> list[str]:
 
 
 def count_results(club: ChatClub, name: str) -> int:
-    return sum(sent.user == name for sent in club.find_sent("When: most chose"))
+    return sum(sent.user == name for sent in club.find_sent("When: the top choice is"))
 
 
 def test_it_asks_for_a_deadline_keeps_the_answers_and_closes_again(club: ChatClub) -> None:
@@ -45,12 +45,12 @@ def test_it_asks_for_a_deadline_keeps_the_answers_and_closes_again(club: ChatClu
     club.chats("Jo", "answer 1 2", "C1")
     club.settle()
 
-    assert "[Close the poll]" in club.read_all()
+    assert "[Close poll]" in club.read_all()
     club.jump_to("09-07 11:00")
     assert read_poll(club).closed_at is None
     club.jump_to("09-07 12:00")
     assert read_poll(club).closed_at
-    assert "Curry, with 2 of 2 answers" in club.read_all()
+    assert "Top choice: Curry, with 2 of 2 responses" in club.read_all()
 
 
 def test_a_poll_that_was_closed_early_outlasts_its_first_deadline(club: ChatClub) -> None:
@@ -69,7 +69,7 @@ def test_an_old_message_shows_that_its_poll_is_open_again(club: ChatClub) -> Non
     club.chats("Kim", "reopenpoll 1 closes in 2d", "C1")
     club.settle()
 
-    assert "[Close the poll]" in club.read_all()
+    assert "[Close poll]" in club.read_all()
 
 
 def test_only_a_secretary_undoes_a_secretarys_close(club: ChatClub) -> None:
@@ -121,9 +121,9 @@ def test_the_author_of_a_poll_for_a_date_gets_the_result_again(club: ChatClub) -
 
     club.chats("Jo", "reopenpoll 2 closes 2026-09-08 10:00")
     club.settle()
-    assert "most chose" not in club.read_all()
+    assert "top choice is" not in club.read_all()
     club.jump_to("09-08 10:01")
 
     assert count_results(club, "Jo") == 2
     club.jump_to("09-19 10:00")
-    assert "All dates of this poll have passed" in read_view(club.chats("Jo", "reopenpoll 2"))
+    assert "All the dates in this poll have passed" in read_view(club.chats("Jo", "reopenpoll 2"))

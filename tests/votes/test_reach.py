@@ -43,9 +43,9 @@ def test_the_draft_counts_those_who_then_get_the_vote(club: ChatClub) -> None:
     club.settle()
 
     assert (
-        "It will appear in a channel. 3 get a message now. 1 gets a message, today from 13:00 UTC. "
-        "I cannot reach Ivy." in preview
-    )
+        "This will be posted in a channel. 3 people will be notified now. "
+        "1 person will be notified today from 13:00 UTC. Ivy cannot be reached."
+    ) in preview
     assert list_readers(club) == ["Jo", "Kim", "Sam", "general"]
     club.jump_to("09-01 13:00")
     assert "Lee" in list_readers(club)
@@ -55,8 +55,8 @@ def test_the_details_of_a_draft_say_the_same(club: ChatClub) -> None:
     on_the_web = club.asks("Sam", *split_command(MOTION)).view
 
     for card in (on_the_web, club.chats("Sam", "drafts 1 everything")):
-        assert "Who can vote now" in read_view(card)
-        assert "4 get a message now. I cannot reach Ivy." in read_view(card)
+        assert "Currently eligible to vote" in read_view(card)
+        assert "4 people will be notified now. Ivy cannot be reached." in read_view(card)
 
 
 def test_a_typed_open_says_it_once(club: ChatClub) -> None:
@@ -65,8 +65,8 @@ def test_a_typed_open_says_it_once(club: ChatClub) -> None:
 
     question = read_view(club.chats("Sam", "open 1"))
 
-    assert "6 get a message now. I cannot reach Ivy." in question
-    assert question.count("get a message") == 1
+    assert "6 people will be notified now. Ivy cannot be reached." in question
+    assert question.count("will be notified") == 1
 
 
 def test_its_button_still_opens_the_vote_if_only_the_readers_have_changed(club: ChatClub) -> None:
@@ -75,16 +75,28 @@ def test_its_button_still_opens_the_vote_if_only_the_readers_have_changed(club: 
     question = club.chats("Sam", "open 1")
     club.chats("Lee", "timezone America/Lima")
 
-    assert "is open until" in read_view(club.presses("Sam", question, "Open the vote"))
+    assert "is open until" in read_view(club.presses("Sam", question, "Open voting"))
 
 
 @pytest.mark.parametrize(
     ("setting", "reach", "readers"),
     [
-        ("me", "1 sees it in a channel. 3 get a message now.", ["Jo", "Lee", "Max", "wood"]),
-        ("fewer", "1 sees it in a channel. 2 get a message now.", ["Jo", "Lee", "wood"]),
-        ("snooze 2 days", "2 get a message now. 1 gets a message, on Thu", ["Jo", "Lee", "wood"]),
-        ("snooze 20 days", "1 sees it in a channel. 2 get a message now.\n", ["Jo", "Lee", "wood"]),
+        (
+            "me",
+            "1 person will see it in a channel. 3 people will be notified now.",
+            ["Jo", "Lee", "Max", "wood"],
+        ),
+        ("fewer", "1 person will see it in a channel. 2 people will be notified now.", ["Jo", "Lee", "wood"]),
+        (
+            "snooze 2 days",
+            "2 people will be notified now. 1 person will be notified on Thu",
+            ["Jo", "Lee", "wood"],
+        ),
+        (
+            "snooze 20 days",
+            "1 person will see it in a channel. 2 people will be notified now.\n",
+            ["Jo", "Lee", "wood"],
+        ),
     ],
 )
 def test_people_of_the_group_without_a_vote_count_if_they_get_a_notice(
@@ -135,6 +147,9 @@ def test_the_call_about_the_minutes_says_it_once(club: ChatClub) -> None:
     club.chats("Sam", question.buttons[0])
     club.settle()
 
-    assert "1 sees it in a channel. 3 get a message now. I cannot reach Ivy." in read_view(question)
-    assert "will get" not in read_view(question)
+    assert (
+        "1 person will see it in a channel. 3 people will be notified now. Ivy cannot be reached."
+        in read_view(question)
+    )
+    assert "Message to" not in read_view(question)
     assert {one.user for one in club.find_sent("minutes are ready")} - {"general"} == {"Jo", "Kim", "Lee"}

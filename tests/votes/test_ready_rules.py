@@ -53,7 +53,7 @@ def test_an_answer_on_paper_counts_by_mail_and_not_in_the_hall(
 
 
 def test_a_vote_by_mail_warns_of_organisations_that_have_not_signed_up(assembly: Timely) -> None:
-    warning = "Only organisations that have signed up for the next meeting can vote: 1 of 2."
+    warning = "Only organisations that have signed up for the next meeting can vote (currently 1 of 2)."
     assert "Only organisations" not in assembly.reads("ana", "motion plenary “A new logo?” as by-mail")
 
     assembly.do(lambda tx: add_delegate(tx, "bob", "Harbour Aid"))

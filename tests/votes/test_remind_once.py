@@ -16,7 +16,7 @@ from tests.crowd.screens import read_view
 from tests.rigs.office import WORDS, add_delegate, find_group, list_commands
 from tests.rigs.timely import Timely
 
-REMIND = "Remind those who have not answered"
+REMIND = "Remind non-responders"
 POLL = "askgroup training “Lunch?” “Pizza” “Curry”"
 VOTERS = ("ben", "cleo", "dan")
 
@@ -61,14 +61,14 @@ def test_the_author_reminds_the_silent_once(team: Timely) -> None:
     ask_poll(team)
     own = team.chats("ben", "poll 1")
     previews = [team.presses("ben", own, REMIND) for _ in range(2)]
-    assert "2 get a message now." in read_view(previews[0])
+    assert "2 people will be notified now." in read_view(previews[0])
     assert not {"ana", "dan"} & {*read_view(previews[0]).split()}
     assert not read_all(team)
 
     answers = [team.presses("ben", preview, "Send reminders").title for preview in (previews[0], *previews)]
 
     assert answers[:2] == ["Reminders sent", "Reminders sent"]
-    assert answers[2].startswith("The reminder was already sent")
+    assert answers[2].startswith("The reminder has already been sent")
     assert read_all(team) == {"ana": ["Reminder: Lunch?"], "dan": ["Reminder: Lunch?"]}
     assert "remindpoll" not in list_commands(team.chats("ben", "poll 1"))
 
@@ -80,7 +80,7 @@ def test_only_the_author_has_the_button(team: Timely) -> None:
     assert "remindpoll" not in list_commands(shared)
     assert "remindpoll" in list_commands(team.chats("ben", "answers 1"))
     assert "remindpoll" not in list_commands(team.chats("ana", "answers 1"))
-    assert team.chats("ben", "poll remind 1").title == f"{REMIND}?"
+    assert team.chats("ben", "poll remind 1").title == "Remind those who have not responded?"
     assert team.chats("ana", "poll remind 1").title == "Lunch?"
     assert "Only ben can send a reminder" in team.reads("ana", "remindpoll 1")
 
@@ -89,13 +89,13 @@ def test_polls_without_private_messages_have_no_reminder(team: Timely) -> None:
     team.chats("ana", "askgroup plenary “Party?” “Yes” “No”")
     team.chats("ben", "poll “Tea?” “Yes” “No”", "C1")
 
-    assert "has no reminder" in team.reads("ana", "remindpoll 1")
-    assert "has no reminder" in team.reads("ben", "remindpoll 2")
+    assert "cannot send a reminder" in team.reads("ana", "remindpoll 1")
+    assert "cannot send a reminder" in team.reads("ben", "remindpoll 2")
 
 
 def test_a_reminder_waits_for_the_poll_and_respects_a_pause(team: Timely) -> None:
     team.confirms("ben", POLL)
-    assert "nobody to remind" in team.reads("ben", "remindpoll 1")
+    assert "no one to remind" in team.reads("ben", "remindpoll 1")
     read_all(team)
     team.does("dan", "snooze 3d")
 
@@ -116,8 +116,8 @@ def test_the_reminder_of_a_poll_without_messages_is_the_poll_of_the_day(team: Ti
 
     team.confirms("ben", "remindpoll 1")
 
-    assert "one poll a day" in team.reads("ben", "remindpoll 2")
-    assert "one poll a day" in team.reads("ben", POLL)
+    assert "one poll per day" in team.reads("ben", "remindpoll 2")
+    assert "one poll per day" in team.reads("ben", POLL)
 
 
 def test_the_preview_of_an_anonymous_poll_is_the_same_whoever_has_answered(team: Timely) -> None:
@@ -136,16 +136,16 @@ def test_a_lead_reminds_the_silent_voters_once(team: Timely) -> None:
     open_vote(team)
     details = team.chats("ana", "vote 1")
     previews = [team.presses("ana", details, REMIND) for _ in range(2)]
-    assert "2 get a message now." in read_view(previews[0])
+    assert "2 people will be notified now." in read_view(previews[0])
     assert "Aid" not in read_view(previews[0])
 
     answers = [team.presses("ana", preview, "Send reminders").title for preview in previews]
 
     assert answers[0] == "Reminders sent"
-    assert answers[1].startswith("The reminder was already sent")
+    assert answers[1].startswith("The reminder has already been sent")
     assert read_all(team) == {"ben": ["Buy a tent?"], "dan": ["Buy a tent?"]}
     team.now += timedelta(days=2)
-    assert "already sent" in team.reads("ana", "remindvote 1")
+    assert "already been sent" in team.reads("ana", "remindvote 1")
     assert "remindvote" not in list_commands(team.chats("ana", "vote 1"))
 
 
@@ -168,7 +168,7 @@ def test_a_lead_keeps_the_reminder_while_the_first_request_waits_for_the_morning
     team.now = team.now.replace(hour=23)
     team.open_motion("ana", "training “Buy a tent?” closes in 7d")
 
-    assert "nobody to remind" in team.reads("ana", "remindvote 1")
+    assert "no one to remind" in team.reads("ana", "remindvote 1")
 
 
 def test_a_lead_keeps_the_reminder_if_everybody_was_just_asked(team: Timely) -> None:
@@ -196,5 +196,5 @@ def test_the_preview_of_a_secret_vote_has_no_numbers(team: Timely) -> None:
 
     preview = team.reads("ana", "remindvote 2")
 
-    assert "You will not see who they are." in preview
-    assert "a message" not in preview
+    assert "You will not see their names." in preview
+    assert "will be notified" not in preview

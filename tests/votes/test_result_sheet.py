@@ -92,7 +92,7 @@ def test_every_total_of_every_stage_stands_in_one_of_the_tables(options: int, se
     header, rows = joined(rule, contest)
 
     assert header == [str(number) for number in range(1, len(stages) + 1)]
-    assert [float(votes) for votes in rows.pop("Not transferable")] == [
+    assert [float(votes) for votes in rows.pop("Non-transferable")] == [
         float(stage.non_transferable) for stage in stages
     ]
     assert list(rows) == [f"{key.upper()}. {rule.option(key).names[0][1]}" for key in contest.count.ranking]
@@ -126,7 +126,7 @@ def test_a_count_of_many_fits_a_message_with_the_words_of_every_stage(
 
     text = shown(Card("Result", body, "en"))
 
-    assert "the end is missing" in text
+    assert "the end was cut off" in text
     assert kind is Kind.SCHULZE or len(contest.count.stages) > MANY / 2
     for line in chain.from_iterable(each.splitlines() for each in texts):
         assert line in text
@@ -140,8 +140,8 @@ def test_a_count_of_a_dozen_is_shown_whole(shown: Callable[[Card], str]) -> None
 
     text = shown(Card("Result", tuple(render_count(rule, contest, L10N)), "en"))
 
-    assert "the end is missing" not in text
-    assert "Not transferable" in text
+    assert "the end was cut off" not in text
+    assert "Non-transferable" in text
 
 
 def said(kind: Kind, names: str, choices: dict[str, int], seats: int = 1, language: str = "en") -> list[str]:
@@ -163,17 +163,17 @@ FOOD: dict[str, Any] = {
 
 def test_each_stage_says_who_was_elected_and_whose_votes_went_on() -> None:
     assert said(**FOOD) == [
-        "Quota: 6, from 20 ballots for 3 seats.",
-        "Every stage of the count",
+        "Quota: 6, based on 20 ballots for 3 seats.",
+        "Stages of the count",
         "Stage 1: first preferences. Elected: Chocolate.",
-        "Stage 2: the surplus of Chocolate, 6, is transferred.",
-        "Stage 3: Pears is excluded. Votes transferred: 2. Elected: Oranges.",
-        "Stage 4: Burgers is excluded. Votes transferred: 3. Elected: Strawberries.",
+        "Stage 2: the surplus votes for Chocolate (6) are transferred.",
+        "Stage 3: Pears is eliminated. Votes transferred: 2. Elected: Oranges.",
+        "Stage 4: Burgers is eliminated. Votes transferred: 3. Elected: Strawberries.",
     ]
 
 
 def test_one_seat_is_no_seats() -> None:
-    assert said(**FOOD | {"seats": 1})[0] == "Quota: 11, from 20 ballots for 1 seat."
+    assert said(**FOOD | {"seats": 1})[0] == "Quota: 11, based on 20 ballots for 1 seat."
 
 
 def test_it_says_so_in_french() -> None:
@@ -183,10 +183,12 @@ def test_it_says_so_in_french() -> None:
 
 def test_ties_are_said_with_what_settled_them() -> None:
     by_lot = said(Kind.IRV, "Ana Bo Cleo", {"a": 3, "b": 2, "c>b": 2})
-    assert by_lot[-2].startswith("Tie at stage 1 between Bo, Cleo: the lot excluded ")
-    assert by_lot[-1].startswith("Key of the lot (RFC 3797): ")
+    assert by_lot[-2].startswith(
+        "The tie between Bo, Cleo at stage 1 was broken by a random draw, which eliminated "
+    )
+    assert by_lot[-1].startswith("Random draw key (RFC 3797): ")
     earlier = said(Kind.IRV, "Ana Bo Cleo Dora", {"a": 6, "b": 4, "c": 3, "d>c": 1})
-    assert earlier[-1] == "Tie at stage 2 between Bo, Cleo: settled by stage 1, where they differed."
+    assert earlier[-1] == "The tie between Bo, Cleo at stage 2 was broken using their totals at stage 1."
     assert said(Kind.PLURALITY, "Ana Bo", {"a": 2, "b": 2}) == ["Ana, Bo are tied."]
 
 

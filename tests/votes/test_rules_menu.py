@@ -75,7 +75,7 @@ def test_the_answers_choose_the_variant(
 def test_rules_without_a_secret_variant_refuse_the_box(club: Makers) -> None:
     fields = read_untouched(open_form(club)) | {"profile": "by-mail", "secret": "secret"}
 
-    assert "are not secret" in club.fills("Sam", "motion", fields)
+    assert "do not allow a secret vote" in club.fills("Sam", "motion", fields)
 
 
 def test_a_draft_keeps_its_variant_when_it_is_edited(club: Makers) -> None:

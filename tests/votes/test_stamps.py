@@ -50,7 +50,7 @@ def test_a_button_of_an_earlier_vote_changes_nothing_and_shows_what_is_open(boot
 
         said, offered = shown(reply)
         assert reply.refused
-        assert f"from an earlier vote {vote}" in said
+        assert f"belongs to an earlier vote (number {vote})" in said
         assert "Shall we?" in shown(pressed(booth, offered["See votes"]))[0]
     assert list_choices(booth, vote) == []
 
@@ -58,7 +58,7 @@ def test_a_button_of_an_earlier_vote_changes_nothing_and_shows_what_is_open(boot
 def test_a_vote_that_is_gone_is_named_by_its_number_alone(booth: Office) -> None:
     said, _ = shown(booth.asks("voter", "vote", Args.from_button(f"77~{OTHER}", "1")))
 
-    assert "I cannot find vote 77" in said
+    assert "Vote 77 was not found" in said
 
 
 def test_a_button_without_a_stamp_asks_which_vote_was_meant(booth: Office) -> None:
@@ -68,11 +68,11 @@ def test_a_button_without_a_stamp_asks_which_vote_was_meant(booth: Office) -> No
 
     said, offered = shown(reply)
     assert reply.refused
-    assert "not counted yet" in said
+    assert "has not been counted yet" in said
     assert "Shall we?" in said
     assert list_choices(booth, vote) == []
     assert "You have not voted yet" in shown(pressed(booth, offered["Details"]))[0]
-    assert not pressed(booth, offered["Yes, count it"]).refused
+    assert not pressed(booth, offered["Yes, count my vote"]).refused
     assert list_choices(booth, vote) == ["no"]
 
 
@@ -98,7 +98,7 @@ def test_who_is_asked_which_choice_they_mean_is_not_asked_which_vote(booth: Offi
 
     said, offered = shown(booth.asks("voter", *split_command("vote 1 1")))
 
-    assert "can mean several options" in said
+    assert "matches more than one option" in said
     assert not pressed(booth, offered["1"]).refused
     assert list_choices(booth, 1) == ["b"]
 
@@ -135,7 +135,7 @@ def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
     )
     answer, _ = shown(booth.asks("voter", form.command, filled(form, said, **{FIELD: mixed})))
 
-    assert f"from an earlier vote {first}" in answer
+    assert f"belongs to an earlier vote (number {first})" in answer
     assert (list_choices(booth, first), list_choices(booth, second)) == ([], ["yes"])
     booth.asks("voter", form.command, filled(form, said))
     assert list_choices(booth, first) == ["b>a"]
@@ -150,7 +150,7 @@ def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Off
 
     assert "Where?" in said
     assert list_choices(booth, vote) == []
-    pressed(booth, offered["Yes, count it"])
+    pressed(booth, offered["Yes, count my vote"])
     assert list_choices(booth, vote) == ["b>a"]
 
 
@@ -176,7 +176,7 @@ def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -
         unsaid = office.asks("voter", form.command, filled(form, reason, **{FIELD: ""}))
         assert (another.refused, unsaid.refused, list_choices(office, vote)) == (True, True, [])
 
-        pressed(office, shown(unsaid)[1]["Yes, count it"])
+        pressed(office, shown(unsaid)[1]["Yes, count my vote"])
         assert list_choices(office, vote) == ["no"]
         assert "It is too late." in office.do(
             lambda tx: [step.reason for step in tx.vote_history.steps(vote)]

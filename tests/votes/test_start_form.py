@@ -58,9 +58,9 @@ def test_four_answers_choose_the_rules(club: Office, options: str, secret: str, 
 
     assert read_rules(club) == (kind, bool(secret))
     preview = str(club.chats("Sam", "drafts 1"))
-    for words in ("Buy a bandsaw for 400 euro?", "members decide"):
+    for words in ("Buy a bandsaw for 400 euro?", "members can vote"):
         assert words in preview
-    assert ("It is secret." if secret else "It is not secret.") in preview
+    assert ("This is a secret vote." if secret else "This vote is not secret.") in preview
 
 
 def test_a_colon_marks_a_question_in_lower_case(club: Office) -> None:
@@ -107,9 +107,9 @@ def test_a_draft_becomes_secret_in_its_form_and_stays_so_until_somebody_says_oth
 @pytest.mark.parametrize(
     ("words", "said"),
     [
-        ("Buy it? secret", "Training has no rules for a secret vote on yes or no"),
-        ("Where? Rome, Lima secret", "Training has no rules for a secret vote with options"),
-        ("Buy it? secret as group-decision", "are not secret"),
+        ("Buy it? secret", "Training has no rules for secret yes/no votes"),
+        ("Where? Rome, Lima secret", "Training has no rules for secret multiple-choice votes"),
+        ("Buy it? secret as group-decision", "do not allow a secret vote"),
     ],
 )
 def test_a_secret_vote_is_never_made_open(led_group: Office, words: str, said: str) -> None:
@@ -201,10 +201,10 @@ def test_a_member_learns_who_is_in_the_secretariat_and_passes_the_request_on(
     club: Office, line: str, passed_on: str
 ) -> None:
     refusal = club.chats("Ana", line)
-    assert "In the secretariat: " in str(refusal)
+    assert "Secretariat contacts: " in str(refusal)
     assert "Sam" in str(refusal)
 
-    answer = club.presses("Ana", refusal, "Write to the secretariat")
+    answer = club.presses("Ana", refusal, "Contact the secretariat")
 
-    assert answer.title == "I have passed this on to the secretariat"
+    assert answer.title == "Your message has been sent to the secretariat"
     assert passed_on in str(answer)

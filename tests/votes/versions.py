@@ -36,12 +36,12 @@ def publish(office: Timely, link: str = "", name: str = "Ana") -> Card:
 
 def hand_in(office: Timely, preview: Card) -> None:
     """Ana proposes her draft for the agenda, and Sam accepts it."""
-    office.presses("Ana", preview, "Put it on the agenda")
-    office.presses("Sam", office.chats("Sam", "secretariat everything"), "Add it")
+    office.presses("Ana", preview, "Add vote to agenda")
+    office.presses("Sam", office.chats("Sam", "secretariat everything"), "Add to agenda")
 
 
 def ask_for_endorsement(office: Timely, receipt: Card) -> None:
-    hand_in(office, office.presses("Ana", receipt, "Ask for endorsement"))
+    hand_in(office, office.presses("Ana", receipt, "Request endorsement"))
 
 
 def open_at_meeting(office: Timely, number: int = 1) -> None:

@@ -19,8 +19,8 @@ from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import ListRefused, Problem
 
 ZIP = b"PK\x03\x04"
-SAVE_AS = phrase("in the spreadsheet: File, Save as, {kind}", kind="`CSV UTF-8`")
-LOCKED = phrase("a spreadsheet with a password")
+SAVE_AS = phrase("in your spreadsheet app, choose File > Save As > {kind}", kind="`CSV UTF-8`")
+LOCKED = phrase("the spreadsheet is password-protected")
 UNREADABLE = (
     BadZipFile, EOFError, LookupError, NotImplementedError, OverflowError, ParseError, RuntimeError,
     ValueError, zlib.error,
@@ -28,9 +28,13 @@ UNREADABLE = (
 """Exceptions that the standard library raises for damaged files and other formats."""
 
 _OTHERS = (
-    ("index", phrase("an Apple Numbers file"), phrase("in Numbers: File, Export To, {kind}", kind="`CSV`")),
-    ("xl/workbook.bin", phrase("a binary Excel file (.xlsb)"), SAVE_AS),
-    ("word/", phrase("a Word document"), phrase("copy its table into a spreadsheet")),
+    (
+        "index",
+        phrase("this is an Apple Numbers file"),
+        phrase("in Numbers, choose File > Export To > {kind}", kind="`CSV`"),
+    ),
+    ("xl/workbook.bin", phrase("this is a binary Excel file (.xlsb)"), SAVE_AS),
+    ("word/", phrase("this is a Word document"), phrase("copy the table into a spreadsheet")),
 )
 """Other formats that are ZIP archives: a file in them, the format's name and the remedy."""
 _SUMMARY = re.compile(r"\s*[^\n]*Numbers[^\n]*Excel")
@@ -48,7 +52,7 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
     Hidden sheets are ignored, but hidden rows and columns are read. Raises ListRefused if the file is not a
     spreadsheet, or is locked, damaged or too large.
     """
-    what, remedy = phrase("a spreadsheet that cannot be read"), SAVE_AS
+    what, remedy = phrase("the spreadsheet could not be read"), SAVE_AS
     try:
         with ZipFile(BytesIO(source)) as file:
             if other := _name_format(file):
@@ -57,10 +61,10 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
     except UNREADABLE:
         pass
     except TooLarge:
-        what = phrase("a spreadsheet that is too large")
+        what = phrase("the spreadsheet is too large")
     except NeverCalculated:
-        what = phrase("formulas without results")
-        remedy = phrase("open it in a spreadsheet and save it again")
+        what = phrase("some formulas have no calculated values")
+        remedy = phrase("open the file in a spreadsheet app and save it again")
     raise ListRefused([Problem(0, what, remedy)])
 
 
@@ -105,7 +109,7 @@ def _name_format(file: ZipFile) -> tuple[Phrase, Phrase] | None:
         if any(name.lower().startswith(begins) for name in names):
             return what, remedy
     if not {"[Content_Types].xml", "content.xml"} & set(names):
-        return phrase("a ZIP archive"), phrase("unpack it first")
+        return phrase("this is a ZIP archive"), phrase("unzip the file first")
     return None
 
 

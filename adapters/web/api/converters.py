@@ -37,7 +37,7 @@ NOTICES = {
     schemas.Worth.PENDING: gettext_noop("The result is not final yet."),
     schemas.Worth.DECIDED: gettext_noop("Decided by {body}."),
     schemas.Worth.ENDORSED: gettext_noop("Endorsed by {body}"),
-    schemas.Worth.CANCELLED: gettext_noop("This vote is cancelled."),
+    schemas.Worth.CANCELLED: gettext_noop("This vote has been cancelled."),
 }
 
 

@@ -28,7 +28,7 @@ from bot.requests import Args, Reply
 from bot.views import Card, Text
 
 _NO_SPACE = {
-    FileProblem.QUOTA: gettext_noop("The storage for files is full"),
+    FileProblem.QUOTA: gettext_noop("File storage is full"),
     FileProblem.DISK_FULL: gettext_noop("The server’s disk is almost full"),
 }
 
@@ -87,8 +87,8 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
         return Obstacle(l10n.card(l10n.words("You cannot add a file here"), cause, *details), 403)
     if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.most:
         limit = _say_most(subject, l10n)
-        remedy = l10n.text("To add another, remove one first.") if subject.kind == Key.UPDATE else None
-        return Obstacle(l10n.card(l10n.words("There is no room for another file"), limit, remedy), 409)
+        remedy = l10n.text("To add another file, remove one first.") if subject.kind == Key.UPDATE else None
+        return Obstacle(l10n.card(l10n.words("The file limit has been reached"), limit, remedy), 409)
     return await _check_space(site, 0, l10n)
 
 
@@ -96,7 +96,7 @@ async def _check_space(site: Site, size: int, l10n: Localizer) -> Obstacle | Non
     problem = await site.files.find_problem(size)
     if problem is None:
         return None
-    remedy = l10n.text("Share a link instead, and tell the secretariat.")
+    remedy = l10n.text("Share a link to the file instead, and report this problem to the secretariat.")
     return Obstacle(l10n.card(l10n.words(_NO_SPACE[problem]), remedy), 413, keeps_form=size > 0)
 
 
@@ -110,7 +110,7 @@ async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localiz
 
 def _say_most(subject: FileSubject, l10n: Localizer) -> Text:
     if subject.kind == Key.OUTPUT:
-        return l10n.text("A version has one file.")
+        return l10n.text("Each version can have only one file.")
     return l10n.count_text(
         "You can add up to {count} file.", "You can add up to {count} files.", subject.most
     )
@@ -140,7 +140,9 @@ async def _take_upload(site: Site, uploads: Uploads, request: HttpRequest) -> Re
     obstacle = await _find_obstacle(site, visit, subject) or await _check_size(site, size, subject, l10n)
     if obstacle is None and uploads.is_busy(visit):
         title = l10n.words("You have too many uploads in progress")
-        obstacle = Obstacle(l10n.card(title, l10n.text("Wait for one to finish.")), 429, keeps_form=True)
+        obstacle = Obstacle(
+            l10n.card(title, l10n.text("Wait for one of your uploads to finish.")), 429, keeps_form=True
+        )
     if obstacle:
         return await _render(site, visit, subject, obstacle, obstacle.status)
 
@@ -168,7 +170,7 @@ def _write_answer(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Rep
     files = upload.files
     repeated = [_say_repeated(name, known, l10n) for name, known in upload.repeated]
     if refusal and isinstance(refusal.view, Card):
-        not_kept = l10n.text("Not kept: {names}.", names=join_names(files, l10n))
+        not_kept = l10n.text("Not saved: {names}.", names=join_names(files, l10n))
         return replace(refusal, view=refusal.view.add_notes(not_kept, *repeated))
     kept = [file for file in files if file.is_kept]
     reasons = [l10n.paragraph(*say_not_kept([file], l10n)) for file in files if not file.is_kept]
@@ -181,5 +183,5 @@ def _write_answer(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Rep
 
 def _say_repeated(name: str, known: str, l10n: Localizer) -> Text:
     if name == known:
-        return l10n.text("{name} was already there.", name=name)
+        return l10n.text("{name} has already been added.", name=name)
     return l10n.text("{name} is the same file as {other}, so it was not added.", name=name, other=known)

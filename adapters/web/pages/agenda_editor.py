@@ -41,7 +41,7 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     here = _PAGE.format(number=number)
     l10n = visit.l10n
     if visit.session is None:
-        reason = l10n.words("You are signed out. Keep this page open, and sign in again.")
+        reason = l10n.words("You have been signed out. Keep this page open and sign in again.")
         return await _hold_form(site, visit, number, Unsaved(fields, reason), 401)
     if not visit.leads:
         raise Refused(403, "only the chair and the secretariat change an agenda here")
@@ -49,14 +49,16 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     try:
         session.refuse_forged(form.get("token", ""), visit.token)
     except Refused as forged:  # the page was loaded before its reader signed in again
-        reason = l10n.words("Your session had ended, so I did not get this. Check it, then send it.")
+        reason = l10n.words(
+            "Your session expired, so this form was not submitted. Check it and submit it again."
+        )
         return await _give_back(site, visit, number, Unsaved(fields, reason), forged.status)
     key = forms.request_id(form)
     values = Args.from_form({**sent, "meeting": str(number)})
     try:
         reply = await site.dispatch(visit.request(f"{key}-save", "save-agenda", values))
     except (Overloaded, CommitUnknown):
-        reason = l10n.words("I could not save the agenda just now. It is safe to send it again.")
+        reason = l10n.words("The agenda could not be saved. You can safely try again.")
         return await _hold_form(site, visit, number, Unsaved(fields, reason), 503)
     if reply.refused:
         return await _give_back(site, visit, number, Unsaved(fields, reply.view.title), 422)

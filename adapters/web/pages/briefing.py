@@ -62,8 +62,8 @@ def _build_page(tx: Transaction, number: int, l10n: Localizer, url: str) -> Cont
     briefing = collect_briefing(tx, meeting, l10n, url)
     reports = sum(bool(report.background.text or report.state) for report in briefing.reports)
     size = l10n.count_words(
-        "{votes} and {reports}. About {count} minute to read.",
-        "{votes} and {reports}. About {count} minutes to read.",
+        "{votes} and {reports}. Reading time: about {count} minute.",
+        "{votes} and {reports}. Reading time: about {count} minutes.",
         briefing.minutes,
         votes=l10n.count("{count} vote", "{count} votes", len(briefing.votes)),
         reports=l10n.count("{count} report", "{count} reports", reports),

@@ -86,11 +86,13 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
 def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
     l10n = visit.l10n
     if visit.session is None:
-        raise NotSaved(401, l10n.words("You are signed out. Keep this page open, and sign in again."))
+        raise NotSaved(401, l10n.words("You have been signed out. Keep this page open and sign in again."))
     try:
         session.refuse_forged(form.get("token", ""), visit.token)
     except Refused as forged:  # the page was loaded before its reader signed in again
-        reason = l10n.words("Your session had ended, so I did not get this. Check it, then send it.")
+        reason = l10n.words(
+            "Your session expired, so this form was not submitted. Check it and submit it again."
+        )
         raise NotSaved(forged.status, reason) from None
 
 
@@ -98,7 +100,7 @@ async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -
     try:
         reply = await site.dispatch(visit.request(request_id, "save-notes", Args.from_form(asdict(notes))))
     except (Overloaded, CommitUnknown):
-        raise NotSaved(503, visit.l10n.words("I could not save the notes just now.")) from None
+        raise NotSaved(503, visit.l10n.words("The notes could not be saved just now.")) from None
     card = reply.view
     if not isinstance(card, Card):
         raise Refused(400, "unknown form")

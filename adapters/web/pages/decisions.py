@@ -39,7 +39,7 @@ LONGEST = 200
 
 _KINDS = {
     PieceKind.VOTE: gettext_noop("Votes"),
-    PieceKind.DECISION: gettext_noop("Decisions of the room"),
+    PieceKind.DECISION: gettext_noop("Decisions made in the room"),
     PieceKind.OUTPUT: gettext_noop("Outputs"),
     PieceKind.UPDATE: gettext_noop("Updates"),
     PieceKind.CALL: gettext_noop("Calls"),
@@ -128,14 +128,18 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Cont
 def _describe_search(query: Query, number: int, l10n: Localizer) -> str:
     if query.q:
         if not number:
-            return l10n.words("Nothing found for “{text}”", text=query.q)
+            return l10n.words("No results for “{text}”", text=query.q)
         return l10n.count_words(
-            "{count} found for “{text}”", "{count} found for “{text}”", number, text=query.q
+            "{count} result for “{text}”", "{count} results for “{text}”", number, text=query.q
         )
     if query.is_narrowed:
-        count = l10n.count_words("{count} found", "{count} found", number)
-        return count if number else l10n.words("Nothing found")
-    return l10n.words("Decisions, then outputs") if number else l10n.words("Nothing yet.")
+        count = l10n.count_words("{count} result", "{count} results", number)
+        return count if number else l10n.words("No results")
+    return (
+        l10n.words("Decisions are listed first, followed by outputs")
+        if number
+        else l10n.words("Nothing yet.")
+    )
 
 
 def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Wanted:

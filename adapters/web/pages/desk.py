@@ -47,7 +47,7 @@ def routes(site: Site) -> list[Route]:
             saved = await asyncio.to_thread(read_all_sheets, content)
         except ListRefused as refused:
             wrong = organisation_import.render_problems(refused.problems, visit.l10n)
-            card = visit.l10n.card(visit.l10n.words("Load a list"), *wrong)
+            card = visit.l10n.card(visit.l10n.words("Import a list"), *wrong)
             return await redirect_to_answer(site, visit, Answer(Reply(card, refused=True)))
         args = Args.from_form(
             {"list": forms.clean_text(saved.text), PAGE: "yes", SHEETS: forms.clean_text(saved.sheets)}

@@ -90,12 +90,12 @@ def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit
     l10n = visit.l10n
     if vote.opens_at is not None and vote.opens_at > tx.now:
         if not opens_with_meeting(tx, vote):
-            return l10n.say("Voting opens at its item")
+            return l10n.say("Voting opens when the meeting reaches this item")
         return l10n.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
     closes_at = calculate_close(vote, profile, tx.now)
     at = format_near(closes_at, visit.zone, l10n.language)
     if closes_at <= tx.now:
-        return l10n.say("Its close has passed: {at}. Choose a later one.", at=at)
+        return l10n.say("The deadline ({at}) has already passed. Choose a later one.", at=at)
     return l10n.say(
         "Open for {time}, until {at}", time=format_length(closes_at - tx.now, l10n.language), at=at
     )

@@ -24,24 +24,26 @@ from bot.ports import Overloaded
 
 log = logging.getLogger("plenary.web")
 _FAILURES = {
-    403: gettext_noop("This page is too old, or not open to you. Load it again."),
+    403: gettext_noop("This page has expired, or you do not have access to it. Try reloading it."),
     404: gettext_noop("This page does not exist."),
-    408: gettext_noop("The connection was interrupted. Nothing changed. Try again."),
-    410: gettext_noop("This person is forgotten already."),
-    413: gettext_noop("That was too long."),
+    408: gettext_noop("The connection was interrupted. No changes were made. Try again."),
+    410: gettext_noop("This person’s data has already been erased."),
+    413: gettext_noop("Your text is too long."),
     429: gettext_noop("Too many requests. Wait a moment, then try again."),
-    500: gettext_noop("I could not do this. Nothing changed."),
-    503: gettext_noop("Too busy right now. Nothing changed. Try again in a moment."),
+    500: gettext_noop("Something went wrong. No changes were made."),
+    503: gettext_noop("The server is busy. No changes were made. Try again in a moment."),
 }
 _FAILED_VIEWS = _FAILURES | {
-    500: gettext_noop("I could not show this page. Try again in a moment."),
-    503: gettext_noop("Too busy right now. Load this page again in a moment."),
+    500: gettext_noop("This page could not be displayed. Try again in a moment."),
+    503: gettext_noop("The server is busy. Reload this page in a moment."),
 }
 """For pages that people only open. “Nothing changed” could sound as if an earlier step had failed."""
-_NOT_UNDERSTOOD = gettext_noop("I did not understand what your browser sent. Nothing changed.")
-_NOT_CONFIRMED = gettext_noop("You are not a confirmed member at the moment.")
-_NOT_READY = gettext_noop("This file is not ready yet. Load this page again in a minute.")
-_NOT_WRITTEN = gettext_noop("I could not write this file. Choose another format, or read it on its page.")
+_NOT_UNDERSTOOD = gettext_noop("Your browser sent a request that could not be read. No changes were made.")
+_NOT_CONFIRMED = gettext_noop("You are not currently a confirmed member.")
+_NOT_READY = gettext_noop("This file is not ready yet. Reload this page in a minute.")
+_NOT_WRITTEN = gettext_noop(
+    "This file could not be created. Choose another format, or read the content on the website."
+)
 Handler = Callable[[HttpRequest, Exception], Awaitable[Response]]
 
 

@@ -69,11 +69,12 @@ async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: Store
     if file is None and visit.session is None:
         return site.ask_to_sign_in(request)
     if file is None and not visit.sees:
-        reason = l10n.text("You are not a confirmed member at the moment.")
-        return await _render(site, visit, l10n.card(l10n.words("Files are only for members"), reason), 403)
+        reason = l10n.text("You are not currently a confirmed member.")
+        return await _render(site, visit, l10n.card(l10n.words("Only members can open files"), reason), 403)
     if file is None:
         reason = l10n.text(
-            "It may have been deleted together with its update, or the link may be incomplete."
+            "The file may have been deleted along with the update it was attached to, or the "
+            "link may be incomplete."
         )
         card = l10n.card(l10n.words("This file is not available"), reason)
         return await _render(site, visit, card, 404)
@@ -102,7 +103,7 @@ def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
             note = l10n.text("If the download does not start, open this link:")
             return l10n.card(name, None if file.is_picture else note, *lines)
         case FileState.WAITING:
-            return l10n.card(name, l10n.text("This file is not ready yet. Load this page again in a minute."))
+            return l10n.card(name, l10n.text("This file is not ready yet. Reload this page in a minute."))
         case FileState.NOT_KEPT:
             return l10n.card(name, l10n.paragraph(*say_not_kept([file], l10n)), *lines)
         case FileState.REMOVED:

@@ -109,8 +109,8 @@ def _measure_time(mandate: Mandate, now: datetime, zone: str, l10n: Localizer) -
     ends = find_mandate_end(mandate.charter, zone)
     share = min(max((now - begins) / (ends - begins), 0), 1)
     words = (
-        l10n.words("Its mandate ended {ago}", ago=format_distance(ends, now, l10n.language))
+        l10n.words("The mandate ended {ago}", ago=format_distance(ends, now, l10n.language))
         if now >= ends
-        else l10n.words("Its mandate ends {ahead}", ahead=format_distance(ends, now, l10n.language))
+        else l10n.words("The mandate ends {ahead}", ahead=format_distance(ends, now, l10n.language))
     )
     return f"{words} ({format_day(mandate.charter.end, l10n.language)})", int(100 * share), 0

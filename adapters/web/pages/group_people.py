@@ -101,7 +101,7 @@ def _describe_person(tx: Transaction, person: Member, held: Roles, visit: Visit)
     l10n = visit.l10n
     main = find_main_role(held)
     others = (label_choice(role, l10n) for role in sorted(held & IN_CHARGE) if role is not main)
-    vote = l10n.words("does not vote") if held & WITHOUT_VOTE else ""
+    vote = l10n.words("non-voting") if held & WITHOUT_VOTE else ""
     facts = (*others, name_organisation(tx, person.organisation_id), vote)
     return {"role": label_choice(main, l10n), "about": " · ".join(filter(None, facts))}
 

@@ -207,5 +207,5 @@ def _list_buttons(visit: Visit, *, several: bool) -> tuple[Button, ...]:
     l10n = visit.l10n
     if visit.member and visit.member.organisation_id is None:
         return (l10n.button("My organisation", "organisation"), l10n.button("Help", "help"))
-    at_once = (l10n.button("Vote on all", "fill"),) if several else ()
+    at_once = (l10n.button("Vote on all questions", "fill"),) if several else ()
     return (*at_once, l10n.button("Help", "help"))

@@ -74,7 +74,7 @@ def routes(site: Site) -> list[Route]:
         if latest:
             return site.redirect(f"/meetings/{latest.id}")
         l10n = visit.l10n
-        card = l10n.card(l10n.words("Meeting"), l10n.text("No meeting is planned yet."))
+        card = l10n.card(l10n.words("Meeting"), l10n.text("No meeting is scheduled yet."))
         return await site.page(visit, "card.html", page=card)
 
     async def show(request: HttpRequest, visit: Visit) -> Response:

@@ -40,10 +40,10 @@ LOOKED_AT = 30
 ASK = "ask"
 DECIDE = "decide"
 """The addresses of the two forms. Older links have “choose” for the second."""
-_TITLES = {ASK: gettext_noop("Ask quickly"), DECIDE: gettext_noop("Decide formally")}
+_TITLES = {ASK: gettext_noop("New poll"), DECIDE: gettext_noop("New formal vote")}
 _MEANS = {
-    ASK: gettext_noop("Learn what people think, within days. It decides nothing."),
-    DECIDE: gettext_noop("Yes or no, or one of several options. The result decides."),
+    ASK: gettext_noop("Find out what people think within a few days. A poll is not binding."),
+    DECIDE: gettext_noop("Ask a yes/no question or offer several options. The result is binding."),
 }
 _FORM = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})/change")
 
@@ -192,7 +192,7 @@ def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
 
 def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
     """Converts times to the reader's zone and to the format of date pickers."""
-    clock = visit.l10n.words("Your time: {zone}.", zone=visit.clock)
+    clock = visit.l10n.words("Your time zone: {zone}.", zone=visit.clock)
 
     def pick(field: Input) -> Input:
         if not isinstance(field, Line) or field.holds != "moment":

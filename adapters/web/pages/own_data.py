@@ -87,7 +87,7 @@ def _render_table(
         ((Moment(at),) if at else ("–",), _name_place(tx, row, visit), (describe(row),))
         for at, row in dated_rows
     )
-    return Table((l10n.words("When"), l10n.words("Where"), l10n.words("What")), lines, l10n.language)
+    return Table((l10n.words("When"), l10n.words("Where"), l10n.words("Content")), lines, l10n.language)
 
 
 def _find_time(row: StoredRow) -> datetime | None:

@@ -26,7 +26,7 @@ def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None
     group = tx.groups.find_by_slug(slug)
     if group is None or visit.member is None or group not in list_groups_with_standing(tx):
         return None
-    title = visit.l10n.words("Taking part: {group}", group=group.name_in(visit.l10n.language))
+    title = visit.l10n.words("Participation: {group}", group=group.name_in(visit.l10n.language))
     chart = standing.render_group_chart(tx, group, visit.member, visit.l10n, brief=False)
     return visit.l10n.card(title, *chart)
 
@@ -36,6 +36,6 @@ def _render_organisation_chart(tx: Transaction, number: int, visit: Visit) -> Ca
     organisation = tx.organisations.find_listed(number)
     if organisation is None or organisation.is_person or visit.member is None:
         return None
-    title = visit.l10n.words("Taking part: {organisation}", organisation=organisation.name)
+    title = visit.l10n.words("Participation: {organisation}", organisation=organisation.name)
     chart = standing.render_organisation_chart(tx, organisation, visit.member, visit.l10n, brief=False)
     return visit.l10n.card(title, *chart)

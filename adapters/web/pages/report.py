@@ -105,7 +105,7 @@ def _name_month(meeting: Meeting, l10n: Localizer) -> str:
 
 def _name_progress(report: Update | None, l10n: Localizer) -> str:
     if report is None:
-        return l10n.words("Being written")
+        return l10n.words("In progress")
     if report.state:
         return cards.name_state(report.state, l10n)
     return l10n.words("Sent") if report.text else l10n.words("Nothing to report")
@@ -132,8 +132,8 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "since": cards.name_period(tx, facts, l10n),
         "facts": list(cards.describe_facts(tx, facts, l10n, HERE)),
         "readers": l10n.say(
-            "Members read it in the briefing. The state, “In short”, your request and links become public "
-            "with the minutes; updates never do."
+            "Members will read this report in the briefing. The status, the summary, your request and your "
+            "links will become public with the minutes. Updates are never made public."
         ),
         "has_draft": draft is not None,
         "updates": {str(update.id): _describe_update(tx, update, draft, l10n) for update in updates},

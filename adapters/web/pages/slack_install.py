@@ -19,17 +19,19 @@ BACK = "/slack/oauth_redirect"
 _KIND = "installing"
 _WHY = {
     Failure.CANCELLED: gettext_noop("Nothing was installed."),
-    Failure.EXPIRED: gettext_noop("That took too long, or was used before."),
+    Failure.EXPIRED: gettext_noop("The installation link has expired or has already been used."),
     Failure.WHOLE_ORGANISATION: gettext_noop(
-        "I cannot be installed for a whole organisation. Choose one workspace."
+        "Plenary cannot be installed for a whole organisation. Choose one workspace."
     ),
-    Failure.UNREACHABLE: gettext_noop("Slack cannot install me right now. Try again later."),
+    Failure.UNREACHABLE: gettext_noop("Slack cannot install Plenary right now. Try again later."),
     Failure.MISCONFIGURED: gettext_noop(
-        "Slack does not accept this app. Its operator must check the settings."
+        "Slack did not accept this app. The app’s operator needs to check its settings."
     ),
-    Failure.FORBIDDEN: gettext_noop("Your workspace does not allow this. Ask one of its administrators."),
+    Failure.FORBIDDEN: gettext_noop(
+        "Your workspace does not allow this app to be installed. Ask a workspace administrator."
+    ),
     Failure.ACCOUNT: gettext_noop(
-        "Your Slack account needs a confirmed mail address or two-factor authentication first."
+        "You need to confirm your email address or set up two-factor authentication in Slack first."
     ),
 }
 

@@ -149,7 +149,7 @@ def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
         return State(l10n.words("Proposed"), "soon", proposer)
     if find_series(tx, item):
-        return State(l10n.words("Repeats"))
+        return State(l10n.words("Recurring"))
     if item.source_kind is SourceKind.GROUP:
         return _describe_report(tx, meeting, expect(item.source).id, visit)
     if item.source_kind is SourceKind.VOTE:
@@ -162,27 +162,29 @@ def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Vi
     group = tx.groups.get(group_id)
     report = tx.updates.find_report(group_id, meeting.id)
     if report:
-        label = name_state(report.state, l10n) if report.state else l10n.words("Handed in")
+        label = name_state(report.state, l10n) if report.state else l10n.words("Submitted")
         address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
-        return State(label, _TONES.get(report.state or "", ""), link=l10n.words("Read it"), address=address)
+        return State(
+            label, _TONES.get(report.state or "", ""), link=l10n.words("Read report"), address=address
+        )
     if group.kind is not GroupKind.WORKING:
         return None
     has_draft = visit.runs and tx.report_drafts.get(group_id, meeting.id) is not None
     label = l10n.words("Draft") if has_draft else l10n.words("No report yet")
     if not (visit.runs and is_next_meeting(tx, meeting.starts_at)):
         return State(label)
-    return State(label, link=l10n.words("Enter it"), address=f"/groups/{group.slug}/report")
+    return State(label, link=l10n.words("Enter report"), address=f"/groups/{group.slug}/report")
 
 
 def _describe_vote(tx: Transaction, vote_id: int, l10n: Localizer) -> State:
     vote = read_vote(tx, vote_id)
     label = l10n.words("Vote")
     if vote.state not in UNOPENED_STATES:
-        return State(label, "info", link=l10n.words("See the vote"), address=f"/votes/{vote.id}")
+        return State(label, "info", link=l10n.words("View vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:
-        return State(label, "info", l10n.words("opens with the meeting"))
+        return State(label, "info", l10n.words("opens when the meeting starts"))
     if will_plenary_take(tx, Routine.OPEN, vote.id):
-        note = l10n.words("opens at this item")
+        note = l10n.words("opens when this item starts")
     else:
-        note = l10n.words("the chair or the secretariat opens it")
-    return State(label, "info", note, l10n.words("See the draft"), f"/drafts/{vote.id}")
+        note = l10n.words("to be opened by the chair or the secretariat")
+    return State(label, "info", note, l10n.words("View draft"), f"/drafts/{vote.id}")

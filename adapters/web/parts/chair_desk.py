@@ -144,7 +144,9 @@ def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[
     ]
     for action in proceedings.actions:
         button = None if action.done_at else change("change-action", str(action.id))
-        rows.append((l10n.words("Action"), "info", render_action(tx, action, l10n, numbered=False), button))
+        rows.append(
+            (l10n.words("Action item"), "info", render_action(tx, action, l10n, numbered=False), button)
+        )
     return rows
 
 

@@ -31,7 +31,7 @@ def describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     count = tx.memberships.count_people([group.id]).get(group.id, 0)
     size = l10n.count_words("{count} person", "{count} people", count)
     if has_organisations(tx):
-        size = plain(l10n.say("{people} of {organisations}", people=size, organisations=units))
+        size = plain(l10n.say("{people} from {organisations}", people=size, organisations=units))
     leads = list_lead_ids(tx, group.id)
     lacks_lead = Role.LEAD in list_vacant_roles(tx, group)
     leadership = l10n.words("No lead yet") if lacks_lead else ""

@@ -158,7 +158,7 @@ def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
     left = ceil(item.minutes - spent / MINUTE)
     if left > 0:
         return visit.l10n.count_words("{count} minute left", "{count} minutes left", left)
-    return visit.l10n.count_words("{count} minute over", "{count} minutes over", 1 - left)
+    return visit.l10n.count_words("{count} minute over time", "{count} minutes over time", 1 - left)
 
 
 def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
@@ -185,8 +185,8 @@ def _describe_presence(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.here:
         return l10n.words("Nobody has checked in yet")
     return l10n.count_words(
-        "{count} of {all} voting organisations is here",
-        "{count} of {all} voting organisations are here",
+        "{count} of {all} voting organisations is present",
+        "{count} of {all} voting organisations are present",
         gathering.here,
         all=gathering.eligible,
     )
@@ -196,7 +196,7 @@ def _describe_quorum(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.needed:
         return ""
     if not gathering.missing:
-        return l10n.words("Enough to decide.")
+        return l10n.words("Quorum reached.")
     return l10n.count_words(
-        "{count} more is needed to decide.", "{count} more are needed to decide.", gathering.missing
+        "{count} more is needed for a quorum.", "{count} more are needed for a quorum.", gathering.missing
     )

@@ -29,7 +29,7 @@ from bot.views import Divider, Element, Spans, Style, Text, plain
 
 _STATES = {
     MinutesState.DRAFT: (gettext_noop("Draft"), "soon"),
-    MinutesState.CIRCULATED: (gettext_noop("Sent round"), "info"),
+    MinutesState.CIRCULATED: (gettext_noop("Under review"), "info"),
     MinutesState.AGREED: (gettext_noop("Agreed"), "good"),
     MinutesState.PUBLISHED: (gettext_noop("Published"), "good"),
 }

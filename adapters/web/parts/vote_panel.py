@@ -163,7 +163,7 @@ def _render_status(
     tx: Transaction, vote: Vote, acting: tuple[Unit, Rank] | None, visit: Visit
 ) -> tuple[Element, ...]:
     if acting is None or visit.member is None:
-        return (visit.l10n.text("You are not in this vote.", Style.MUTED),)
+        return (visit.l10n.text("You are not on the voter list for this vote.", Style.MUTED),)
     return render_own_ballot(tx, vote, *acting, visit.member, visit.l10n)
 
 
@@ -172,7 +172,7 @@ def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, 
     return (
         Text(say_rule(vote.rule, turnout.eligible, l10n), l10n.language),
         Text(say_how_to_type(vote, l10n), l10n.language),
-        l10n.text("Code of the rules: {code}.", code=Strong(vote.code)),
+        l10n.text("Verification code for the rules: {code}.", code=Strong(vote.code)),
     )
 
 

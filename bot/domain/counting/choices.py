@@ -39,7 +39,7 @@ def parse_choice(form: BallotForm, words: str, find_key: Meant) -> str:
     no_opinion = sorted(map(find_key, re.split(r"[\s,=]+", without.strip()) if without.strip() else ()))
     _refuse_twice(chain(*places, no_opinion))
     if not places:
-        raise Refusal("You have ranked nobody.", remedy="Rank at least one, or abstain.")
+        raise Refusal("You have not ranked any options.", remedy="Rank at least one option, or abstain.")
     order = ">".join("=".join(place) for place in places)
     return f"{order}?{'='.join(no_opinion)}" if no_opinion else order
 
@@ -51,7 +51,10 @@ def _parse_unordered(form: BallotForm, words: str, find_key: Meant) -> str:
         else sorted({find_key(word) for word in _split_words(words, ",=")})
     )
     if ABSTAIN in keys and len(keys) > 1:
-        raise Refusal("To abstain is to choose nothing.", remedy="Choose options, or abstain.")
+        raise Refusal(
+            "You cannot abstain and choose an option at the same time.",
+            remedy="Either choose options or abstain.",
+        )
     return "=".join(keys)
 
 
@@ -65,8 +68,8 @@ def _refuse_twice(keys: Iterable[str]) -> None:
     for key in keys:
         if key in seen or key == ABSTAIN:
             raise Refusal(
-                "You named an option twice, or together with an abstention.",
-                remedy="Give each option one place.",
+                "You listed an option twice, or combined an option with an abstention.",
+                remedy="Rank each option only once.",
             )
         seen.add(key)
 

@@ -77,5 +77,5 @@ class Call:
 
 
 def check_topic(text: str) -> str:
-    too_long = phrase("The topic is too long: {length} characters of {limit}.")
+    too_long = phrase("The topic is too long ({length} characters, maximum {limit}).")
     return check_length(" ".join(text.split()), LONGEST_TOPIC, too_long)

@@ -117,20 +117,22 @@ def require_active(group: Group, language: str) -> None:
     name = group.name_in(language)
     if group.state in WINDING_UP:
         raise Refusal(
-            "{group} is closing: no new members or votes.",
+            "{group} is closing and no longer accepts new members or votes.",
             group=name,
-            remedy="Votes that are open run to their close; then the group is closed.",
+            remedy="Open votes will continue until their deadlines. After that, the group will be closed.",
         )
     if group.state in ENDED_STATES:
         raise Refusal("{group} is closed.", group=name).offer("See groups", "groups")
     if group.state is GroupState.PROPOSED:
         raise Refusal(
-            "{group} is only proposed.",
+            "{group} is still awaiting approval.",
             group=name,
-            remedy="You can join once the secretariat has approved it.",
+            remedy="You can join once the secretariat has approved the group.",
         )
     if group.state not in ACTIVE_STATES:
-        raise Refusal("{group} is dormant.", group=name, remedy="An update of a member wakes it.")
+        raise Refusal(
+            "{group} is dormant.", group=name, remedy="A new update from a member will reactivate the group."
+        )
 
 
 MOST_LINKS = 5

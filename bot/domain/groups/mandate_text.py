@@ -76,10 +76,11 @@ def revise_charter(base: Charter, fields: Fields, original: str, earlier: Iterab
     )
     if drafted.end <= drafted.start:
         raise Refusal(
-            "A mandate cannot end before it starts. It would start {start} and end {end}.",
+            "A mandate cannot end before it starts. "
+            "You entered {start} as the start date and {end} as the end date.",
             end=drafted.end,
             start=drafted.start,
-            remedy="Choose a later last day.",
+            remedy="Choose a later end date.",
         )
     return drafted
 
@@ -100,7 +101,7 @@ def _read_objectives(
     used = max((o.number for charter in versions for o in charter.objectives), default=0)
     lines = _number_lines(fields.get("objectives", "").splitlines(), known, used, original)
     if not lines:
-        raise Refusal("A mandate needs an objective.", remedy="Write one per line.")
+        raise Refusal("A mandate needs at least one objective.", remedy="Enter one objective per line.")
     return tuple(Objective(n, _keep_or_replace(known.get(n, ()), original, text)) for n, text in lines)
 
 
@@ -129,9 +130,9 @@ def _parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
         at = match.end()
     if rest := text[at:].strip():
         raise Refusal(
-            "“{words}” does not say when it is due.",
+            "“{words}” has no due date.",
             words=rest[:80],
-            remedy="End each line with a day, such as: A module on customs 2027-06-30",
+            remedy="End each line with a date, for example: Customs training module 2027-06-30",
         )
 
 
@@ -148,7 +149,7 @@ def _number_lines(
             number = used = used + 1
         numbered[number] = _refuse_too_long(text)
     if len(numbered) > MOST:
-        raise Refusal("At most {most} of them are kept.", most=MOST)
+        raise Refusal("You can enter up to {most} items.", most=MOST)
     return list(numbered.items())
 
 
@@ -165,11 +166,11 @@ def _keep_or_replace(texts: Names, language: str, text: str) -> Names:
 def _refuse_too_long(text: str) -> str:
     if len(text) > LONGEST:
         raise Refusal(
-            "“{words}…” is too long: {length} characters of {limit}.",
+            "“{words}…” is too long ({length} characters, maximum {limit}).",
             words=text[:40],
             length=len(text),
             limit=LONGEST,
-            remedy="Make it shorter, and link to a paper for the rest.",
+            remedy="Shorten the text, and link to a document for the details.",
         )
     return text
 
@@ -183,14 +184,14 @@ def read_day(words: str) -> date:
         return date.fromisoformat(words.strip())
     except ValueError:
         raise Refusal(
-            "I cannot read “{words}” as a date.", words=words, remedy="Write it like this: 2028-12-31."
+            "“{words}” is not a valid date.", words=words, remedy="Enter the date in this format: 2028-12-31."
         ) from None
 
 
 def _read_number_field(fields: Fields, name: str, before: int, most: int) -> int:
     words = fields.get(name, str(before)).strip()
     if not 1 <= read_number(words) <= most:
-        raise Refusal("“{words}” is not a number from 1 to {most}.", words=words, most=most)
+        raise Refusal("“{words}” is not a number between 1 and {most}.", words=words, most=most)
     return read_number(words)
 
 
@@ -236,9 +237,11 @@ def _read_translations(fields: Fields, name: str, numbers: Sequence[int]) -> dic
         number, text = (int(mark[1]), mark[2]) if mark else (following, undated)
         if number not in numbers or number in texts:
             raise Refusal(
-                "“{words}” translates nothing of the original.",
+                "“{words}” does not match any line in the original text.",
                 words=line[:80],
-                remedy="Write one line for each of the original, with its number.",
+                remedy=(
+                    "Enter one translated line for each line of the original, starting with the same number."
+                ),
             )
         texts[number] = _refuse_too_long(text)
     return texts

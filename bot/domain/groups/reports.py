@@ -41,7 +41,9 @@ def check_links(text: str) -> tuple[str, ...]:
     """The addresses in a text that has nothing else, each once."""
     links = tuple(dict.fromkeys(map(check_link, text.split())))
     if len(links) > MOST_LINKS:
-        raise Refusal("Too many links: {length} of {limit}.", length=len(links), limit=MOST_LINKS)
+        raise Refusal(
+            "There are too many links ({length}, maximum {limit}).", length=len(links), limit=MOST_LINKS
+        )
     return links
 
 

@@ -175,5 +175,7 @@ def check_objective(number: int | None, objectives: Collection[int]) -> None:
 
 def _refuse_objective(word: str) -> Refusal:
     return Refusal(
-        "The group has no objective {number}.", number=word, remedy="You can leave the number out."
+        "Objective {number} was not found in this group.",
+        number=word,
+        remedy="The objective number is optional.",
     )

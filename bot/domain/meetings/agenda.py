@@ -142,10 +142,10 @@ def place_item(items: Sequence[Item], item: Item, position: int) -> tuple[int, .
     """The ids of `items` after `item` moved to a position, from 1. Refuses one that does not exist."""
     if not 1 <= position <= len(items):
         raise Refusal(
-            "The agenda has no place {position}: it ends at {number}.",
+            "Position {position} does not exist on the agenda. The last item is number {number}.",
             position=position,
             number=len(items),
-            remedy="Choose a place on the agenda.",
+            remedy="Choose an existing position on the agenda.",
         )
     others = [other.id for other in items if other.id != item.id]
     return (*others[: position - 1], item.id, *others[position - 1 :])
@@ -153,7 +153,7 @@ def place_item(items: Sequence[Item], item: Item, position: int) -> tuple[int, .
 
 def check_item_title(text: str) -> str:
     """The title to store. Refuses one that is empty or too long."""
-    return check_title(text, LONGEST_TITLE, Refusal("An item needs a title."))
+    return check_title(text, LONGEST_TITLE, Refusal("Enter a title for the agenda item."))
 
 
 def check_minutes(words: str) -> int | None:
@@ -162,7 +162,11 @@ def check_minutes(words: str) -> int | None:
         return None
     minutes = read_number(words)
     if not 1 <= minutes <= LONGEST_ITEM:
-        raise Refusal("An item takes 1 to {limit} minutes, not “{words}”.", limit=LONGEST_ITEM, words=words)
+        raise Refusal(
+            "The duration must be between 1 and {limit} minutes, but you entered “{words}”.",
+            limit=LONGEST_ITEM,
+            words=words,
+        )
     return minutes
 
 

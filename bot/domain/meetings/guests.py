@@ -32,8 +32,10 @@ def read_guest_names(text: str) -> list[str]:
     """The names in a typed list, each of them once."""
     names: dict[str, str] = {}
     for name in split_names(text):
-        check_length(name, LONGEST_NAME, phrase("A name is too long: {length} characters of {limit}."))
+        check_length(
+            name, LONGEST_NAME, phrase("One of the names is too long ({length} characters, maximum {limit}).")
+        )
         if not any(map(str.isalpha, name)):
-            raise Refusal("“{words}” is not a name.", words=name)
+            raise Refusal("“{words}” is not a valid name.", words=name)
         names.setdefault(fold_text(name), name)
     return list(names.values())

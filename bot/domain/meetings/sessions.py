@@ -153,13 +153,15 @@ def check_session_title(text: str) -> str:
     """The title or name to store. Refuses one that is empty or too long."""
     title = " ".join(text.split())
     if not title:
-        raise Refusal("It needs a name.")
-    return check_length(title, LONGEST_TITLE, phrase("The name is too long: {length} characters of {limit}."))
+        raise Refusal("A name is required.")
+    return check_length(
+        title, LONGEST_TITLE, phrase("The name is too long ({length} characters, maximum {limit}).")
+    )
 
 
 def check_place(text: str) -> str:
     """The place of a meeting, on one line. Refuses one that is too long."""
-    too_long = phrase("The place is too long: {length} characters of {limit}.")
+    too_long = phrase("The location is too long ({length} characters, maximum {limit}).")
     return check_length(" ".join(text.split()), LONGEST_TITLE, too_long)
 
 
@@ -182,8 +184,8 @@ def check_days(words: str, first: Sitting) -> int:
     """On how many days in a row a meeting has a session like `first`."""
     days = read_number(words) if words.strip() else 1
     if not 1 <= days <= MOST_DAYS:
-        remedy = phrase("Write a number from 1 to {limit}.", limit=MOST_DAYS)
-        raise Refusal("“{words}” is not a number of days.", words=words, remedy=remedy)
+        remedy = phrase("Enter a number from 1 to {limit}.", limit=MOST_DAYS)
+        raise Refusal("“{words}” is not a valid number of days.", words=words, remedy=remedy)
     if days > 1 and first.ends_at - first.starts_at > _DAY:
         raise Refusal("A session that is longer than a day cannot repeat every day.")
     return days

@@ -57,7 +57,7 @@ class Verdict:
 def judge_rows(table: Table, columns: Sequence[Column], words: Words) -> Iterator[Verdict]:
     """One verdict for each row, in order."""
     for row in table.above:
-        yield Verdict(row, LEFT_OUT, phrase("above the headings"), is_doubtful=False)
+        yield Verdict(row, LEFT_OUT, phrase("this text is above the column headings"), is_doubtful=False)
     if table.header:
         reason = None if table.is_certain else _name_headings(table.header)
         is_doubtful = bool(reason or table.above or get_line_choice(words.chosen, table.header))
@@ -78,7 +78,7 @@ def judge_rows(table: Table, columns: Sequence[Column], words: Words) -> Iterato
 
 
 def _name_headings(row: Row) -> Phrase:
-    return phrase("{word} names the columns", word=_quote(row))
+    return phrase("{word} looks like a header row", word=_quote(row))
 
 
 def _quote(row: Row) -> str:

@@ -101,8 +101,8 @@ class Line:
         cell = self.read("mail")
         mail = cell and (read_address(cell) or cell)
         if mail and not is_address(mail):
-            what = phrase("{word} is no mail address", word=quote_text(mail))
-            self.refuse(what, phrase("write one, such as {example}", example="`name@example.org`"))
+            what = phrase("{word} is not a valid email address", word=quote_text(mail))
+            self.refuse(what, phrase("enter an address such as {example}", example="`name@example.org`"))
         return mail
 
     def read_language(self) -> str:
@@ -115,8 +115,10 @@ class Line:
         named = {code for name, code in self.words.languages if _is_part(split_texts(name), words)}
         if len(named) == 1:
             return named.pop()
-        what = phrase("{word} is no language", word=quote_text(cell))
-        self.refuse(what, phrase("write its code, such as {example}", example="`en`, `fr`"), "language", cell)
+        what = phrase("{word} is not a recognised language", word=quote_text(cell))
+        self.refuse(
+            what, phrase("enter a language code such as {example}", example="`en`, `fr`"), "language", cell
+        )
         return cell
 
     def read_kind(self, *, is_needed: bool = True) -> OrganisationKind | None:
@@ -127,9 +129,9 @@ class Line:
         if kind:
             self.words.note_use("class", word, kind.slug)
         elif word or is_needed:
-            what = phrase("{word} is no class of organisations", word=quote_text(word))
+            what = phrase("{word} is not an organisation category", word=quote_text(word))
             remedy = suggest_word(word, tuple(kind.slug for kind in kinds))
-            self.refuse(what if word else phrase("no class"), remedy, "class", word)
+            self.refuse(what if word else phrase("the category is missing"), remedy, "class", word)
         return kind
 
     def read_class_word(self, kind: OrganisationKind | None) -> str:
@@ -142,8 +144,8 @@ class Line:
         folded = fold_text(cell)
         votes = self.words.truths.get(folded, _TRUTH.get(folded))
         if cell and votes is None:
-            what = phrase("votes: {word} is neither yes nor no", word=quote_text(cell))
-            self.refuse(what, phrase("write yes, no or nothing"), "votes", cell)
+            what = phrase("{word} is not a valid value in the votes column", word=quote_text(cell))
+            self.refuse(what, phrase("enter yes or no, or leave the cell empty"), "votes", cell)
         return votes
 
 
@@ -161,7 +163,7 @@ def read_cell(cell: str) -> str:
 def suggest_word(word: str, among: tuple[str, ...]) -> Phrase:
     """Suggests the nearest known word, or lists all of them."""
     near = find_nearest(word, among)
-    return ask_if_meant(near) if near else phrase("known here: {words}", words=", ".join(among))
+    return ask_if_meant(near) if near else phrase("use one of these values: {words}", words=", ".join(among))
 
 
 def ask_if_meant(near: str) -> Phrase:
@@ -209,20 +211,24 @@ def _find_unsafe(written: Mapping[str, str]) -> Iterator[tuple[Phrase, Phrase]]:
     for column, cell in written.items():
         text = tables.clean_cell(cell)
         if text.startswith(tables.FORMULA) and not tables.DASH.fullmatch(text):
-            what = phrase("{column}: {word} begins like a formula", column=column, word=quote_text(cell))
+            what = phrase(
+                "{word} in column {column} looks like a formula", column=column, word=quote_text(cell)
+            )
             first = quote_text(text[0])
-            yield what, phrase("remove its first character, {character}", character=first)
+            yield what, phrase("remove the {character} at the start", character=first)
         elif _ERROR.fullmatch(cell.strip()):
-            what = phrase("{column}: {word} is the error of a formula", column=column, word=quote_text(cell))
-            yield what, phrase("write what belongs there")
+            what = phrase(
+                "{word} in column {column} is a formula error", column=column, word=quote_text(cell)
+            )
+            yield what, phrase("enter the correct value")
         elif not is_printable(text):
-            what = phrase("{column}: a line break or control character", column=column)
-            yield what, phrase("write it on one line")
+            what = phrase("column {column} contains a line break or control character", column=column)
+            yield what, phrase("put the text on one line")
         if len(cell) > LONGEST_CELL:
             what = phrase(
-                "{column}: {word} is longer than {limit} characters",
+                "{word} in column {column} is longer than {limit} characters",
                 column=column,
                 word=quote_text(cell),
                 limit=LONGEST_CELL,
             )
-            yield what, phrase("shorten it")
+            yield what, phrase("shorten the text")

@@ -44,19 +44,23 @@ def find_missing(table: Table, columns: Sequence[Column], words: Words, header: 
     line = table.first_line
     meanings = {column.meaning for column in columns}
     if lacks_names(table, columns, words):
-        begin = phrase("the first line is {header}", header=header)
-        yield Problem(line, phrase("no column {word}", word="`name`"), begin)
+        begin = phrase("the first line should be {header}", header=header)
+        yield Problem(line, phrase("the {word} column is missing", word="`name`"), begin)
     elif has_people(columns):
         if len(table.body) > MOST_PEOPLE:
-            yield Problem(0, phrase("more than {limit} lines", limit=MOST_PEOPLE), TOO_LARGE.remedy)
+            yield Problem(
+                0, phrase("the list has more than {limit} lines", limit=MOST_PEOPLE), TOO_LARGE.remedy
+            )
         return
     elif meanings & {"group", "role"}:
-        what = phrase("no column {word}", word="`person`")
-        yield Problem(line, what, phrase("groups and roles belong to a person"))
+        what = phrase("the {word} column is missing", word="`person`")
+        yield Problem(line, what, phrase("groups and roles can only be assigned to a person"))
     has_class = "class" in meanings or name_choice("class", "") in words.chosen
     if not (has_class or words.is_of_people) and len(words.kinds) > 1:
-        remedy = phrase("add it; known here: {words}", words=", ".join(kind.slug for kind in words.kinds))
-        yield Problem(line, phrase("no column {word}", word="`class`"), remedy, column="class")
+        remedy = phrase(
+            "add the column and use these values: {words}", words=", ".join(kind.slug for kind in words.kinds)
+        )
+        yield Problem(line, phrase("the {word} column is missing", word="`class`"), remedy, column="class")
 
 
 def find_unknown_words(

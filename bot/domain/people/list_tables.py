@@ -29,7 +29,7 @@ LARGEST = 5_000_000
 MOST_ROWS, MOST_COLUMNS = 50_000, 1_000
 _MOST_LINES = 4 * MOST_ROWS
 """Spreadsheets also write their empty rows."""
-TOO_LARGE = Problem(0, phrase("larger than 5 MB"), phrase("split the list"))
+TOO_LARGE = Problem(0, phrase("the list is larger than 5 MB"), phrase("split the list into smaller parts"))
 
 _ABOVE = 10
 """Most lines above the headings, such as a title."""
@@ -42,7 +42,7 @@ def read_table(text: str, header: str, called: Mapping[str, str], words: Words) 
     """Reads recipients of a mail, or CSV. `header` is the usual first line, which refusals suggest."""
     if len(text) > LARGEST:
         raise ListRefused([TOO_LARGE])
-    too_long = Problem(0, phrase("more than {limit} lines", limit=MOST_ROWS), TOO_LARGE.remedy)
+    too_long = Problem(0, phrase("the list has more than {limit} lines", limit=MOST_ROWS), TOO_LARGE.remedy)
     if max(text.count("\n"), text.count("\r")) > _MOST_LINES:
         raise ListRefused([too_long])
     top = (re.split("[,;\t]", line.replace('"', "")) for line in text.splitlines()[:_ABOVE])
@@ -51,11 +51,15 @@ def read_table(text: str, header: str, called: Mapping[str, str], words: Words) 
     if len(rows) > MOST_ROWS:
         raise ListRefused([too_long])
     if not rows:
-        raise ListRefused([Problem(1, phrase("an empty list"), phrase("begin with {header}", header=header))])
+        raise ListRefused(
+            [Problem(1, phrase("the list is empty"), phrase("start with the line {header}", header=header))]
+        )
     for line, cells in rows:
         if any(cells[MOST_COLUMNS:]):
-            what = phrase("more than {limit} columns", limit=MOST_COLUMNS)
-            raise ListRefused([Problem(line, what, phrase("the first line is {header}", header=header))])
+            what = phrase("the list has more than {limit} columns", limit=MOST_COLUMNS)
+            raise ListRefused(
+                [Problem(line, what, phrase("the first line should be {header}", header=header))]
+            )
         del cells[MOST_COLUMNS:]
     return _split_rows(rows, called, words)
 

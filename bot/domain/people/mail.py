@@ -49,7 +49,9 @@ def check_address(words: str) -> str:
     address = read_address(words)
     if not address:
         raise Refusal(
-            "“{address}” is not a mail address.", address=words, remedy="Write one like name@example.org."
+            "“{address}” is not a valid email address.",
+            address=words,
+            remedy="Enter an email address in the format name@example.org.",
         )
     return address
 

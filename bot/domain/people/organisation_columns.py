@@ -402,8 +402,12 @@ def check_columns(table: Table, columns: Sequence[Column]) -> Iterator[Problem]:
     for column in columns:
         word = quote_text(column.label)
         if column.meaning not in ("", "last-name") and meanings.count(column.meaning) > 1:
-            what = phrase("{word} is one of two columns for {column}", word=word, column=column.meaning)
-            yield Problem(table.first_line, what, phrase("keep one"))
+            what = phrase(
+                "the {word} column and another column would both be imported as {column}",
+                word=word,
+                column=column.meaning,
+            )
+            yield Problem(table.first_line, what, phrase("keep only one of them"))
 
 
 def fold_heading(cell: str) -> str:

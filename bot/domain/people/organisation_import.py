@@ -167,7 +167,7 @@ class _Reading:
         if verdict.reading == LOAD:
             self._take_entry(*verdict.row)
         elif verdict.reason:
-            self.notes.add(Problem(verdict.row[0], verdict.reason, phrase("left out")))
+            self.notes.add(Problem(verdict.row[0], verdict.reason, phrase("skipped")))
 
     def _take_entry(self, number: int, cells: Sequence[str]) -> None:
         width = len(self.columns)
@@ -178,13 +178,15 @@ class _Reading:
                 written[meaning] = cell[: LONGEST_CELL + 1]
         mail = read_cell(written.get("mail", ""))
         if self._is_mail_inferred and mail and not read_address(mail):  # an unknown column stops no list
-            what = phrase("{word} is no mail address", word=quote_text(mail))
-            self.notes.add(Problem(number, what, phrase("the address is left out")))
+            what = phrase("{word} is not a valid email address", word=quote_text(mail))
+            self.notes.add(Problem(number, what, phrase("the email address will not be imported")))
             del written["mail"]
         line = Line(number, written, self.words)
         if any(cell.strip() for cell in cells[width:]):
-            what = phrase("{cells} cells under {columns} columns", cells=len(cells), columns=width)
-            line.refuse(what, phrase("put a cell that holds the delimiter in quotes"))
+            what = phrase(
+                "there are {cells} cells but only {columns} columns", cells=len(cells), columns=width
+            )
+            line.refuse(what, phrase("put quotation marks around any cell that contains the separator"))
         line.check_cells()
         if self._has_people:
             self._take_people(line)
@@ -192,7 +194,7 @@ class _Reading:
             self._take_organisation(line)
         for fault in line.faults:
             if self._is_skipped(line):
-                self.notes.add(Problem(number, fault.what, phrase("left out")))
+                self.notes.add(Problem(number, fault.what, phrase("skipped")))
             else:
                 self.problems.add(fault)
 
@@ -204,9 +206,9 @@ class _Reading:
         name = fold_text(row.name)
         if name in self.places:
             first, earlier = self.rows[self.places[name]]
-            what = phrase("{word} is on line {line} already", word=quote_text(row.name), line=first)
+            what = phrase("{word} already appears on line {line}", word=quote_text(row.name), line=first)
             if replace(earlier, class_word=row.class_word) == row:
-                self.notes.add(Problem(line.number, what, phrase("left out")))
+                self.notes.add(Problem(line.number, what, phrase("skipped")))
                 return
             line.refuse(what, phrase("keep one line for each organisation"))
         if self._is_skipped(line):
@@ -215,8 +217,8 @@ class _Reading:
             self.places.setdefault(name, len(self.rows))
         self.rows.append((line.number, row))
         if row.mail and not row.delegate:
-            what = phrase("an address without a delegate’s name")
-            self.notes.add(Problem(line.number, what, phrase("the address is left out")))
+            what = phrase("there is an email address but no name for the delegate")
+            self.notes.add(Problem(line.number, what, phrase("the email address will not be imported")))
 
     def _take_people(self, line: Line) -> None:
         people = read_people(line)
@@ -230,7 +232,7 @@ class _Reading:
         name = line.read("name")
         key = fold_text(name)
         if not key:
-            line.refuse(phrase("no name"), phrase("write the organisation’s name"))
+            line.refuse(phrase("the name is missing"), phrase("enter the organisation’s name"))
         kind = line.read_kind() if line.read("class") else None
         parent = line.read_corrected("parent")
         votes = line.read_votes()
@@ -240,9 +242,11 @@ class _Reading:
         for column, (first, value) in said.items():
             if values[column] not in (None, value):
                 what = phrase(
-                    "{word} is described differently on line {line}", word=quote_text(name), line=first
+                    "{word} is also listed on line {line} with different details",
+                    word=quote_text(name),
+                    line=first,
                 )
-                line.refuse(what, phrase("write the same in the column {column}", column=f"`{column}`"))
+                line.refuse(what, phrase("use the same value in column {column}", column=f"`{column}`"))
         if self._is_skipped(line):
             return
         self.said[key] = said
@@ -285,19 +289,23 @@ class _Reading:
                 place = bisect_left(alphabet, fold_text(row.parent))
                 around = alphabet[max(place - _NEIGHBOURS, 0) : place + _NEIGHBOURS]
                 near = find_nearest(row.parent, (names[key] for key in around))
-                remedy = ask_if_meant(near) if near else phrase("give it a line of its own")
-                what = phrase("no organisation is called {word}", word=quote_text(row.parent))
+                remedy = ask_if_meant(near) if near else phrase("add a separate line with that name")
+                what = phrase("no organisation called {word} was found", word=quote_text(row.parent))
                 problem = Problem(line, what, remedy)
                 choosable = replace(problem, column="parent", value=row.parent, choices=(near or "",))
                 self.problems.add(choosable if near else problem)
         parents = {fold_text(row.name): fold_text(row.parent) for _, row in self.rows if row.parent}
         for circle in takewhile(lambda _: self.goes_on, _find_circles(parents)):
             word = quote_text(names[circle[0]])
-            what = phrase("{word} is its own parent", word=word)
+            what = phrase("{word} is listed as its own parent organisation", word=word)
             if through := ", ".join(quote_text(names[key]) for key in circle[1:]):
-                what = phrase("{word} is its own parent, through {words}", word=word, words=through)
+                what = phrase(
+                    "{word} is listed as its own parent organisation, via {words}", word=word, words=through
+                )
             line, _ = self.rows[self.places[circle[0]]]
-            self.problems.add(Problem(line, what, phrase("the topmost organisation has no parent")))
+            self.problems.add(
+                Problem(line, what, phrase("leave the parent empty for the top-level organisation"))
+            )
 
 
 def _read_organisation(line: Line, kind: OrganisationKind | None) -> OrganisationRow:
@@ -318,10 +326,10 @@ def _read_organisation(line: Line, kind: OrganisationKind | None) -> Organisatio
         line.read_class_word(kind),
     )
     if not fold_text(row.name):
-        line.refuse(phrase("no name"), phrase("write the organisation’s name"))
+        line.refuse(phrase("the name is missing"), phrase("enter the organisation’s name"))
     if row.delegate and fold_text(row.delegate) == fold_text(row.alternate):
-        what = phrase("{word} is both delegate and alternate", word=quote_text(row.delegate))
-        line.refuse(what, phrase("name two people, or one"))
+        what = phrase("{word} is listed as both delegate and alternate", word=quote_text(row.delegate))
+        line.refuse(what, phrase("enter two different people, or only one"))
     return row
 
 

@@ -85,5 +85,5 @@ def check_organisation_name(words: str) -> str:
     """The same for an organisation, whose name also goes into spreadsheets."""
     name = check_name(words)
     if name.startswith(FORMULA):
-        raise Refusal("I cannot show this name.", remedy="Begin it with a letter or a digit.")
+        raise Refusal("This name cannot be used.", remedy="The name must start with a letter or a number.")
     return name

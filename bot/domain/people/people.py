@@ -166,8 +166,10 @@ def check_name(words: str) -> str:
     name = clean_text(words)
     if not fold_text(name) or len(name) > LONGEST_NAME or not is_printable(name):
         raise Refusal(
-            "I cannot show this name.",
-            remedy=phrase("Write it on one line, in at most {limit} characters.", limit=LONGEST_NAME),
+            "This name cannot be used.",
+            remedy=phrase(
+                "Enter the name on one line, using no more than {limit} characters.", limit=LONGEST_NAME
+            ),
         )
     return name
 

@@ -45,10 +45,10 @@ def read_people(line: Line) -> list[PersonLine]:
     groups = tuple(filter(None, map(read_cell, _BETWEEN_GROUPS.split(line.written.get("group", "")))))
     person = PersonLine(line.number, name, organisation, mail, line.read_language(), groups, read_roles(line))
     if not fold_text(name) and (name or mail or not organisation):
-        line.refuse(phrase("no name"), phrase("write the person’s name"))
+        line.refuse(phrase("the name is missing"), phrase("enter the person’s name"))
     if len(name) > LONGEST_NAME:
         what = phrase("{word} is longer than {limit} characters", word=quote_text(name), limit=LONGEST_NAME)
-        line.refuse(what, phrase("shorten it"))
+        line.refuse(what, phrase("shorten the text"))
     ranked = ((rank, *_split_name(line.read(rank.value))) for rank in Rank if line.read(rank.value))
     others = [
         PersonLine(line.number, other or own, organisation, own, roles=(rank.value,))
@@ -73,5 +73,5 @@ def read_roles(line: Line) -> tuple[str, ...]:
             roles[role] = None
         else:
             remedy = suggest_word(word, tuple(dict.fromkeys(known.values())))
-            line.refuse(phrase("{word} is no role", word=quote_text(word)), remedy, "role", word)
+            line.refuse(phrase("{word} is not a valid role", word=quote_text(word)), remedy, "role", word)
     return tuple(roles)

@@ -68,9 +68,9 @@ class Step:
 
 def check_reason(words: str) -> str:
     """The reason as it will be stored. Refuses one that is too long."""
-    too_long = phrase("Your reason is too long: {length} characters of {limit}.")
+    too_long = phrase("Your reason is too long ({length} characters). The limit is {limit}.")
     return check_length(
-        words, LONGEST_REASON, too_long, phrase("Make it shorter, and link to a paper for the rest.")
+        words, LONGEST_REASON, too_long, phrase("Shorten the text, and link to a document for the details.")
     )
 
 

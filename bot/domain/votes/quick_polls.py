@@ -145,12 +145,12 @@ def check_options(options: Sequence[str]) -> tuple[str, ...]:
     if len(names) < 2:
         raise Refusal("A poll needs at least two options.")
     if len(names) > MOST_OPTIONS:
-        raise Refusal("A poll has at most {count} options.", count=MOST_OPTIONS)
+        raise Refusal("A poll can have up to {count} options.", count=MOST_OPTIONS)
     if long := next((option for option in names if len(option) > LONGEST_OPTION), None):
         raise Refusal(
-            "“{option}…” is too long for an option.",
+            "The option “{option}…” is too long.",
             option=long[:30],
-            remedy=phrase("An option has at most {count} characters.", count=LONGEST_OPTION),
+            remedy=phrase("An option can be up to {count} characters long.", count=LONGEST_OPTION),
         )
     return names
 
@@ -175,7 +175,7 @@ def remove_options(poll: QuickPoll, numbers: Collection[int]) -> QuickPoll:
 def change_answer(poll: QuickPoll, before: Sequence[int], option: int, now: datetime) -> tuple[int, ...]:
     """The answer after a press. The same press again changes nothing, because people press twice."""
     if not 1 <= option <= len(poll.options):
-        raise Refusal("This poll has no such option.")
+        raise Refusal("That option is not in this poll.")
     if option not in poll.by_number:
         raise Refusal("This option was removed.")
     if option not in poll.list_possible(now):
@@ -185,9 +185,11 @@ def change_answer(poll: QuickPoll, before: Sequence[int], option: int, now: date
     chosen = tuple(sorted({*before, option})) if poll.several else (option,)
     if poll.most_choices and len(chosen) > poll.most_choices:
         refusal = Refusal(
-            "You can choose up to {most}.", most=poll.most_choices, remedy="Your answer stays as it is."
+            "You can choose up to {most} of the options.",
+            most=poll.most_choices,
+            remedy="Your answer has not been changed.",
         )
-        raise refusal.offer("Take back my answer", "unanswer", str(poll.id))
+        raise refusal.offer("Withdraw my answer", "unanswer", str(poll.id))
     return chosen
 
 

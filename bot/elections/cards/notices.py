@@ -108,10 +108,10 @@ class ElectionCalled(Notification):
         l10n = ctx.l10n
         election = expect(ctx.tx.elections.get(self.election_id))
         ending = (
-            l10n.text("This election is cancelled.")
+            l10n.text("This election has been cancelled.")
             if election.state is ElectionState.CANCELLED
             else l10n.text(
-                "Nominations of election {number} are closed. They closed {at}.",
+                "Nominations for election {number} are closed. The deadline was {at}.",
                 number=election.id,
                 at=election.closes_at,
             )
@@ -145,11 +145,12 @@ class CandidateNominated(Notification):
             return None
         nominator = tx.people.member(candidate.nominator_id)
         return l10n.card(
-            l10n.words("{person} nominates you", person=nominator.name),
+            l10n.words("{person} has nominated you", person=nominator.name),
             _render_subject(tx, election, l10n),
             *render_overview(tx, election, l10n),
             l10n.text(
-                "You stand only if you accept, before nominations close. You stand for {organisation}.",
+                "To become a candidate, you must accept before nominations close. "
+                "You would represent {organisation}.",
                 organisation=tx.organisations.get(candidate.organisation_id).name,
             ),
             *build_answer_buttons(election, l10n),
@@ -165,19 +166,19 @@ class CandidateNominated(Notification):
 
 
 _CONSENTS = {
-    Consent.ASKED: gettext_noop("The time to answer has passed."),
+    Consent.ASKED: gettext_noop("The deadline to respond has passed."),
     Consent.ACCEPTED: gettext_noop("You have accepted."),
     Consent.DECLINED: gettext_noop("You have declined."),
     Consent.WITHDRAWN: gettext_noop("You have withdrawn."),
 }
-_OFFER_ENDINGS = {**_CONSENTS, Consent.DECLINED: gettext_noop("The seat is not offered to you any more.")}
+_OFFER_ENDINGS = {**_CONSENTS, Consent.DECLINED: gettext_noop("The seat is no longer available to you.")}
 """A runner-up whom the secretariat has skipped is stored as having declined."""
 
 
 def _render_ending(tx: Transaction, candidate: Candidate, ending: Text, l10n: Localizer) -> Card:
     election = _read_election(tx, candidate)
     is_cancelled = election.state is ElectionState.CANCELLED
-    fate = l10n.text("This election is cancelled.") if is_cancelled else ending
+    fate = l10n.text("This election has been cancelled.") if is_cancelled else ending
     return _lead_with(fate, tx, election, l10n)
 
 
@@ -205,9 +206,7 @@ class NomineeAnswered(CandidateNotice):
             return None
         buttons = [build_see_button(election, l10n)]
         if self.seat_slug and candidate.consent is Consent.DECLINED:
-            buttons.insert(
-                0, l10n.button("Ask the next person", "offer", self.seat_slug, style=Style.PRIMARY)
-            )
+            buttons.insert(0, l10n.button("Ask next runner-up", "offer", self.seat_slug, style=Style.PRIMARY))
         return _lead_with(answer, tx, election, l10n, *buttons)
 
 
@@ -227,10 +226,11 @@ class SeatOffered(Notification):
             return None
         election = _read_election(tx, candidate)
         return l10n.card(
-            l10n.words("You are offered a seat"),
+            l10n.words("You have been offered a seat"),
             _render_subject(tx, election, l10n),
             l10n.text(
-                "The seat {seat} has fallen vacant, and you are the next runner-up. Do you take it?",
+                "The seat “{seat}” has become vacant, and you are the next runner-up. "
+                "Do you want to accept it?",
                 seat=Strong(facts.name_seat(tx, candidate.seat, l10n)),
             ),
             *build_answer_buttons(election, l10n),
@@ -255,13 +255,14 @@ class CandidateNotSeconded(Notification):
         candidate = tx.elections.candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         headline = l10n.text(
-            "You are not a candidate, because {number} of {needed} other organisations seconded you.",
+            "You cannot stand for election because you were seconded by only {number} of the {needed} "
+            "organisations required.",
             Style.NOTICE,
             number=len(find_seconding_units(candidate, facts.find_voting_units(tx))),
             needed=election.rules.seconders,
         )
         return l10n.card(
-            l10n.words("You have too few seconders"),
+            l10n.words("You do not have enough seconders"),
             headline,
             _render_subject(tx, election, l10n),
             build_see_button(election, l10n),
@@ -283,15 +284,15 @@ class CandidateOutcome(CandidateNotice):
         in_line = find_place_in_line(candidate, tx.elections.candidates(election.id))
         if candidate.seat:
             seat = Strong(facts.name_seat(tx, candidate.seat, l10n))
-            outcome = l10n.text("You are elected to {seat}.", Style.NOTICE, seat=seat)
+            outcome = l10n.text("You have been elected to the seat “{seat}”.", Style.NOTICE, seat=seat)
             rights = explain_missing_rights(tx, tx.people.member(candidate.member_id), l10n)
             return _lead_with(outcome, tx, election, l10n, rights, build_see_button(election, l10n))
         chance = l10n.text(
-            "You are runner-up {number}: if a seat falls vacant within six months, you are asked in "
-            "this order.",
+            "You are runner-up no. {number}. "
+            "If a seat becomes vacant within six months, it will be offered to the runners-up in order.",
             number=in_line or 0,
         )
-        outcome = l10n.text("You are not elected.")
+        outcome = l10n.text("You were not elected.")
         return _lead_with(
             outcome, tx, election, l10n, chance if in_line else None, build_see_button(election, l10n)
         )
@@ -312,16 +313,16 @@ class ElectionDrafted(ElectionNotice):
         if not votes:
             return None
         return l10n.card(
-            l10n.words("An election is ready to open"),
+            l10n.words("Voting in the election can now be opened"),
             _render_subject(tx, election, l10n),
-            l10n.text("A vote of this election is drafted. Open it once you have seen it.")
+            l10n.text("A vote has been drafted for this election. Review the draft, then open the vote.")
             if len(votes) == 1
             else l10n.text(
-                "{number} votes of this election are drafted. Open them once you have seen them.",
+                "{number} votes have been drafted for this election. Review the drafts, then open the votes.",
                 number=len(votes),
             ),
             *render_overview(tx, election, l10n),
-            l10n.button("See the draft", "election", str(election.id), style=Style.PRIMARY),
+            l10n.button("View draft", "election", str(election.id), style=Style.PRIMARY),
         )
 
     @classmethod
@@ -362,7 +363,7 @@ class ElectionSettled(ElectionNotice):
         body: list[Element] = [l10n.paragraph(*say_seat(tx, c, l10n)) for c in candidates if c.seat]
         buttons = [build_see_button(election, l10n)]
         if empty := list_unfilled_seats(election, candidates):
-            body.append(l10n.text("Not filled: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, l10n)))
+            body.append(l10n.text("Still vacant: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, l10n)))
             if facts.has_secret_ranking(tx, election):
                 body.append(l10n.text(SECRET_RANKING))
         if callable_seats := _list_callable_seats(tx, election, empty):

@@ -44,7 +44,7 @@ def _list_times(ctx: Context) -> list[tuple[str, str]]:
         return ctx.l10n.words("At the meeting on {day}", day=day)
 
     meetings = ((str(meeting.id), name(meeting)) for meeting in ctx.tx.meetings.upcoming())
-    return [(NOW, ctx.l10n.words("Now, after one hour for nominations")), *meetings]
+    return [(NOW, ctx.l10n.words("Now (nominations stay open for one hour)")), *meetings]
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -54,9 +54,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     profile = next((one for one in ctx.tx.community.profiles if one.election), None)
     is_secret = profile and profile.secrecy is not Secrecy.OPEN
     hint = (
-        gettext_noop("Everybody can stand or nominate until then. The vote is secret.")
+        gettext_noop("Anyone can stand or nominate someone until voting starts. The vote is secret.")
         if is_secret
-        else gettext_noop("Everybody can stand or nominate until then.")
+        else gettext_noop("Anyone can stand or nominate someone until voting starts.")
     )
     office, people, when = ctx.command.params
     params = (office, replace(people, optional=False), replace(when, hint=hint))
@@ -73,8 +73,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Elect somebody to an office",
     example="elect Treasurer at 1",
     params=(
-        Param("office", Takes.LINE, "For which office?"),
-        Param("people", Takes.WORD, "How many people?", optional=True, after="seats"),
+        Param("office", Takes.LINE, "Which office is the election for?"),
+        Param("people", Takes.WORD, "Number of people to elect", optional=True, after="seats"),
         Param("when", Takes.WORD, "When?", after="at", options=_list_times),
     ),
     title="Elect somebody",
@@ -82,7 +82,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def elect(ctx: Context) -> Reply:
     if not ctx.tx.community.is_of_people:
-        raise Refusal("This community does not use that.").offer("Call an election", "call-election")
+        raise Refusal("This feature is not available in this community.").offer(
+            "Call an election", "call-election"
+        )
     profile = read_profile(ctx)
     people = _read_people(ctx)
     meeting = _read_meeting(ctx)
@@ -109,7 +111,7 @@ def _read_office(ctx: Context) -> str:
 def _read_people(ctx: Context) -> int:
     people = ctx.number("people") if ctx.text("people") else 1
     if not 1 <= people <= MOST_HOLDERS:
-        raise Refusal("Write a number of people from 1 to {most}.", most=MOST_HOLDERS)
+        raise Refusal("The number of people to elect must be between 1 and {most}.", most=MOST_HOLDERS)
     return people
 
 
@@ -121,7 +123,7 @@ def _read_meeting(ctx: Context) -> Meeting | None:
     meeting = next((one for one in ctx.tx.meetings.upcoming() if one.id == ctx.number("when")), None)
     if meeting is None:
         rest = Args.from_names({name: words for name, words in ctx.words.items() if name != "when"})
-        refusal = Refusal("Choose a coming meeting, or hold the election now.")
+        refusal = Refusal("Choose an upcoming meeting, or hold the election now.")
         raise refusal.offer("Elect somebody", "elect", *rest.to_button())
     return meeting
 
@@ -130,7 +132,7 @@ def _require_early_end(ctx: Context) -> None:
     election = find_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING and not election.office:
         raise Refusal(
-            "These nominations cannot end early.",
+            "Nominations for this election cannot be closed early.",
             remedy=phrase("Nominations close {at}.", at=election.closes_at),
         )
 
@@ -139,10 +141,10 @@ def _require_early_end(ctx: Context) -> None:
     "close-nominations",
     Action.ADMINISTER,
     hidden=True,
-    summary="End the nominations and start the vote",
+    summary="Close nominations and start the vote",
     example="close-nominations 3",
     params=(ELECTION_KEY,),
-    title="End nominations",
+    title="Close nominations",
     requires=_require_early_end,
 )
 def close_nominations(ctx: Context) -> Reply:
@@ -151,14 +153,17 @@ def close_nominations(ctx: Context) -> Reply:
         candidates = ctx.tx.elections.candidates(election.id)
         end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, opens=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
-        title = ctx.l10n.words("End the nominations now?")
-        yes = ctx.l10n.words("End nominations")
+        title = ctx.l10n.words("Close nominations now?")
+        yes = ctx.l10n.words("Close nominations")
         if not any(candidate.consent is Consent.ACCEPTED for candidate in candidates):
             ctx.confirm(title, ctx.l10n.text("There are no candidates yet."), yes=yes)
         if silent := [name_candidate(ctx.tx, one) for one in candidates if one.consent is Consent.ASKED]:
             ctx.confirm(
                 title,
-                ctx.l10n.text("Without an answer, they cannot be elected: {names}.", names=", ".join(silent)),
+                ctx.l10n.text(
+                    "These nominees have not accepted yet, so they cannot be elected: {names}.",
+                    names=", ".join(silent),
+                ),
                 yes=yes,
             )
         ctx.propose(title, yes=yes)

@@ -14,13 +14,13 @@ from bot.views import Actions, Card, Style, join_sentences
 def render_announcement(tx: Transaction, group: Group, l10n: Localizer) -> Card:
     """What the group is for, who leads it, and how many have joined. Its button joins it."""
     if not can_be_joined(group):
-        return l10n.card(name_with_state(group, l10n), l10n.button("Show the group", "show", group.slug))
+        return l10n.card(name_with_state(group, l10n), l10n.button("View group", "show", group.slug))
     purpose = group.purpose_in(l10n.language)
     ending = "." if purpose[-1:].isalnum() else ""
     lead = find_lead(tx, group)
     about = join_sentences(
         (purpose + ending,) if purpose else (),
-        l10n.say("{person} leads it.", person=mention(tx, lead.id)) if lead else (),
+        l10n.say("{person} leads this group.", person=mention(tx, lead.id)) if lead else (),
     )
     joined = len(list_member_ids(tx, group.id))
     return l10n.card(
@@ -29,12 +29,14 @@ def render_announcement(tx: Transaction, group: Group, l10n: Localizer) -> Card:
         Actions((l10n.button("Join {group}", "join", group.slug, group=group, style=Style.PRIMARY),)),
         l10n.count_text("{count} person has joined", "{count} people have joined", joined, Style.MUTED)
         if joined
-        else l10n.text("Nobody is in it", Style.MUTED),
+        else l10n.text("No members yet", Style.MUTED),
     )
 
 
 def render_not_private(group: Group, l10n: Localizer) -> Card:
     return l10n.card(
-        l10n.words("This channel is private, but {group} is not", group=group),
-        l10n.text("All members can read its updates and votes, even if they are not in this channel."),
+        l10n.words("This channel is private, but {group} is not a private group", group=group),
+        l10n.text(
+            "All members can read the group’s updates and votes, even if they are not in this channel."
+        ),
     )

@@ -18,15 +18,15 @@ def count_expected(tx: Transaction, call: Call, l10n: Localizer) -> str:
     expected = len(people - tx.calls.list_absent(call))
     if is_for_everybody(tx, call.group_id):
         return l10n.count_words(
-            "{count} of {all} is expected at “{name}”",
-            "{count} of {all} are expected at “{name}”",
+            "{count} of {all} people is expected at “{name}”",
+            "{count} of {all} people are expected at “{name}”",
             expected,
             all=len(people),
             name=name_call(tx, call, l10n),
         )
     return l10n.count_words(
-        "{count} of {all} is expected at the {group} call",
-        "{count} of {all} are expected at the {group} call",
+        "{count} of {all} people is expected at the {group} call",
+        "{count} of {all} people are expected at the {group} call",
         expected,
         all=len(people),
         group=tx.groups.get(call.group_id),
@@ -36,13 +36,13 @@ def count_expected(tx: Transaction, call: Call, l10n: Localizer) -> str:
 def render_expected(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bool) -> Element:
     """Apologies go to those who run the group, so only they see the names."""
     if not is_host:
-        return l10n.text("Only the leads and the secretariat see who cannot come.", Style.MUTED)
+        return l10n.text("Only the leads and the secretariat can see who cannot attend.", Style.MUTED)
     people = list_people_in(tx, call.group_id)
     absent = people & tx.calls.list_absent(call)
     return l10n.fields(
         (
-            (l10n.words("Expected"), (_join_names(tx, people - absent),)),
-            (l10n.words("Cannot come"), (_join_names(tx, absent),)),
+            (l10n.words("Expected to attend"), (_join_names(tx, people - absent),)),
+            (l10n.words("Cannot attend"), (_join_names(tx, absent),)),
         )
     )
 

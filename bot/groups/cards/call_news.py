@@ -122,7 +122,7 @@ class CallSeriesChanged(CallChangeNotice):
         is_retimed = "pattern" in outdated
         return l10n.card(
             l10n.words("Changed: {name}", name=call_series.name_series(tx, series, l10n)),
-            l10n.text("The new times begin {at}.", at=series.starts_at) if is_retimed else None,
+            l10n.text("The new schedule starts on {at}.", at=series.starts_at) if is_retimed else None,
             l10n.paragraph(series.place) if series.place and "place" not in outdated else None,
             _describe_earlier_times(outdated.get("pattern", ""), series, l10n),
             *describe_changes(outdated, series, l10n),
@@ -160,13 +160,13 @@ def describe_changes(outdated: Facts, subject: Call | Series, l10n: Localizer) -
     if "minutes" in outdated:
         was = calls.name_length(timedelta(minutes=int(outdated["minutes"])), l10n)
         now = calls.name_length(subject.length, l10n)
-        lines.append(l10n.text("It lasts {length} instead of {was}.", length=now, was=was))
+        lines.append(l10n.text("The duration is now {length} instead of {was}.", length=now, was=was))
     if "link" in outdated:
-        has_link = l10n.text("The link to join is new.")
+        has_link = l10n.text("The link to join has changed.")
         lines.append(has_link if subject.link else l10n.text("The link to join has been removed."))
     if "place" in outdated:
-        has_place = l10n.text("The place is now {place}.", place=subject.place)
-        lines.append(has_place if subject.place else l10n.text("The place has been removed."))
+        has_place = l10n.text("The location is now {place}.", place=subject.place)
+        lines.append(has_place if subject.place else l10n.text("The location has been removed."))
     return lines
 
 
@@ -186,8 +186,8 @@ def _describe_replacement(tx: Transaction, call: Call | None, l10n: Localizer) -
         return None
     if series := tx.calls.get_series(call.series_id):
         times = call_series.name_pattern(series.pattern, l10n)
-        return l10n.text("New calls are planned: {times}", times=times)
-    return l10n.text("A new call is planned: {at}", at=call.starts_at)
+        return l10n.text("New calls have been scheduled: {times}", times=times)
+    return l10n.text("A new call has been scheduled for {at}", at=call.starts_at)
 
 
 def _render_changed(ctx: RenderContext, call: Call, outdated: Facts) -> Card | None:
@@ -199,7 +199,9 @@ def _render_changed(ctx: RenderContext, call: Call, outdated: Facts) -> Card | N
         return None
     lines = [] if call.cancelled_at else describe_changes(outdated, call, l10n)
     if was := outdated.get("start"):
-        lines.insert(0, l10n.text("Before, it was {was}.", Style.MUTED, was=datetime.fromisoformat(was)))
+        lines.insert(
+            0, l10n.text("Previously scheduled for {was}.", Style.MUTED, was=datetime.fromisoformat(was))
+        )
     card = calls.render_call(tx, call, l10n, *lines, _describe_replacement(tx, new, l10n), reader=ctx.reader)
     title = write_title(tx, call, call_names.CHANGED, l10n)
     return card if call.cancelled_at else replace(card, title=title)
@@ -224,14 +226,14 @@ def _describe_first_at_place(tx: Transaction, series: Series, l10n: Localizer) -
     first = next((call for call in coming if call.place == series.place), None)
     if first is None or first == coming[0]:
         return None
-    return l10n.text("This applies from {at}.", at=first.starts_at)
+    return l10n.text("This change applies from {at}.", at=first.starts_at)
 
 
 def _describe_earlier_times(written: str, series: Series, l10n: Localizer) -> Text | None:
     was = call_series.name_pattern(Pattern.read(written), l10n) if written else ""
     if was in ("", call_series.name_pattern(series.pattern, l10n)):
         return None
-    return l10n.text("Before: {times}", Style.MUTED, times=was)
+    return l10n.text("Previously: {times}", Style.MUTED, times=was)
 
 
 def _render_old_news(ctx: RenderContext, call_id: int) -> Card | None:

@@ -23,18 +23,18 @@ _WEEKLY = {
     Rhythm.FOUR_WEEKLY: gettext_noop("every four weeks on {weekday}"),
 }
 _MONTHLY = {
-    1: gettext_noop("every first {weekday} of the month"),
-    2: gettext_noop("every second {weekday} of the month"),
-    3: gettext_noop("every third {weekday} of the month"),
-    4: gettext_noop("every fourth {weekday} of the month"),
-    LAST: gettext_noop("every last {weekday} of the month"),
+    1: gettext_noop("on the first {weekday} of every month"),
+    2: gettext_noop("on the second {weekday} of every month"),
+    3: gettext_noop("on the third {weekday} of every month"),
+    4: gettext_noop("on the fourth {weekday} of every month"),
+    LAST: gettext_noop("on the last {weekday} of every month"),
 }
 _WITHOUT_DAY = {
     Rhythm.WEEKLY: gettext_noop("Every week"),
     Rhythm.FORTNIGHTLY: gettext_noop("Every two weeks"),
     Rhythm.FOUR_WEEKLY: gettext_noop("Every four weeks"),
-    Rhythm.MONTHLY: gettext_noop("Every month, same week and weekday"),
-    Rhythm.MONTHLY_LAST: gettext_noop("Every month, in its last week"),
+    Rhythm.MONTHLY: gettext_noop("Monthly, on the same weekday (such as the second Tuesday)"),
+    Rhythm.MONTHLY_LAST: gettext_noop("Monthly, in the last week"),
 }
 
 
@@ -83,7 +83,7 @@ def offer_dates(tx: Transaction, series: Series, l10n: Localizer) -> Button:
 def describe_end(tx: Transaction, series: Series, l10n: Localizer) -> Text | None:
     """Says which call is the last one of a series that has been ended."""
     coming = list_coming(tx, series) if series.ended_at else ()
-    return l10n.text("The last one is {at}.", at=coming[-1].starts_at) if coming else None
+    return l10n.text("The last call is on {at}.", at=coming[-1].starts_at) if coming else None
 
 
 def render_ended(tx: Transaction, series: Series, l10n: Localizer, *more: Text | None) -> Card:
@@ -97,9 +97,9 @@ def _describe_exceptions(tx: Transaction, series: Series, l10n: Localizer) -> It
     for call in later:
         if call.cancelled_at is None:
             if series.has_moved(call):
-                yield l10n.text("One call has another time: {at}", Style.MUTED, at=call.starts_at)
+                yield l10n.text("One call has been moved to {at}", Style.MUTED, at=call.starts_at)
         elif call.cancelled_at != series.ended_at:
-            yield l10n.text("No call: {at}", Style.MUTED, at=call.starts_at)
+            yield l10n.text("No call on {at}", Style.MUTED, at=call.starts_at)
 
 
 def render_series(tx: Transaction, series: Series, reader: Member | None, l10n: Localizer) -> Card:
@@ -108,7 +108,8 @@ def render_series(tx: Transaction, series: Series, reader: Member | None, l10n: 
     if call is None:
         return l10n.card(write_title(tx, series, call_names.SERIES_ENDED, l10n))
     when = l10n.say(
-        gettext_noop("Now: {at}") if call.is_live(tx.now) else gettext_noop("Next: {at}"), at=call.starts_at
+        gettext_noop("Current call: {at}") if call.is_live(tx.now) else gettext_noop("Next call: {at}"),
+        at=call.starts_at,
     )
     described = calls.omit_title(tx, call) if call.topic == series.topic else call
     buttons = calls.list_buttons(call, tx.now, l10n, calls.choose_excuse(tx, call, reader, l10n))

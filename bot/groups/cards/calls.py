@@ -110,7 +110,7 @@ def describe_proposed(call: Call, zone: str, reader: Member, l10n: Localizer) ->
     start = to_local(call.starts_at, zone)
     own = to_local(call.starts_at, reader.zone)
     hours = l10n.say(
-        "{day}, {start} to {end} in {place}",
+        "{day}, {start} to {end} ({place} time)",
         day=l10n.weekday(start.date()),
         start=f"{start:%H:%M}",
         end=f"{to_local(call.ends_at, zone):%H:%M}",
@@ -118,7 +118,9 @@ def describe_proposed(call: Call, zone: str, reader: Member, l10n: Localizer) ->
     )
     time = l10n.paragraph(*join_facts(hours, *list_topic_and_place(call), _name_link(call)))
     day = "" if own.date() == start.date() else f"{l10n.weekday(own.date())}, "
-    for_reader = l10n.text("That is {hour} for you.", Style.MUTED, hour=f"{day}{own:%H:%M}")
+    for_reader = l10n.text(
+        "The call starts at {hour} in your time zone.", Style.MUTED, hour=f"{day}{own:%H:%M}"
+    )
     return [time] if zone == reader.zone else [time, for_reader]
 
 
@@ -126,7 +128,10 @@ def render_channels(tx: Transaction, call: Call, l10n: Localizer) -> Text | None
     """Says how many channels would show a call."""
     count = len(tx.conversations.followers(call.group_id))
     shown = l10n.count_text(
-        "It appears in {count} channel.", "It appears in {count} channels.", count, Style.MUTED
+        "The call will appear in {count} channel.",
+        "The call will appear in {count} channels.",
+        count,
+        Style.MUTED,
     )
     return shown if count else None
 
@@ -147,8 +152,8 @@ def offer_reminders(tx: Transaction, group_id: int, reader: Member, l10n: Locali
         return None
     slug = tx.groups.get(group_id).slug
     if tx.calls.is_muted(group_id, reader.id):
-        return l10n.button("Turn reminders on", "call-reminders-on", slug)
-    return l10n.button("No reminders of these calls", "call-reminders-off", slug)
+        return l10n.button("Turn on reminders", "call-reminders-on", slug)
+    return l10n.button("Turn off call reminders", "call-reminders-off", slug)
 
 
 def put_in_place(button: Button) -> Button:
@@ -222,7 +227,7 @@ def render_start(
         title,
         topic,
         Actions(buttons),
-        l10n.text("You are marked as there.", Style.MUTED) if is_there else None,
+        l10n.text("You have been marked as present.", Style.MUTED) if is_there else None,
     )
 
 
@@ -236,10 +241,10 @@ def render_start_notice(tx: Transaction, call: Call, key: str, l10n: Localizer) 
 def say_fate(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> Spans:
     """What has become of the call of an old reminder. Empty if the reminder is still right."""
     if call.cancelled_at:
-        return l10n.say("This call is cancelled.")
+        return l10n.say("This call has been cancelled.")
     if call.ends_at <= now:
-        return l10n.say("This call is over.")
-    return l10n.say("This call has moved.") if has_moved else ()
+        return l10n.say("This call has ended.")
+    return l10n.say("This call has been rescheduled.") if has_moved else ()
 
 
 def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event:
@@ -271,16 +276,16 @@ def render_outcome(ctx: RenderContext, call_id: int) -> Card | None:
 
 def name_call_topic(ctx: RenderContext, call_id: int) -> str:
     call = ctx.tx.calls.get(call_id)
-    return name_call(ctx.tx, call, ctx.l10n) if call else ctx.l10n.words("A notice")
+    return name_call(ctx.tx, call, ctx.l10n) if call else ctx.l10n.words("Notification")
 
 
 def explain_message(ctx: RenderContext, call_id: int) -> Text:
     """Why the reader gets a message about a call."""
     call = ctx.tx.calls.get(call_id)
     if call and is_for_everybody(ctx.tx, call.group_id):
-        return ctx.l10n.text("You get this because it is for all members.")
+        return ctx.l10n.text("You are receiving this because the call is for all members.")
     group = ctx.tx.groups.get(call.group_id) if call else ctx.tx.groups.plenary
-    return ctx.l10n.text("You get this because you take part in {community}.", community=group)
+    return ctx.l10n.text("You are receiving this because you are part of {community}.", community=group)
 
 
 def list_group_ids(tx: Transaction, call_id: int) -> list[int]:

@@ -49,7 +49,7 @@ def list_open_groups(tx: Transaction, own: Collection[int]) -> list[Group]:
 
 def build_group_button(group: Group, own: Collection[int], l10n: Localizer) -> Button:
     if group.id in own or not can_be_joined(group):
-        return l10n.button("Show {group}", "show", group.slug, group=group)
+        return l10n.button("View {group}", "show", group.slug, group=group)
     return l10n.button("Join {group}", "join", group.slug, group=group)
 
 
@@ -62,7 +62,7 @@ def render_choice(
         groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
     for group in groups[:MOST_GROUPS]:
         purpose = l10n.prose(quote_plain(find_purpose(tx, group, l10n))).excerpt(LONGEST_PURPOSE)
-        about = l10n.words("you are in it") if group.id in own else purpose
+        about = l10n.words("you are a member") if group.id in own else purpose
         yield l10n.paragraph(Strong(group.title_in(l10n.language)), *((" · ", about) if about else ()))
         yield Actions((build_group_button(group, own, l10n),))
     if others := tuple(build_group_button(group, own, l10n) for group in groups[MOST_GROUPS:]):
@@ -79,11 +79,13 @@ def render_welcome(
     link = find_channel_link(tx, group.id, member.id)
     channel = Link(l10n.words("the group’s channel"), link)
     outlook = join_sentences(
-        l10n.say("{person} leads it.", person=mention(tx, lead.id)) if lead and lead.id != member.id else (),
+        l10n.say("{person} leads this group.", person=mention(tx, lead.id))
+        if lead and lead.id != member.id
+        else (),
         l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
-        l10n.say("News appears in {channel}.", channel=channel) if link else (),
+        l10n.say("Updates appear in {channel}.", channel=channel) if link else (),
     )
-    show = l10n.button("Show the group", "show", group.slug)
+    show = l10n.button("View group", "show", group.slug)
     return l10n.card(
         l10n.words("Welcome to {group}", group=group),
         l10n.paragraph(*outlook) if outlook else None,
@@ -99,24 +101,27 @@ def _describe_role(tx: Transaction, group: Group, member: Member, l10n: Localize
     own = next((m for m in held if m.role is Role.REPRESENTATIVE), None)
     if own is None:
         name = tx.organisations.get(expect(member.organisation_id)).name
-        return l10n.say("You represent {organisation} as an observer, without a vote.", organisation=name)
+        return l10n.say("You represent {organisation} as an observer and cannot vote.", organisation=name)
     unit = tx.organisations.of_unit(own.organisation_id)
     wait = tx.community.founding_period
     organisation = unit[own.organisation_id]
     if group.kind is not GroupKind.WORKING:
         return l10n.say("You represent {organisation}.", organisation=organisation.name)
     if not tx.community.has_group_vote(organisation):
-        return l10n.say("You represent {organisation}, which has no vote.", organisation=organisation.name)
+        return l10n.say("You represent {organisation}, which cannot vote.", organisation=organisation.name)
     if _lacks_voter(tx, group, organisation):
         return l10n.say(
-            "You represent {organisation}. Nobody votes for it yet.", organisation=organisation.name
+            "You represent {organisation}. No one has been appointed to vote on its behalf yet.",
+            organisation=organisation.name,
         )
     related = (m for other in unit for m in tx.memberships.list_representatives(group.id, other))
     begins = min(m.since if m.founder else m.since + wait for m in related)
     if begins <= tx.now:
-        return l10n.say("You represent {organisation}, which can vote here.", organisation=organisation.name)
+        return l10n.say(
+            "You represent {organisation}, which can vote in this group.", organisation=organisation.name
+        )
     return l10n.say(
-        "You represent {organisation}, which can vote here from {at}.",
+        "You represent {organisation}, which can vote in this group from {at}.",
         organisation=organisation.name,
         at=begins,
     )
@@ -143,7 +148,11 @@ class GroupJoined(GroupNotice):
             )
         if can_be_joined(group):
             return None
-        title = l10n.words("You are confirmed, but {group} takes no new members now", group=group)
+        title = l10n.words(
+            "Your membership of the community has been confirmed, but {group} is not accepting new "
+            "members at the moment",
+            group=group,
+        )
         return l10n.card(title, l10n.button("See groups", "groups"))
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -169,13 +178,15 @@ def render_waiting(
     wished = name_wished_groups(tx, claim.member_id, l10n)
     names = {"group": wished, "organisation": organisation.name}
     if organisation.unlisted and wished:
-        title = l10n.words("You will join {group} once {organisation} is added", **names)
+        title = l10n.words(
+            "You will join {group} once {organisation} has been added to the community", **names
+        )
     elif organisation.unlisted:
-        title = l10n.words("{organisation} is not added yet", **names)
+        title = l10n.words("{organisation} has not been added yet", **names)
     elif wished:
-        title = l10n.words("You will join {group} once {organisation} confirms you", **names)
+        title = l10n.words("You will join {group} once {organisation} has confirmed you", **names)
     else:
-        title = l10n.words("You work for {organisation}: not confirmed yet", **names)
+        title = l10n.words("Awaiting confirmation that you work for {organisation}", **names)
     asked = [
         confirmer
         for confirmer in list_confirmers(tx, organisation.id)
@@ -185,11 +196,13 @@ def render_waiting(
     change = l10n.button("Change organisation", "organisation", style=Style.MUTED)
     return l10n.card(
         title,
-        l10n.text("I asked {person} {at}.", person=mention(tx, delegate.id), at=claim.made_at)
+        l10n.text(
+            "Your request was sent to {person} on {at}.", person=mention(tx, delegate.id), at=claim.made_at
+        )
         if delegate
-        else l10n.text("I asked the secretariat {at}.", at=claim.made_at),
+        else l10n.text("Your request was sent to the secretariat on {at}.", at=claim.made_at),
         l10n.button("See groups", "groups") if is_admitted and not wished else None,
-        l10n.button("Write to the secretariat", "contact", form=True) if is_admitted else None,
+        l10n.button("Contact the secretariat", "contact", form=True) if is_admitted else None,
         None if organisation.is_person else change,
         *more,
     )

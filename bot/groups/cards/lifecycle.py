@@ -38,7 +38,7 @@ def _list_gaps(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Spans
         return
     yield from _list_mandate_gaps(tx, find_mandate_life(tx, group), l10n)
     for role in list_vacant_roles(tx, group):
-        yield l10n.say("It has no {role}.", role=l10n.name("role", role.value))
+        yield l10n.say("This group has no {role}.", role=l10n.name("role", role.value))
 
 
 def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Iterator[Spans]:
@@ -46,41 +46,45 @@ def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Ite
         return
     charter = life.mandate.charter
     if life.is_over(tx.now):
-        yield l10n.say("Its mandate ended on {day}.", day=charter.end)
+        yield l10n.say("The group’s mandate ended on {day}.", day=charter.end)
         if life.dormant_at:
-            yield l10n.say("Unless that is renewed, the group is dormant from {at} on.", at=life.dormant_at)
+            yield l10n.say(
+                "Unless the mandate is renewed, the group will become dormant on {at}.", at=life.dormant_at
+            )
     elif life.is_to_be_renewed(tx.now):
-        yield l10n.say("Its mandate ends on {day}: it is time to renew it.", day=charter.end)
+        yield l10n.say("The group’s mandate ends on {day} and is due for renewal.", day=charter.end)
     if since := life.unreviewed_since(tx.now):
-        yield l10n.say("Its review was due {at}.", at=since)
+        yield l10n.say("The mandate was due for review on {at}.", at=since)
     if late := len(sort_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
         yield l10n.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
     units = tx.memberships.count_represented(life.group.id)
     if units < charter.minimum_units:
         yield l10n.count(
-            "{count} organisation is represented; its mandate asks for {least}.",
-            "{count} organisations are represented; its mandate asks for {least}.",
+            "{count} organisation is represented, but the mandate requires at least {least}.",
+            "{count} organisations are represented, but the mandate requires at least {least}.",
             units,
             least=charter.minimum_units,
         )
 
 
 _MEANS = {
-    GroupState.PROPOSED: gettext_noop("It is proposed. You can join once the secretariat has approved it."),
-    GroupState.APPROVED: gettext_noop("It is approved and can be joined."),
-    GroupState.ACTIVE: gettext_noop("It is active."),
-    GroupState.UNDER_REVIEW: gettext_noop(
-        "It is under review: what has become of its mandate, and how does it go on?"
+    GroupState.PROPOSED: gettext_noop(
+        "This group has been proposed. You can join once the secretariat has approved it."
     ),
-    GroupState.EXTENDED: gettext_noop("Its mandate is extended."),
-    GroupState.DORMANT: gettext_noop("It is dormant: an update wakes it."),
-    GroupState.COMPLETED: gettext_noop("It has completed its work."),
-    GroupState.CLOSED: gettext_noop("It is closed."),
+    GroupState.APPROVED: gettext_noop("This group has been approved and is open to new members."),
+    GroupState.ACTIVE: gettext_noop("This group is active."),
+    GroupState.UNDER_REVIEW: gettext_noop(
+        "This group is under review to assess progress on its mandate and decide what happens next."
+    ),
+    GroupState.EXTENDED: gettext_noop("The group’s mandate has been extended."),
+    GroupState.DORMANT: gettext_noop("This group is dormant. A new update will reactivate it."),
+    GroupState.COMPLETED: gettext_noop("This group has completed its work."),
+    GroupState.CLOSED: gettext_noop("This group is closed."),
 }
 
 
 def render_decision(at: datetime, decision: str, l10n: Localizer) -> Text:
-    return l10n.text("Decided {at}, under: {decision}.", at=at, decision=Strong(decision))
+    return l10n.text("Decided on {at} (decision reference: {decision}).", at=at, decision=Strong(decision))
 
 
 def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
@@ -94,7 +98,7 @@ def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Elemen
     if decided.report:
         body += [l10n.text("Final report", Style.HEADING), l10n.paragraph(decided.report)]
     if decided.reason:
-        body.append(l10n.text("Without a final report: {reason}", reason=decided.reason))
+        body.append(l10n.text("Reason for not having a final report: {reason}", reason=decided.reason))
     return body
 
 
@@ -103,7 +107,8 @@ def _explain_state(tx: Transaction, group: Group, l10n: Localizer) -> Spans:
         return l10n.say(_MEANS[group.state])
     waiting = ", ".join(str(vote.id) for vote in tx.votes.open_in(group.id))
     return l10n.say(
-        "It is closing and takes nothing new. Its open votes still end as planned: {numbers}.",
+        "This group is closing, so nothing new can be added. "
+        "Its open votes will still end as planned: {numbers}.",
         numbers=waiting,
     )
 
@@ -113,7 +118,7 @@ def render_state(tx: Transaction, group: Group, l10n: Localizer) -> Card:
     return l10n.card(
         name_with_state(group, l10n),
         l10n.paragraph(*_explain_state(tx, group, l10n)),
-        l10n.button("Show the group", "show", group.slug),
+        l10n.button("View group", "show", group.slug),
     )
 
 
@@ -139,12 +144,12 @@ def render_steps(tx: Transaction, group: Group, l10n: Localizer) -> list[Element
         join_facts(
             l10n.say("{at}", at=step.at),
             (l10n.name("group state", step.state.value),),
-            (tx.people.member(step.member_id).name if step.member_id else l10n.words("by itself"),),
+            (tx.people.member(step.member_id).name if step.member_id else l10n.words("automatically"),),
             tuple(filter(None, (step.decision or step.reason,))),
         )
         for step in steps
     )
-    return [l10n.text("Life of the group", Style.HEADING), *(l10n.paragraph(*line) for line in lines)]
+    return [l10n.text("Group history", Style.HEADING), *(l10n.paragraph(*line) for line in lines)]
 
 
 class GroupRestProposed(GroupNotice):
@@ -162,16 +167,19 @@ class GroupRestProposed(GroupNotice):
         if proposed is None:
             return None
         why = (
-            l10n.text("No update, vote or meeting for half a year.")
+            l10n.text("There have been no updates, votes or meetings for six months.")
             if proposed[0] is RestReason.IDLE
-            else l10n.text("Nobody has led it for four weeks.")
+            else l10n.text("The group has had no lead for four weeks.")
         )
         return l10n.card(
-            l10n.words("Is it still active? {group}", group=group),
+            l10n.words("Is {group} still active?", group=group),
             why,
-            l10n.text("Shall it rest? A dormant group takes nothing new until an update wakes it."),
-            l10n.button("Make it dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
-            l10n.button("Show the group", "show", group.slug),
+            l10n.text(
+                "Make this group dormant? Nothing can be added to a dormant group until someone "
+                "reactivates it by posting an update."
+            ),
+            l10n.button("Make group dormant", "group", group.slug, "dormant", style=Style.PRIMARY),
+            l10n.button("View group", "show", group.slug),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -190,9 +198,9 @@ class GroupStateNotice(GroupNotice):
         group = tx.groups.get(self.group_id)
         if group.state is not self.state:
             return None
-        buttons = [l10n.button("Show the group", "show", group.slug)]
+        buttons = [l10n.button("View group", "show", group.slug)]
         if group.state is GroupState.PROPOSED:
-            buttons.append(l10n.button("Approve it", "group", group.slug, "approve", style=Style.PRIMARY))
+            buttons.append(l10n.button("Approve group", "group", group.slug, "approve", style=Style.PRIMARY))
         body = render_ending(tx, group, l10n) or render_last_step(tx, group, l10n)
         return l10n.card(name_with_state(group, l10n), *body, *buttons)
 

@@ -35,11 +35,14 @@ class NewsReminder(Reminder):
     """Asks a member for news before a meeting, in one message for all their groups."""
 
     name = "any-news"
-    topic = gettext_noop("Request for news")
-    reason = gettext_noop("Your organisation had not written in your group since the last meeting.")
+    topic = gettext_noop("Update request")
+    reason = gettext_noop(
+        "You were asked for an update because your organisation had not posted one in your group "
+        "since the last meeting."
+    )
     audience = Audience(if_away=IfAway.HOLD)
     whom = "members"
-    label = gettext_noop("Request for news")
+    label = gettext_noop("Update request")
 
     meeting_id: int
 
@@ -107,10 +110,10 @@ class NewsRequested(GroupNotice):
 
 def count_silent(silent: int, l10n: Localizer) -> Text:
     if not silent:
-        return l10n.text("Everybody has written in the last four weeks.")
+        return l10n.text("Everyone has posted an update in the last four weeks.")
     return l10n.count_text(
-        "{count} person has not written for four weeks.",
-        "{count} people have not written for four weeks.",
+        "{count} person has not posted an update for four weeks.",
+        "{count} people have not posted an update for four weeks.",
         silent,
     )
 
@@ -118,12 +121,12 @@ def count_silent(silent: int, l10n: Localizer) -> Text:
 def offer_asking(group: Group, l10n: Localizer) -> Button:
     """Opens the form in which a lead chooses people and adds a sentence."""
     args = Args.from_names({"group": group.slug, EDIT: "yes"})
-    return l10n.button("Choose whom to ask", "ask for news", *args.to_button(), form=True)
+    return l10n.button("Choose who to ask", "ask for news", *args.to_button(), form=True)
 
 
 def mark_request_over(ctx: RenderContext, request: Card | None) -> Card:
     """Adds who has answered, or that nobody needs to. `request` is None if its reader has left."""
-    card = request or ctx.l10n.card(ctx.l10n.words("Request for news"))
+    card = request or ctx.l10n.card(ctx.l10n.words("Update request"))
     return mark_overtaken(card, _explain_end(ctx).spans, offer_update(ctx.tx, ctx.reader, None, ctx.l10n))
 
 
@@ -135,21 +138,21 @@ def _explain_end(ctx: RenderContext) -> Text:
     ours = [update for update in posted if update.group_id in group_ids and update.posted_at <= ctx.deadline]
     answer = next((update for update in ours if update.member_id == ctx.reader.id), ours[0] if ours else None)
     if answer is None and tx.now < ctx.deadline:
-        return l10n.text("You need not answer any more.")
+        return l10n.text("You no longer need to reply.")
     if answer is None:
-        return l10n.text("The time to answer has passed.")
+        return l10n.text("The deadline to respond has passed.")
     group = tx.groups.get(answer.group_id).name_in(l10n.language)
     day = l10n.day(answer.posted_at.astimezone(ZoneInfo(ctx.reader.zone)).date())
     if answer.member_id == ctx.reader.id:
-        return l10n.text("You answered {group} on {day}.", group=group, day=day)
+        return l10n.text("You posted an update in {group} on {day}.", group=group, day=day)
     person = mention(tx, answer.member_id)
-    return l10n.text("{person} answered {group} on {day}.", person=person, group=group, day=day)
+    return l10n.text("{person} posted an update in {group} on {day}.", person=person, group=group, day=day)
 
 
 def ask_for_two_lines(tx: Transaction, member: Member, l10n: Localizer) -> Spans:
     if reads_in_chat(tx, member):
-        return l10n.say("Just answer here; two lines are enough.")
-    return l10n.say("Two lines are enough.")
+        return l10n.say("Just reply here. A couple of lines is enough.")
+    return l10n.say("A couple of lines is enough.")
 
 
 def _ask_for_news(
@@ -162,9 +165,9 @@ def _ask_for_news(
     slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
     writer = mention(tx, lead.id) if lead and lead.id != member.id and find_coming_meeting(tx) else None
     who = l10n.say("{person} is writing the group’s report.", person=writer) if writer else ()
-    no_news = l10n.button("No news", "no-news", *slug)
+    no_news = l10n.button("Nothing to report", "no-news", *slug)
     card = l10n.card(
-        l10n.words("Any news from {organisation} for {group}?", organisation=organisation, group=names),
+        l10n.words("Any updates from {organisation} for {group}?", organisation=organisation, group=names),
         *sentence,
         l10n.paragraph(*join_sentences(who, ask_for_two_lines(tx, member, l10n))),
         l10n.button("Write an update", "update", *slug),

@@ -29,7 +29,7 @@ class ScheduledNewsRequest(Notification):
     """Asks a group's people for news on the days of its schedule, unless there is a fresh post."""
 
     name = "news-scheduled"
-    topic = gettext_noop("Request for news")
+    topic = gettext_noop("Update request")
     timing = Timing.IN_WORKING_HOURS
     audience = Audience(if_away=IfAway.SKIP)
 
@@ -53,12 +53,14 @@ class ScheduledNewsRequest(Notification):
         schedule = ctx.tx.news_schedules.get(self.group_id)
         if schedule and schedule.set_at <= ctx.sent_at:
             return mark_request_over(ctx, _ask(ctx, schedule))
-        title = ctx.l10n.words("Any news for {group}?", group=ctx.tx.groups.get(self.group_id))
+        title = ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(self.group_id))
         return mark_request_over(ctx, ctx.l10n.card(title))
 
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(self.group_id)
-        return ctx.l10n.text("You are in {group}, which is asked for news regularly.", group=group)
+        return ctx.l10n.text(
+            "You are a member of {group}, which regularly asks its members for updates.", group=group
+        )
 
 
 def _ask(ctx: RenderContext, schedule: NewsSchedule) -> Card:
@@ -66,13 +68,13 @@ def _ask(ctx: RenderContext, schedule: NewsSchedule) -> Card:
     l10n = ctx.l10n
     group = tx.groups.get(schedule.group_id)
     title, question = l10n.prose(schedule.question).split_title()
-    how = l10n.say("Just answer here.") if reads_in_chat(tx, ctx.reader) else ()
+    how = l10n.say("Just reply here.") if reads_in_chat(tx, ctx.reader) else ()
     card = l10n.card(
-        title or l10n.words("Any news for {group}?", group=group),
+        title or l10n.words("Any updates for {group}?", group=group),
         question,
         l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
         l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
-        l10n.button("No news", "no-news", group.slug),
+        l10n.button("Nothing to report", "no-news", group.slug),
         l10n.button("Stop asking me", "mute-news", group.slug),
     )
     return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
@@ -85,34 +87,34 @@ def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> S
     person = tx.people.member(schedule.member_id)
     may_ask = is_allowed(Asker(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
-        return l10n.say("I ask {group} {days}.", group=group, days=days)
-    return l10n.say("{person} asks {group} {days}.", person=person.name, group=group, days=days)
+        return l10n.say("{group} receives an update request {days}.", group=group, days=days)
+    return l10n.say("{person} asks {group} for updates {days}.", person=person.name, group=group, days=days)
 
 
 def render_schedule(schedule: NewsSchedule, l10n: Localizer) -> list[Element]:
     days = name_days(schedule.rhythm, schedule.begins.date(), l10n)
     when = l10n.text(
-        "I ask for news {days}, at {hour} in each member’s time zone.",
+        "Update requests are sent {days}, at {hour} in each member’s time zone.",
         days=days,
         hour=f"{schedule.begins:%H:%M}",
     )
     if not schedule.question:
         return [when]
-    return [when, l10n.text("I use these words:", Style.MUTED), l10n.prose(schedule.question)]
+    return [when, l10n.text("Question:", Style.MUTED), l10n.prose(schedule.question)]
 
 
 def offer_changes(group: Group, l10n: Localizer) -> tuple[Button, ...]:
     return (
         l10n.button("Change", "ask for news", *_open_schedule(group), form=True),
-        l10n.button("Stop", "end-news", group.slug),
-        l10n.button("Who answered", "news-answers", group.slug),
+        l10n.button("Stop requests", "end-news", group.slug),
+        l10n.button("See who answered", "news-answers", group.slug),
     )
 
 
 def offer_schedule(group: Group, l10n: Localizer, typed: Mapping[str, str] | None = None) -> Button:
     """Its form begins with the `typed` values, as far as a button can hold them."""
     kept = {name: value for name, value in (typed or {}).items() if len(value) <= LONGEST_ARGUMENT}
-    return l10n.button("Ask regularly", "ask for news", *_open_schedule(group, **kept), form=True)
+    return l10n.button("Set a schedule", "ask for news", *_open_schedule(group, **kept), form=True)
 
 
 def _open_schedule(group: Group, **typed: str) -> tuple[str, ...]:
@@ -129,7 +131,7 @@ def render_for_group(tx: Transaction, group: Group, reader: Member, l10n: Locali
     if is_allowed(Asker(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
         buttons += offer_changes(group, l10n)
     if reader.id in tx.news_schedules.list_muting(group.id):
-        buttons.append(l10n.button("Ask me again", "unmute-news", group.slug))
+        buttons.append(l10n.button("Resume update requests", "unmute-news", group.slug))
     elif not buttons and group.id in tx.memberships.list_group_ids(reader.id):
         buttons.append(l10n.button("Stop asking me", "mute-news", group.slug))
     lines = render_schedule(schedule, l10n)

@@ -37,7 +37,7 @@ def render_purpose(group: Group, l10n: Localizer) -> list[Text]:
 
 
 def render_mandate(tx: Transaction, group: Group, l10n: Localizer, url: str) -> list[Element]:
-    kind = (l10n.words("Kind"), name_kind(group, l10n))
+    kind = (l10n.words("Type"), name_kind(group, l10n))
     body: list[Element] = [
         *render_purpose(group, l10n),
         l10n.fields((kind, *_list_facts(group, tx.memberships.of_group(group.id), l10n))),
@@ -52,7 +52,7 @@ def render_mandate(tx: Transaction, group: Group, l10n: Localizer, url: str) -> 
     progress = sort_deliverables(in_force, tx.now, tx.community.zone)
     if progress.total:
         body.append(build_progress_chart(progress, l10n))
-    body.append(l10n.text("Mandate until {end}.", Style.MUTED, end=charter.end))
+    body.append(l10n.text("The mandate ends on {end}.", Style.MUTED, end=charter.end))
     return [
         *body,
         endorsements.render_endorsement(tx, Subject.of_mandate(group, in_force.version), l10n, url),
@@ -60,7 +60,7 @@ def render_mandate(tx: Transaction, group: Group, l10n: Localizer, url: str) -> 
 
 
 def _list_facts(group: Group, memberships: Iterable[Membership], l10n: Localizer) -> list[tuple[str, str]]:
-    state = (l10n.words("State"), l10n.name("group state", group.state))
+    state = (l10n.words("Status"), l10n.name("group state", group.state))
     size = (l10n.words("Organisations"), str(len(find_represented(memberships))))
     return [state] if group.kind is GroupKind.PLENARY else [state, size]  # nobody joins the plenary
 
@@ -109,7 +109,8 @@ def render_people(tx: Transaction, group: Group, l10n: Localizer) -> list[Elemen
 def render_lapses(tx: Transaction, last: Iterable[Membership], l10n: Localizer) -> list[Text]:
     return [
         l10n.text(
-            "Nobody represents {organisation} in {group}. It leaves the group {at}.",
+            "Nobody represents {organisation} in {group}, so the organisation will be removed "
+            "from the group on {at}.",
             Style.NOTICE,
             organisation=tx.organisations.get(lapse.organisation_id).name,
             group=tx.groups.get(lapse.group_id),

@@ -114,22 +114,28 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
 
 
 def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, value: str = "") -> Form:
-    hint = l10n.words("All members can read it, with your name.")
+    hint = l10n.words("All members will see your reply and your name.")
     limit = LONGEST[RemarkKind.COMMENT]
     field = Paragraph("text", l10n.words("Your reply"), value, hint, limit=limit, shaped=True)
     args = (("update", str(update.id)),)
     intro = tuple(dict.fromkeys((name_subject(tx, update, l10n), quote_update(tx, update, l10n))))
-    submit = l10n.words("Post the reply")
+    submit = l10n.words("Post reply")
     return Form(l10n.words("Reply"), REPLY, (field,), submit, l10n.language, args, intro)
 
 
 def render_thread_note(update: Update, l10n: Localizer) -> Card:
     """What Plenary says once in each thread of an update."""
     if update.withdrawn_at is not None:
-        return l10n.card(l10n.words("This thread is closed"), l10n.text("I pass no more replies on."))
+        return l10n.card(
+            l10n.words("This thread is closed"),
+            l10n.text("New replies in this thread will not be shared outside this channel."),
+        )
     return l10n.card(
-        l10n.words("Replies here are shared"),
-        l10n.text("All members can read what members write in this thread, also outside this channel."),
+        l10n.words("Replies in this thread are shared with all members"),
+        l10n.text(
+            "Replies from members in this thread are visible to all members, including those "
+            "outside this channel."
+        ),
     )
 
 
@@ -137,7 +143,7 @@ class UpdateReplied(Notification):
     """Shows new replies to the authors of an update, and to people who have replied outside a thread."""
 
     name = "replied"
-    reason = gettext_noop("You wrote this update, or replied to it.")
+    reason = gettext_noop("You are receiving this message because you wrote or replied to this update.")
 
     update_id: int
     first_reply_id: int
@@ -229,16 +235,18 @@ class ReplyNotShared(Notification):
     """Tells somebody who is not confirmed that their reply in a thread is not passed on."""
 
     name = "reply-unconfirmed"
-    topic = gettext_noop("Your reply stays in its thread")
+    topic = gettext_noop("Your reply is only visible in the thread where you posted it")
     audience = Audience(right=Action.HELP)
 
     update_id: int
 
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
-        why = l10n.text("I only pass on the replies of confirmed members, and you are not one yet.")
+        why = l10n.text(
+            "Only replies from confirmed members are shared, and you have not been confirmed yet."
+        )
         return l10n.card(
-            l10n.words("Your reply stays in its thread"),
+            l10n.words("Your reply is only visible in the thread where you posted it"),
             None if ctx.reader.is_in_community else why,
             l10n.button("My to-do list", "home"),
         )
@@ -255,9 +263,10 @@ class RemarkCut(Notification):
 
     def render(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(
-            ctx.l10n.words("I shared only the beginning of your message"),
+            ctx.l10n.words("Only the beginning of your message was shared"),
             ctx.l10n.text(
-                "I pass on {limit} characters of a message in a thread. Write the rest there as another one.",
+                "Only the first {limit} characters of a message in a thread are shared. "
+                "Post the rest in the thread as a new message.",
                 limit=self.limit,
             ),
         )
@@ -271,9 +280,9 @@ class RemarkFileNotShared(Notification):
 
     def render(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(
-            ctx.l10n.words("Your file stays in its thread"),
+            ctx.l10n.words("Your file is only visible in the thread where you posted it"),
             ctx.l10n.text(
-                "A reply cannot have files, so people outside that channel will not see yours. "
-                "Add a link instead."
+                "Replies cannot include attachments, so people outside the channel where you replied will "
+                "not see your file. Add a link instead."
             ),
         )

@@ -79,8 +79,8 @@ class ReportReminder(GroupLeadReminder):
             *endorsements.render_endorsed_mandates(tx, [group], l10n, ctx.url),
             *self._explain_escalation(ctx, held),
             _note_lateness(ctx, meeting),
-            l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True),
-            replace(offer_asking(group, l10n), label=l10n.words("Ask for news")) if can_ask else None,
+            l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True),
+            replace(offer_asking(group, l10n), label=l10n.words("Request updates")) if can_ask else None,
             nothing,
         )
         answer = TextAnswer("preview-report", "text", (("group", group.slug),))
@@ -95,7 +95,9 @@ class ReportReminder(GroupLeadReminder):
         if report:
             return render_report_notice(tx, report, l10n, ctx.url)
         group = tx.groups.get(self.group_id)
-        changed = l10n.say("I no longer ask you for it, because the meeting or the group has changed.")
+        changed = l10n.say(
+            "You no longer need to send this report, because the meeting or the group has changed."
+        )
         if meeting is None:
             return mark_overtaken(l10n.card(self.name_topic(ctx)), changed)
         card = l10n.card(
@@ -103,13 +105,17 @@ class ReportReminder(GroupLeadReminder):
         )
         if meeting.dropped_at:
             return mark_overtaken(
-                card, l10n.say("{meeting} is cancelled and needs no report.", meeting=meeting)
+                card, l10n.say("{meeting} has been cancelled, so no report is needed.", meeting=meeting)
             )
         if meeting.starts_at <= tx.now:
-            return mark_overtaken(card, l10n.say("The meeting began without it."))
+            return mark_overtaken(card, l10n.say("This report was not submitted before the meeting started."))
         if list_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(tx, meeting):
-            moved = l10n.say("{meeting} has moved. It begins {at}.", meeting=meeting, at=meeting.starts_at)
-            finish = l10n.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
+            moved = l10n.say(
+                "{meeting} has been rescheduled and now starts on {at}.",
+                meeting=meeting,
+                at=meeting.starts_at,
+            )
+            finish = l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
             return mark_overtaken(card, moved, finish)
         return mark_overtaken(card, changed)
 
@@ -118,7 +124,8 @@ class ReportReminder(GroupLeadReminder):
 
     def explain(self, ctx: RenderContext) -> Text:
         return ctx.l10n.text(
-            "{group} had no report yet. I ask its leads first, and others after two reminders.",
+            "You were reminded because {group} had not sent its report yet. "
+            "The group’s leads are reminded first. After two reminders, other people are asked to help.",
             group=ctx.tx.groups.get(self.group_id),
         )
 
@@ -133,7 +140,7 @@ class ReportReminder(GroupLeadReminder):
         others = (len(sent) for reader, sent in asked.items() if reader != ctx.reader.id)
         if max(others, default=0) < MOST_UNANSWERED:
             return ()
-        return (ctx.l10n.text("I ask you because nobody has answered so far.", Style.NOTICE),)
+        return (ctx.l10n.text("You are being asked because nobody else has responded yet.", Style.NOTICE),)
 
 
 def _name_deadline(ctx: RenderContext, group: Group, meeting: Meeting) -> str:
@@ -167,7 +174,7 @@ def render_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Loc
     return l10n.card(
         title,
         l10n.text("Deadline: {at}. Late reports are accepted until the meeting begins.", at=due),
-        *(l10n.button("Report of {group}", "report", group.slug, group=group) for group in owing),
+        *(l10n.button("Report from {group}", "report", group.slug, group=group) for group in owing),
         l10n.button("Reports", "digest", str(meeting.id)),
     )
 
@@ -176,17 +183,22 @@ def _describe_draft(
     tx: Transaction, group: Group, meeting: Meeting, sent_at: datetime, l10n: Localizer
 ) -> Text:
     if tx.report_drafts.get(group.id, meeting.id):
-        return l10n.text("Your draft is not sent yet.")
+        return l10n.text("Your draft has not been sent yet.")
     facts = reports.collect_facts(tx, group, meeting)
     month = name_period(tx, facts, l10n)
     news = reports.list_attachable(tx, group, meeting)
     if not news and month == l10n.month(to_local(sent_at, tx.community.zone)):
-        return l10n.text("The report has no updates yet. Two lines are enough.")
+        return l10n.text("There are no updates for this report yet. The report only needs a couple of lines.")
     if not news:
-        return l10n.text("Nobody has posted an update since {month}. Two lines are enough.", month=month)
+        return l10n.text(
+            "Nobody has posted an update since {month}. Your report only needs to be a couple of lines.",
+            month=month,
+        )
     figures = join_facts(*count_work(len(news), facts, l10n))
     return l10n.text(
-        "Since {month}: {figures}. Just say how the group is doing.", month=month, figures=figures
+        "Activity since {month}: {figures}. You only need to say how the group is doing.",
+        month=month,
+        figures=figures,
     )
 
 
@@ -194,9 +206,9 @@ def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_po
     """Shows what a lead has answered to the request for the report."""
     number = str(draft.id)
     card = l10n.card(
-        l10n.words("Use this for {group}’s report?", group=group),
+        l10n.words("Use this text for {group}’s report?", group=group),
         l10n.prose(draft.text),
-        l10n.button("Finish the report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
+        l10n.button("Finish report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
         l10n.button("Post as update", "post-update", number, group.slug) if can_post else None,
     )
     return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))), is_step=True)
@@ -258,30 +270,34 @@ class UpdateCopied(Notification):
         if not (can_change or past):
             return None
         group = tx.groups.get(update.group_id)
-        title = l10n.words("{group}’s report repeats update {number}", group=group, number=update.id)
+        title = l10n.words(
+            "{group}’s report contains text from update {number}", group=group, number=update.id
+        )
         why = (
             l10n.text(
-                "That update is hidden, but its words are still in the text of the report or its draft."
+                "That update has been hidden, but its text still appears in the report or the draft report."
             )
             if update.hidden
             else l10n.text(
-                "That update is withdrawn, but its words are still in the text of the report or its draft."
+                "The update has been withdrawn, but its text still appears in the report or the draft report."
             )
         )
         if can_change:
-            change = l10n.button("Change the report", "report", group.slug, style=Style.PRIMARY, form=True)
+            change = l10n.button("Edit report", "report", group.slug, style=Style.PRIMARY, form=True)
             may_change = list_roles(tx, group, ctx.reader) and group.state not in OVER
             return l10n.card(title, why, change if may_change else None)
         too_late = l10n.text(
-            "The meeting has begun, so you can only take down the whole report. "
-            "Visitors do not read its text."
+            "The meeting has started, so the report can only be withdrawn, not edited. "
+            "Its text is not shown to the public."
         )
-        return l10n.card(title, why, too_late, l10n.button("Read all", "read-update", str(past[0].id)))
+        return l10n.card(title, why, too_late, l10n.button("Read more", "read-update", str(past[0].id)))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         update = expect(ctx.tx.updates.get(self.update_id))
         title = l10n.words("{group}’s report", group=ctx.tx.groups.get(update.group_id))
         if update.withdrawn_at is None:
-            return l10n.card(title, l10n.text("Update {number} is back.", number=update.id))
-        return l10n.card(title, l10n.text("It no longer repeats update {number}.", number=update.id))
+            return l10n.card(title, l10n.text("Update {number} has been restored.", number=update.id))
+        return l10n.card(
+            title, l10n.text("The report no longer contains text from update {number}.", number=update.id)
+        )

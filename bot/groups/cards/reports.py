@@ -70,7 +70,7 @@ def render_report_notice(tx: Transaction, report: Update, l10n: Localizer, url: 
         *render_request(report, l10n),
         *files,
         *render_entered(report, l10n),
-        l10n.button("Read all", "read-update", str(report.id)),
+        l10n.button("Read more", "read-update", str(report.id)),
         reply,
     )
 
@@ -158,9 +158,9 @@ def render_content(content: ReportContent, l10n: Localizer) -> list[Element]:
 def render_saved(tx: Transaction, saved: SavedReport, l10n: Localizer) -> list[Element]:
     person = tx.people.member(saved.member_id).name
     if saved.is_draft:
-        source = l10n.text("{person} kept this draft {at}:", Style.MUTED, person=person, at=saved.at)
+        source = l10n.text("{person} saved this draft on {at}:", Style.MUTED, person=person, at=saved.at)
     else:
-        source = l10n.text("{person} sent this report {at}:", Style.MUTED, person=person, at=saved.at)
+        source = l10n.text("{person} sent this report on {at}:", Style.MUTED, person=person, at=saved.at)
     return [source, *render_content(saved.content, l10n)]
 
 
@@ -169,32 +169,36 @@ def render_copy_warning(copied: Sequence[Update], l10n: Localizer) -> list[Text]
     if any(update.withdrawn_at for update in copied):
         return [
             l10n.text(
-                "“In short” repeats an update that is hidden or withdrawn. Take those words out.",
+                "The summary contains text from a hidden or withdrawn update. Remove that text.",
                 Style.NOTICE,
             )
         ]
     warning = l10n.text(
-        "“In short” repeats updates, so visitors will not read it. You can delete the copies.", Style.NOTICE
+        "The summary contains text copied from updates, so it will not be shown to the public. "
+        "You can delete the copied text.",
+        Style.NOTICE,
     )
     return [warning] if copied else []
 
 
 def render_request(report: Update | ReportContent, l10n: Localizer) -> list[Text]:
-    label = Strong(l10n.words("Asks the meeting for:"))
+    label = Strong(l10n.words("Request to the meeting:"))
     return [l10n.paragraph(label, f" {report.request}")] if report.request else []
 
 
 def render_entered(report: Update, l10n: Localizer) -> list[Text]:
     is_entered = report.kind is UpdateKind.ENTERED
     return (
-        [l10n.text("The secretariat entered this report for the group.", Style.MUTED)] if is_entered else []
+        [l10n.text("The secretariat entered this report on behalf of the group.", Style.MUTED)]
+        if is_entered
+        else []
     )
 
 
 def render_facts(tx: Transaction, group: Group, meeting: Meeting, l10n: Localizer, url: str) -> list[Text]:
     facts = collect_facts(tx, group, meeting)
     lines = [l10n.paragraph("• ", *line) for line in describe_facts(tx, facts, l10n, url)]
-    heading = l10n.text("Since {month}", Style.HEADING, month=name_period(tx, facts, l10n))
+    heading = l10n.text("Activity since {month}", Style.HEADING, month=name_period(tx, facts, l10n))
     return [heading, *lines] if lines else []
 
 
@@ -212,11 +216,13 @@ def describe_facts(tx: Transaction, facts: GroupFacts, l10n: Localizer, url: str
         question = Link(name_question(vote.rule, l10n), f"{url}/votes/{vote.id}")
         yield (*l10n.say("Decided: {question}", question=question), " · ", *say_outcome(tx, vote, l10n))
     if facts.joined and facts.joined == facts.taking_part:
-        yield l10n.count("{count} organisation takes part", "{count} organisations take part", facts.joined)
+        yield l10n.count(
+            "{count} participating organisation", "{count} participating organisations", facts.joined
+        )
     elif facts.joined:
         yield l10n.count(
-            "{count} organisation joined, {all} in all",
-            "{count} organisations joined, {all} in all",
+            "{count} organisation joined ({all} in total)",
+            "{count} organisations joined ({all} in total)",
             facts.joined,
             all=facts.taking_part,
         )
@@ -224,7 +230,7 @@ def describe_facts(tx: Transaction, facts: GroupFacts, l10n: Localizer, url: str
         yield l10n.count("{count} call", "{count} calls", facts.calls)
     for late in facts.late:
         yield l10n.say(
-            "Late since {day}: {title}", day=late.due, title=choose_name(late.titles, l10n.language)
+            "Overdue since {day}: {title}", day=late.due, title=choose_name(late.titles, l10n.language)
         )
 
 

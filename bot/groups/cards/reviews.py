@@ -37,17 +37,17 @@ class GroupMandateReminder(GroupLeadReminder):
             return None
         is_active = group.state in ACTIVE_STATES
         fate = (
-            l10n.say("The mandate needs nothing now.")
+            l10n.say("No action is needed on the mandate now.")
             if is_active
-            else l10n.say("The group no longer works.")
+            else l10n.say("The group is no longer active.")
         )
-        show = l10n.button("Show the mandate", "mandate", group.slug)
+        show = l10n.button("View mandate", "mandate", group.slug)
         return mark_overtaken(self.render_words(ctx, group, mandate), fate, show)
 
     def explain(self, ctx: RenderContext) -> Text:
         return ctx.l10n.text(
-            "The mandate of {group} is to be reviewed or renewed. I ask its leads; after two "
-            "unanswered reminders, others too.",
+            "The mandate of {group} is due for review or renewal. The group’s leads are reminded first. "
+            "After two unanswered reminders, others are reminded.",
             group=ctx.tx.groups.get(self.group_id),
         )
 
@@ -73,17 +73,18 @@ class MandateReviewReminder(GroupMandateReminder):
         life = find_group_life(tx, group)
         if life.mandate is None or life.unreviewed_since(tx.now) is None:
             return None
-        start = l10n.button("Start the review", "review", group.slug, style=Style.PRIMARY)
-        show = l10n.button("Show the mandate", "mandate", group.slug)
+        start = l10n.button("Start review", "review", group.slug, style=Style.PRIMARY)
+        show = l10n.button("View mandate", "mandate", group.slug)
         may_review = bool(list_roles(tx, group, ctx.reader) - {Role.FOCAL_POINT})
         words = self.render_words(ctx, group, life.mandate)
         return l10n.card(words.title, *words.body, start if may_review else None, show)
 
     def render_words(self, ctx: RenderContext, group: Group, _mandate: Mandate) -> Card:
         return ctx.l10n.card(
-            ctx.l10n.words("A review is due: {group}", group=group),
+            ctx.l10n.words("Mandate review due: {group}", group=group),
             ctx.l10n.text(
-                "It is time to review the mandate. What is done, what is left, and is it still right?"
+                "It is time to review the mandate. "
+                "What has been done, what is left to do, and is the mandate still appropriate?"
             ),
         )
 
@@ -121,20 +122,20 @@ class MandateRenewalReminder(GroupMandateReminder):
             else l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
         )
         meaning = l10n.text(
-            "Without a decision to renew, extend or complete it, the group goes under review then, and is "
-            "dormant 90 days later."
+            "Unless the mandate is renewed, extended or marked as completed, the group is placed under "
+            "review when the mandate ends and becomes dormant 90 days later."
         )
-        return l10n.card(l10n.words("A mandate to renew: {group}", group=group), headline, meaning)
+        return l10n.card(l10n.words("Mandate due for renewal: {group}", group=group), headline, meaning)
 
 
 def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:
     held = list_roles(tx, group, member)
-    buttons = [l10n.button("Show the mandate", "mandate", group.slug)]
+    buttons = [l10n.button("View mandate", "mandate", group.slug)]
     if held - {Role.FOCAL_POINT}:
         buttons.insert(0, l10n.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))
     if "secretary" in held and can_take(GroupMove.COMPLETE, group.state):
         buttons += [
-            l10n.button("Extend it", "group", group.slug, "extend"),
-            l10n.button("Complete it", "group", group.slug, "complete"),
+            l10n.button("Extend mandate", "group", group.slug, "extend"),
+            l10n.button("Mark group as completed", "group", group.slug, "complete"),
         ]
     return buttons

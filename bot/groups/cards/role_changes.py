@@ -26,7 +26,7 @@ def name_role(role: Role | None, l10n: Localizer) -> str:
 
 
 def label_choice(role: Role | None, l10n: Localizer) -> str:
-    return name_role(role, l10n).capitalize() if role else l10n.words("Remove from the group")
+    return name_role(role, l10n).capitalize() if role else l10n.words("Remove from group")
 
 
 def label_choices(roles: Iterable[Role | None], l10n: Localizer) -> list[tuple[str, str]]:
@@ -51,9 +51,11 @@ def render_holders(tx: Transaction, group: Group, l10n: Localizer) -> list[Eleme
 def render_losses(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     """What a question says before somebody loses an office or their vote."""
     if change.ends_office:
-        yield l10n.text("This ends their role as {role}.", role=_join_roles(change.ended & IN_CHARGE, l10n))
+        yield l10n.text(
+            "This person will lose their role as {role}.", role=_join_roles(change.ended & IN_CHARGE, l10n)
+        )
     if change.given & WITHOUT_VOTE:
-        yield l10n.text("Observers and guests do not vote in their group.")
+        yield l10n.text("Observers and guests cannot vote in their group.")
 
 
 def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Localizer) -> Text:
@@ -66,8 +68,8 @@ def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Locali
         return l10n.text("{person} is no longer in {group}.", Style.NORMAL, **names)
     names["role"] = name_role(role, l10n)
     if change.person.id == reader_id:
-        return l10n.text("You are {role} of {group}.", Style.NORMAL, **names)
-    return l10n.text("{person} is now {role} of {group}.", Style.NORMAL, **names)
+        return l10n.text("You have the {role} role in {group}.", Style.NORMAL, **names)
+    return l10n.text("{person} now has the {role} role in {group}.", Style.NORMAL, **names)
 
 
 def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l10n: Localizer) -> list[Text]:
@@ -76,7 +78,7 @@ def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l
     if not concerned:
         return []
     if group.kind not in JOINABLE:
-        return [l10n.text("Roles do not change who votes in {group}.", group=group)]
+        return [l10n.text("Roles do not affect who can vote in {group}.", group=group)]
     lines = [line for change in concerned for line in _explain_vote(tx, group, change, l10n)]
     return [*dict.fromkeys(lines), *_explain_open_votes(tx, group, l10n)]
 
@@ -84,11 +86,11 @@ def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l
 def _explain_vote(tx: Transaction, group: Group, change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     name, home = change.person.name, change.person.organisation_id
     if change.after & WITHOUT_VOTE:
-        yield l10n.text("{person} has no vote in {group}.", person=name, group=group)
+        yield l10n.text("{person} cannot vote in {group}.", person=name, group=group)
     elif not has_organisations(tx) and change.after:
-        yield l10n.text("{person} can take part in its new votes.", person=name)
+        yield l10n.text("{person} can take part in the group’s future votes.", person=name)
     elif not has_organisations(tx):
-        yield l10n.text("{person} is left out of its new votes.", person=name)
+        yield l10n.text("{person} cannot take part in the group’s future votes.", person=name)
     if has_organisations(tx) and home is not None:
         yield _explain_organisation(tx, group, home, l10n)
 
@@ -98,14 +100,18 @@ def _explain_organisation(tx: Transaction, group: Group, organisation_id: int, l
     related = tx.organisations.of_unit(organisation_id)
     is_represented = any(tx.memberships.list_representatives(group.id, other) for other in related)
     if not (is_represented and tx.community.has_group_vote(organisation)):
-        return l10n.text("{organisation} is left out of its new votes.", organisation=organisation.name)
+        return l10n.text(
+            "{organisation} cannot take part in the group’s future votes.", organisation=organisation.name
+        )
     if voters := list_group_voters(tx, group.id, organisation_id):
         names = ", ".join(voter.name for voter in voters)
         return l10n.text(
-            "Who votes for {organisation} here: {people}.", organisation=organisation.name, people=names
+            "In this group, {people} can vote on behalf of {organisation}.",
+            organisation=organisation.name,
+            people=names,
         )
     return l10n.text(
-        "Nobody votes for {organisation} here until it has a delegate for this group.",
+        "Nobody can vote on behalf of {organisation} in this group until it has a delegate for the group.",
         Style.NOTICE,
         organisation=organisation.name,
     )
@@ -113,7 +119,10 @@ def _explain_organisation(tx: Transaction, group: Group, organisation_id: int, l
 
 def _explain_open_votes(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Text]:
     if tx.votes.open_in(group.id):
-        yield l10n.text("Open votes keep their list of voters and their quorum. Votes already given count.")
+        yield l10n.text(
+            "The voter list and the quorum stay the same for votes that are already open. "
+            "Votes already cast still count."
+        )
 
 
 class GroupRoleChanged(GroupNotice):
@@ -154,10 +163,16 @@ def render_own_role(ctx: RenderContext, group_id: int) -> Card:
     group = ctx.tx.groups.get(group_id)
     held = frozenset(list_held_roles(ctx.tx, group.id, ctx.reader.id))
     role = find_main_role(held)
-    show = l10n.button("Show the group", "show", group.slug)
+    show = l10n.button("View group", "show", group.slug)
     if role is None:
-        return l10n.card(l10n.words("You are no longer in {community}", community=group), show)
+        return l10n.card(l10n.words("You are no longer a member of {community}", community=group), show)
     title = l10n.words("Your role in {group}: {role}", group=group, role=name_role(role, l10n))
     if held.isdisjoint(WITHOUT_VOTE) or group.kind not in JOINABLE:
         return l10n.card(title, show)
-    return l10n.card(title, l10n.text("You have no vote there. Votes already given count."), show)
+    return l10n.card(
+        title,
+        l10n.text(
+            "With this role, you cannot vote in the group. Any votes you have already cast still count."
+        ),
+        show,
+    )

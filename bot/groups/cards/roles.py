@@ -56,14 +56,16 @@ class VacantRoleReminder(Reminder):
         vacant = list_vacant_roles(ctx.tx, group)
         if not vacant or group.state in ENDED_STATES:
             return None
-        title = l10n.words("A role is vacant: {group}", group=group)
+        title = l10n.words("Vacant role in {group}", group=group)
         labels = {
-            Role.LEAD: l10n.words("Name a lead"),
-            Role.FOCAL_POINT: l10n.words("Name a focal point"),
+            Role.LEAD: l10n.words("Appoint lead"),
+            Role.FOCAL_POINT: l10n.words("Appoint focal point"),
         }
-        missing = [l10n.text("It has no {role}.", role=l10n.name("role", role.value)) for role in vacant]
+        missing = [
+            l10n.text("This group has no {role}.", role=l10n.name("role", role.value)) for role in vacant
+        ]
         buttons = (Button(labels[role], "role", (group.slug, "as", role.value)) for role in vacant)
-        show = l10n.button("Show the group", "show", group.slug)
+        show = l10n.button("View group", "show", group.slug)
         return l10n.card(title, *missing, Actions((*buttons, show)))
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -71,10 +73,12 @@ class VacantRoleReminder(Reminder):
         group = ctx.tx.groups.get(self.group_id)
         has_ended = group.state in ENDED_STATES
         fate = (
-            l10n.say("The group no longer works.") if has_ended else l10n.say("No role is vacant any more.")
+            l10n.say("The group is no longer active.")
+            if has_ended
+            else l10n.say("There are no longer any vacant roles.")
         )
-        card = l10n.card(l10n.words("A role is vacant: {group}", group=group))
-        return mark_overtaken(card, fate, l10n.button("Show the group", "show", group.slug))
+        card = l10n.card(l10n.words("Vacant role in {group}", group=group))
+        return mark_overtaken(card, fate, l10n.button("View group", "show", group.slug))
 
 
 class OrganisationUnrepresented(GroupOrganisationNotice):
@@ -91,26 +95,29 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
             return None
         lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
         names = {"organisation": organisation.name, "group": group.name_in(l10n.language)}
-        buttons = [l10n.button("Show {group}", "show", group.slug, group=group)]
+        buttons = [l10n.button("View {group}", "show", group.slug, group=group)]
         if ctx.reader.organisation_id == organisation.id:
-            buttons.insert(0, l10n.button("Represent it", "join", group.slug, style=Style.PRIMARY))
+            buttons.insert(
+                0, l10n.button("Represent this organisation", "join", group.slug, style=Style.PRIMARY)
+            )
         until = next((lapse.unrepresented_until for lapse in lapsed if lapse.unrepresented_until), None)
         if until is None:
             title = l10n.words(
-                "{organisation} is out of {group}: nobody represented it for 4 weeks.", **names
+                "{organisation} has been removed from {group} because nobody represented it for 4 weeks.",
+                **names,
             )
             return l10n.card(title, *buttons)
         title = l10n.words("Nobody represents {organisation} in {group}", **names)
-        return l10n.card(title, l10n.text("It leaves the group {at}.", at=until), *buttons)
+        return l10n.card(
+            title, l10n.text("The organisation will be removed from the group on {at}.", at=until), *buttons
+        )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         group = ctx.tx.groups.get(self.group_id)
         name = ctx.tx.organisations.get(self.organisation_id).name
-        title = l10n.words(
-            "Somebody represents {organisation} in {group} again", organisation=name, group=group
-        )
-        return l10n.card(title, l10n.button("Show {group}", "show", group.slug, group=group))
+        title = l10n.words("{organisation} is represented in {group} again", organisation=name, group=group)
+        return l10n.card(title, l10n.button("View {group}", "show", group.slug, group=group))
 
 
 FRESH = timedelta(weeks=4)
@@ -142,9 +149,9 @@ class GroupHandedOver(GroupNotice):
 def offer_sheet(title: str, name: str, roles: Iterable[Text], l10n: Localizer) -> Card:
     """What somebody is now, and a button for the hand-over sheet of `name`."""
     return l10n.card(
-        l10n.words("To start with: {name}", name=title),
+        l10n.words("Getting started: {name}", name=title),
         *roles,
-        l10n.button("Hand-over sheet", "handover", name, style=Style.PRIMARY),
+        l10n.button("Handover sheet", "handover", name, style=Style.PRIMARY),
         l10n.button("My to-do list", "home"),
     )
 
@@ -152,7 +159,7 @@ def offer_sheet(title: str, name: str, roles: Iterable[Text], l10n: Localizer) -
 def render_roles_in_charge(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Text]:
     return [
         l10n.text(
-            "You are {role} of {group}.",
+            "You have the {role} role in {group}.",
             Style.NOTICE,
             role=l10n.name("role", role.value),
             group=Strong(group.name_in(l10n.language)),

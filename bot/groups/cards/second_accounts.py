@@ -22,22 +22,23 @@ def explain_next_step(
     address = Strong(member.mail)
     if can_get_code(tx, member, mails=mails):
         offer = l10n.text(
-            "If you have used Plenary with {address} before, I can email a code there. Type it here to link "
-            "your accounts.",
+            "If you have used Plenary with {address} before, I can email a code to that address. "
+            "Enter the code here to link your accounts.",
             address=address,
         )
         return offer, l10n.button("Email me a code", "link", BY_EMAIL, style=Style.PRIMARY)
     waiting = l10n.text(
-        "The secretariat has to check that {address} is your address. I will tell you when it has decided.",
+        "The secretariat needs to confirm that {address} is your email address. "
+        "You will be notified of its decision.",
         address=address,
     )
-    return waiting, l10n.button("Write to the secretariat", "contact", form=True)
+    return waiting, l10n.button("Contact the secretariat", "contact", form=True)
 
 
 def render_next_step(step: tuple[Text, Button], l10n: Localizer) -> Card:
     """The start page of somebody who is not confirmed."""
     return l10n.card(
-        l10n.words("This account is not confirmed yet"),
+        l10n.words("This account has not been confirmed yet"),
         *step,
         l10n.button("I have a code", "link", ENTER, form=True),
         l10n.button("My organisation", "organisation", style=Style.MUTED),

@@ -114,7 +114,7 @@ def render_news_of(
         tx, updates, l10n, url, room, group=group, is_dated=not is_week, counts_replies=not is_week
     )
     if rest:
-        read = l10n.button("Read all", "updates", *point_at(rest[0], group))
+        read = l10n.button("Read more", "updates", *point_at(rest[0], group))
         body += [*l10n.count_more(len(rest)), Actions((read,))]
     return body
 

@@ -58,7 +58,7 @@ def _render_sources(
 ) -> list[Text]:
     lines = render_version_file(tx, subject, l10n, url)
     if link := output.version(subject.version).url:
-        lines.append(l10n.paragraph(Link(l10n.words("Read it"), link), f" · {urlsplit(link).hostname}"))
+        lines.append(l10n.paragraph(Link(l10n.words("Read"), link), f" · {urlsplit(link).hostname}"))
     return lines
 
 

@@ -26,12 +26,12 @@ def offer_correction(ctx: Context, update: Update) -> tuple[Text | Button, ...]:
     if not readers:
         return ()
     notice = ctx.l10n.count_text(
-        "{count} person got the announcement by email and does not see this change.",
-        "{count} people got the announcement by email and do not see this change.",
+        "{count} person received the announcement by email and will not see this change.",
+        "{count} people received the announcement by email and will not see this change.",
         len(readers),
         Style.NOTICE,
     )
-    return notice, ctx.button("Tell them by email", "send-correction", str(update.id), style=Style.PRIMARY)
+    return notice, ctx.button("Notify by email", "send-correction", str(update.id), style=Style.PRIMARY)
 
 
 def _find_announcement(ctx: Context) -> Update:
@@ -52,11 +52,11 @@ def _find_announcement(ctx: Context) -> Update:
     Action.RUN_GROUP,
     Action.EDIT_UPDATE,
     hidden=True,
-    summary="Tell those who got an announcement by email that it has changed",
+    summary="Send a correction to people who received an announcement by email",
     example="send-correction 12",
     params=(Param("update", Takes.NUMBER, "Update", key=True, comes_from="updates"),),
     title="Send a correction",
-    submit="Tell them by email",
+    submit="Notify by email",
     never_asks=True,
     requires=_find_announcement,
 )
@@ -68,12 +68,12 @@ def correct_announcement(ctx: Context) -> Reply:
     read = ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug)
     readers = list_misinformed(ctx, update)
     if not readers:
-        return ctx.show(l10n.words("Nobody else needs a correction"), about, read)
+        return ctx.show(l10n.words("There is no one left to notify about the correction"), about, read)
     reach = _find_reach(ctx, readers, is_urgent=ctx.has_chosen_variant)
     times = render_reach(reach, l10n, ctx.member.zone)
     if reach.delays and not ctx.is_sure:
         title = l10n.words("Send the correction?")
-        ctx.confirm(title, about, times, yes=l10n.words("Send it"), variant=l10n.words("Send it now to all"))
+        ctx.confirm(title, about, times, yes=l10n.words("Send"), variant=l10n.words("Send to everyone now"))
     send_correction(ctx.tx, update, readers, is_urgent=ctx.has_chosen_variant)
     return ctx.show(l10n.words("The correction is on its way"), about, times, read)
 

@@ -38,9 +38,9 @@ def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
     ]
 
 
-AUDIENCE = Param("group", Takes.GROUP, "Who gets it", options=_list_audiences)
+AUDIENCE = Param("group", Takes.GROUP, "Recipients", options=_list_audiences)
 TEXT = Param(
-    "text", Takes.TEXT, "Announcement", hint="The first line is also the subject of the mail.", shaped=True
+    "text", Takes.TEXT, "Announcement", hint="The first line is also used as the email subject.", shaped=True
 )
 
 
@@ -66,7 +66,10 @@ def _split_audience(ctx: Context) -> tuple[Group | None, str]:
 
 def authorise_announcing(ctx: Context, group: Group) -> None:
     if group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
-        raise NotAllowed("Only the secretariat can write to all members, and a lead to their group.")
+        raise NotAllowed(
+            "Only the secretariat can send announcements to all members, and leads can only send "
+            "them to their own group."
+        )
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
 
 
@@ -81,7 +84,7 @@ def _choose_group(ctx: Context) -> Group:
     if group.state in OVER:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if not (ctx.member.organisation_id or ctx.tx.organisations.all()):
-        raise Refusal("Nobody is in {group} yet.", group=group)
+        raise Refusal("{group} has no members yet.", group=group)
     return group
 
 
@@ -131,12 +134,14 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
         l10n.prose(text),
         render_reach(reach, l10n, ctx.member.zone),
         _explain_newcomers(ctx) if reach.has_newcomers else None,
-        yes=l10n.words("Send it"),
-        variant=l10n.words("Send it now to all") if reach.delays else "",
+        yes=l10n.words("Send"),
+        variant=l10n.words("Send to everyone now") if reach.delays else "",
     )
 
 
 def _explain_newcomers(ctx: Context) -> Text:
     if ctx.mails:
-        return ctx.muted("People must sign in or get an invitation by email before I can write to them.")
-    return ctx.muted("People must sign in before I can send them announcements.")
+        return ctx.muted(
+            "People can only receive announcements after they have signed in or been invited by email."
+        )
+    return ctx.muted("People can only receive announcements after they have signed in.")

@@ -40,7 +40,9 @@ from bot.views import Actions, Element, Style
 router = Router()
 
 MOST_LISTED = 5
-EXPECTED = Param("expected", Takes.FLAG, "Who is expected", optional=True, after="expected", typed_only=True)
+EXPECTED = Param(
+    "expected", Takes.FLAG, "Expected attendees", optional=True, after="expected", typed_only=True
+)
 
 
 def _list_own_calls(ctx: Context) -> list[tuple[str, str]]:
@@ -54,7 +56,7 @@ OWN_CALL = replace(CALL, options=_list_own_calls, dated=False)
     "calls",
     Action.SEE,
     effect=Effect.READS,
-    summary="The next calls of your groups, or of one group",
+    summary="See upcoming calls for all your groups or for one group",
     example="calls {group}",
     params=(replace(GROUP, optional=True), EXPECTED),
 )
@@ -65,11 +67,13 @@ def list_calls(ctx: Context) -> Reply:
     coming = ctx.tx.calls.list_coming([group.id] if group else {*own, ctx.tx.groups.plenary.id})
     can_plan = ctx.may_run(group.id) if group else list_run_groups(ctx)
     plan = (
-        ctx.button("Plan a call", "call", *([group.slug] if group else []), form=True) if can_plan else None
+        ctx.button("Schedule a call", "call", *([group.slug] if group else []), form=True)
+        if can_plan
+        else None
     )
     plan_for_all = None if group else offer_call_for_everybody(ctx)
     if not coming:
-        return ctx.show(ctx.l10n.words("No call is planned"), plan, plan_for_all)
+        return ctx.show(ctx.l10n.words("No calls are scheduled"), plan, plan_for_all)
     listed = coming if group else keep_next_of_series(coming)
     shown = listed[: MOST_LISTED if ctx.in_chat else None]
     more = ctx.l10n.count_more(len(listed) - len(shown))
@@ -134,14 +138,14 @@ def _require_live_call(ctx: Context) -> None:
     call = find_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     if not call.is_live(ctx.now):
-        raise Refusal("This call is not under way.").offer("See calls", "calls", group.slug)
+        raise Refusal("This call is not in progress.").offer("See calls", "calls", group.slug)
     _require_membership(ctx, group)
 
 
 @router.command(
     "in call",
     Action.TAKE_PART,
-    summary="Say that you are in a call",
+    summary="Check in to a call",
     example="in call 1",
     params=(OWN_CALL,),
     title="I am here",
@@ -153,7 +157,7 @@ def check_in(ctx: Context) -> Reply:
     call = find_call(ctx)
     organisation = ctx.own_organisation()
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
-    counts = ctx.muted("This counts as taking part for {organisation}.", organisation=organisation.name)
+    counts = ctx.muted("This counts towards {organisation}’s participation.", organisation=organisation.name)
     card = cards.render_start(ctx.tx, call, ctx.member, ctx.now, ctx.l10n)
     is_counted = not (organisation.is_person or is_for_everybody(ctx.tx, call.group_id))
     return ctx.show(card.title, *card.body, counts if is_counted else None)
@@ -165,20 +169,26 @@ def _require_host_to_tell(ctx: Context) -> None:
     _require_membership(ctx, group)
     if cards.list_hosts(ctx.tx, call, ctx.member.id):
         return
-    refusal = Refusal("Nobody else leads {group}.", group=group, remedy="You can move or cancel the call.")
+    refusal = Refusal(
+        "{group} has no other lead to send your apologies to.",
+        group=group,
+        remedy="You can reschedule or cancel the call.",
+    )
     if is_for_everybody(ctx.tx, group.id):
-        refusal = Refusal("You have planned this call.", remedy="You can move or cancel the call.")
+        refusal = Refusal(
+            "You are the organiser of this call.", remedy="You can reschedule or cancel the call."
+        )
     raise refusal.offer("See calls", "calls", group.slug)
 
 
 @router.command(
     "miss call",
     Action.TAKE_PART,
-    summary="Say that you cannot come to a group’s call",
+    summary="Let the lead know that you cannot attend a group call",
     example="miss call 1",
     params=(OWN_CALL,),
-    title="Miss a call",
-    submit="Tell the lead",
+    title="Send apologies",
+    submit="Notify lead",
     never_asks=True,
     hidden=True,
     requires=_require_host_to_tell,
@@ -191,14 +201,12 @@ def excuse_from_call(ctx: Context) -> Reply:
     facts = cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n)
     title = write_title(ctx.tx, call, call_names.ASKS_ABSENCE, ctx.l10n)
     is_led = not is_for_everybody(ctx.tx, call.group_id)
-    ctx.propose(
-        title, facts, yes=ctx.l10n.words("Tell the lead") if is_led else ctx.l10n.words("I can’t come")
-    )
+    ctx.propose(title, facts, yes=ctx.l10n.words("Notify lead") if is_led else ctx.l10n.words("I can’t come"))
     names = ", ".join(ctx.tx.people.member(host).name for host in sorted(hosts))
     return ctx.show(
         write_title(ctx.tx, call, call_names.IS_ABSENT, ctx.l10n),
         facts,
-        ctx.muted("I will tell {names}.", names=names),
+        ctx.muted("{names} will be notified.", names=names),
         cards.put_in_place(cards.offer_excuse(call, ctx.l10n, is_absent=True)),
     )
 
@@ -212,11 +220,11 @@ def _require_own_coming_call(ctx: Context) -> None:
 @router.command(
     "rejoin call",
     Action.TAKE_PART,
-    summary="Say that you can come to a group’s call after all",
+    summary="Let the lead know that you can attend a group call after all",
     example="rejoin call 1",
     params=(OWN_CALL,),
-    title="Come to a call",
-    submit="Tell the lead",
+    title="Attend a call",
+    submit="Notify lead",
     never_asks=True,
     hidden=True,
     requires=_require_own_coming_call,
@@ -241,22 +249,22 @@ def _require_own_group(ctx: Context) -> None:
 @router.command(
     "call-reminders-off",
     Action.TAKE_PART,
-    summary="Stop the reminders of a group’s calls",
+    summary="Turn off reminders for a group’s calls",
     example="call-reminders-off {group}",
     params=(GROUP,),
-    title="Reminders of calls",
-    submit="No reminders of these calls",
+    title="Call reminders",
+    submit="Turn off call reminders",
     hidden=True,
     requires=_require_own_group,
 )
 @router.command(
     "call-reminders-on",
     Action.TAKE_PART,
-    summary="Get the reminders of a group’s calls again",
+    summary="Turn reminders for a group’s calls back on",
     example="call-reminders-on {group}",
     params=(GROUP,),
-    title="Reminders of calls",
-    submit="Turn reminders on",
+    title="Call reminders",
+    submit="Turn on reminders",
     hidden=True,
     requires=_require_own_group,
 )
@@ -265,26 +273,26 @@ def switch_reminders(ctx: Context) -> Reply:
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
     switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n)
-    off = ctx.l10n.words("You get no reminders of {group}’s calls", group=group)
-    on = ctx.l10n.words("You get reminders of {group}’s calls again", group=group)
+    off = ctx.l10n.words("You will no longer receive reminders for {group} calls", group=group)
+    on = ctx.l10n.words("You will receive reminders for {group} calls again", group=group)
     if is_for_everybody(ctx.tx, group.id):
-        off = ctx.l10n.words("You get no reminders of calls for all members")
-        on = ctx.l10n.words("You get reminders of calls for all members again")
+        off = ctx.l10n.words("You will no longer receive reminders about calls for all members")
+        on = ctx.l10n.words("You will receive reminders about calls for all members again")
     if is_muted:
         return ctx.show(
             off,
-            ctx.l10n.text("You still hear when a call is planned, changed or cancelled."),
+            ctx.l10n.text("You will still be notified when a call is scheduled, changed or cancelled."),
             switch,
         )
     if ctx.member.wants_fewer:
         return ctx.show(
-            ctx.l10n.words("You get fewer messages"),
-            ctx.l10n.text("Reminders of calls only come if you get all messages."),
-            ctx.button("Get all messages", "fewer", "back"),
+            ctx.l10n.words("You will receive fewer messages"),
+            ctx.l10n.text("Call reminders are only sent if you choose to receive all messages."),
+            ctx.button("Receive all messages", "fewer", "back"),
         )
     return ctx.show(on, switch)
 
 
 def _require_membership(ctx: Context, group: Group) -> None:
     if group.id not in list_call_group_ids(ctx.tx, ctx.member):
-        raise build_outsider_refusal(gettext_noop("You are not in {group}."), group)
+        raise build_outsider_refusal(gettext_noop("You are not a member of {group}."), group)

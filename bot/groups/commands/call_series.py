@@ -52,7 +52,7 @@ def _list_series(ctx: Context) -> list[tuple[str, str]]:
 
 
 FIRST = Param(
-    "call", Takes.NUMBER, "From which call on", options=_list_series, key=True, dated=True, comes_from="call"
+    "call", Takes.NUMBER, "Starting from", options=_list_series, key=True, dated=True, comes_from="call"
 )
 
 
@@ -83,11 +83,11 @@ def _read_saved_series(ctx: Context) -> Saved:
 @router.command(
     "move calls",
     Action.RUN_GROUP,
-    summary="Change a call and the later ones of its series",
+    summary="Edit a call and all later calls in its series",
     example="move calls 1 16:00 every two weeks",
     params=(FIRST, DATE, REPEAT, replace(LINK, after="link"), PLACE, replace(TOPIC, after="titled"), LASTS),
-    title="Change the series",
-    submit="Save the series",
+    title="Edit series",
+    submit="Save series",
     stored=_read_saved_series,
     form=build_change_form,
     requires=_require_coming_calls,
@@ -121,7 +121,7 @@ def change_series(ctx: Context, first: Call, time: CallTime, *, restarts: bool =
         ctx.l10n.words("Change this call and all later ones?"),
         describe_with_link(call, ctx.l10n),
         cards.describe_pattern(wanted, ctx.l10n),
-        yes=ctx.l10n.words("Change the series"),
+        yes=ctx.l10n.words("Edit series"),
     )
     return show_planned(ctx, call, first, is_changed=True)
 
@@ -140,17 +140,17 @@ def _require_series(ctx: Context) -> None:
     _require_coming_calls(ctx)
     first = find_call(ctx)
     if ctx.tx.calls.get_series(first.series_id) is None:
-        raise Refusal("This call does not repeat.").offer("Cancel the call", "cancel call", str(first.id))
+        raise Refusal("This call does not repeat.").offer("Cancel call", "cancel call", str(first.id))
 
 
 @router.command(
     "cancel calls",
     Action.RUN_GROUP,
-    summary="Cancel a call and the later ones of its series",
+    summary="Cancel a call and all later calls in its series",
     example="cancel calls 1",
     params=(FIRST,),
-    title="Cancel the series",
-    submit="Cancel the series",
+    title="Cancel series",
+    submit="Cancel series",
     requires=_require_series,
 )
 def cancel_calls(ctx: Context) -> Reply:
@@ -161,8 +161,8 @@ def cancel_calls(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Cancel this call and all later ones?"),
         ctx.l10n.paragraph(cards.name_series(ctx.tx, series, ctx.l10n)),
-        ctx.l10n.text("The first cancelled call would be {at}.", at=first.starts_at),
-        yes=ctx.l10n.words("Cancel the series"),
+        ctx.l10n.text("The first call to be cancelled is on {at}.", at=first.starts_at),
+        yes=ctx.l10n.words("Cancel series"),
     )
     ended = expect(ctx.tx.calls.get_series(series.id))
     return Reply(cards.render_ended(ctx.tx, ended, ctx.l10n))

@@ -65,7 +65,7 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     usual = {"link": held[-1].link, "place": held[-1].place} if held else {}
     known = {**usual, **values}
     params, shown = prepare_inputs(ctx, known, None, has_once=True)
-    title = ctx.l10n.words("Plan a call of {group}", group=group) if group else ""
+    title = ctx.l10n.words("Schedule a {group} call", group=group) if group else ""
     if group and group.kind is GroupKind.PLENARY:
         title = ctx.l10n.words("Call for all members")
         params = [
@@ -99,11 +99,11 @@ def _require_plannable(ctx: Context) -> None:
 @router.command(
     "call",
     Action.RUN_GROUP,
-    summary="Plan a call of a group, or for all members",
+    summary="Schedule a call for a group or for all members",
     example="call {group} 2027-05-14 15:00 https://meet.example.org/abc",
     params=(AUDIENCE, DATE, REPEAT, LINK, PLACE, TOPIC, LASTS),
-    title="Plan a call",
-    submit="Plan the call",
+    title="Schedule a call",
+    submit="Schedule call",
     form=_build_plan_form,
     requires=_require_plannable,
 )
@@ -127,7 +127,7 @@ def _guess_group(ctx: Context) -> Group | None:
 
 def _authorise_planning(ctx: Context, group: Group | None) -> None:
     if group and group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
-        raise NotAllowed("Only the secretariat can plan a call for all members.")
+        raise NotAllowed("Only the secretariat can schedule a call for all members.")
     any_led = min(ctx.actor.leads, default=None)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
 
@@ -149,7 +149,7 @@ def _plan(ctx: Context, group: Group, time: CallTime, details: Details) -> Reply
         wanted = details.fill_from(Details.of(same)).apply_to(replace(same, ends_at=ends_at))
         return show_planned(ctx, _complete_call(ctx, same, wanted))
     if len(keep_next_of_series(coming)) >= MOST_AHEAD:
-        raise Refusal("A group can plan at most {count} calls ahead.", count=MOST_AHEAD)
+        raise Refusal("A group can have up to {count} upcoming calls.", count=MOST_AHEAD)
     return show_planned(ctx, _add_call(ctx, group, time, details))
 
 
@@ -170,14 +170,12 @@ def _add_call(ctx: Context, group: Group, time: CallTime, details: Details) -> C
     announce_call(ctx.tx, call, ctx.member.id)
     keep_exact(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
     series = ctx.tx.calls.get_series(call.series_id)
-    title = ctx.l10n.words("Plan a call of {group}?", group=group)
+    title = ctx.l10n.words("Schedule a call for {group}?", group=group)
     if group.kind is GroupKind.PLENARY:
-        title = ctx.l10n.words("Plan a call for all members?")
-    yes = ctx.l10n.words("Plan the call")
+        title = ctx.l10n.words("Schedule a call for all members?")
+    yes = ctx.l10n.words("Schedule call")
     pattern = describe_pattern(series, ctx.l10n) if series else None
     channels = cards.render_channels(ctx.tx, call, ctx.l10n)
-    # The buttons of earlier versions have agreed to these words.
-    ctx.propose(title, cards.describe_with_link(call, ctx.l10n), pattern, channels, yes=yes)
     ask = ctx.confirm if time.is_later else ctx.propose
     ask(title, *cards.describe_proposed(call, time.zone, ctx.member, ctx.l10n), pattern, channels, yes=yes)
     return call
@@ -189,16 +187,16 @@ def _complete_call(ctx: Context, before: Call, wanted: Call) -> Call:
     overwrites = Details.of(before).fill_from(Details.of(call)) != Details.of(call)
     if overwrites or call.ends_at < before.ends_at or (call != before and ctx.request.args.fields):
         ctx.confirm(
-            ctx.l10n.words("Change the call?"),
+            ctx.l10n.words("Change this call?"),
             ctx.l10n.text("There is already a call for all members at this time:")
             if is_for_everybody(ctx.tx, call.group_id)
             else ctx.l10n.text(
-                "{group} has a call at this time already:", group=ctx.tx.groups.get(call.group_id)
+                "{group} already has a call at this time:", group=ctx.tx.groups.get(call.group_id)
             ),
             cards.describe_with_link(before, ctx.l10n),
-            ctx.l10n.text("It would become:"),
+            ctx.l10n.text("After this change:"),
             cards.describe_with_link(call, ctx.l10n),
-            yes=ctx.l10n.words("Change the call"),
+            yes=ctx.l10n.words("Edit call"),
         )
     return call
 
@@ -209,10 +207,10 @@ def _change_call(ctx: Context, before: Call, wanted: Call) -> Call:
         tell_of_change(ctx.tx, before, call, ctx.member.id)
         keep_exact(ctx, call)
         ctx.propose(
-            ctx.l10n.words("Change the call?"),
+            ctx.l10n.words("Change this call?"),
             cards.describe_with_link(call, ctx.l10n),
             cards.render_channels(ctx.tx, call, ctx.l10n),
-            yes=ctx.l10n.words("Change the call"),
+            yes=ctx.l10n.words("Edit call"),
         )
     return call
 
@@ -227,7 +225,7 @@ def _read_saved_call(ctx: Context) -> Saved:
 @router.command(
     "move call",
     Action.RUN_GROUP,
-    summary="Give a call another time, link, place or topic",
+    summary="Change a call’s time, link, location or topic",
     example="move call 1 2027-05-21 16:00",
     params=(
         CALL,
@@ -238,8 +236,8 @@ def _read_saved_call(ctx: Context) -> Saved:
         LASTS,
         replace(REPEAT, typed_only=True),
     ),
-    title="Change the call",
-    submit="Save the call",
+    title="Edit call",
+    submit="Save call",
     stored=_read_saved_call,
     form=build_change_form,
     requires=require_changeable_call,
@@ -260,10 +258,10 @@ def move_call(ctx: Context) -> Reply:
     ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
     if call.starts_at != before.starts_at:
         ask(
-            ctx.l10n.words("Move the call?"),
+            ctx.l10n.words("Reschedule this call?"),
             cards.describe_with_link(call, ctx.l10n),
-            ctx.muted("So far it is planned for {at}.", at=before.starts_at),
-            yes=ctx.l10n.words("Move the call"),
+            ctx.muted("The call is currently scheduled for {at}.", at=before.starts_at),
+            yes=ctx.l10n.words("Reschedule call"),
         )
     return show_planned(ctx, call, before)
 
@@ -271,11 +269,11 @@ def move_call(ctx: Context) -> Reply:
 @router.command(
     "cancel call",
     Action.RUN_GROUP,
-    summary="Cancel a call of a group",
+    summary="Cancel a group call",
     example="cancel call 1",
     params=(CALL,),
-    title="Cancel the call",
-    submit="Cancel the call",
+    title="Cancel call",
+    submit="Cancel call",
     requires=require_changeable_call,
 )
 def cancel_call(ctx: Context) -> Reply:
@@ -284,10 +282,10 @@ def cancel_call(ctx: Context) -> Reply:
     top_up(ctx.tx, call.series_id)
     name = Strong(cards.name_call(ctx.tx, call, ctx.l10n))
     ctx.confirm(
-        ctx.l10n.words("Cancel the call?"),
-        ctx.l10n.text("{name} on {at} would be cancelled.", name=name, at=call.starts_at),
-        ctx.button("Cancel the series", "cancel calls", ctx.exact["call"]) if call.series_id else None,
-        yes=ctx.l10n.words("Cancel the call"),
+        ctx.l10n.words("Cancel this call?"),
+        ctx.l10n.text("{name} on {at} will be cancelled.", name=name, at=call.starts_at),
+        ctx.button("Cancel series", "cancel calls", ctx.exact["call"]) if call.series_id else None,
+        yes=ctx.l10n.words("Cancel call"),
     )
     return Reply(cards.render_call(ctx.tx, call, ctx.l10n))
 
@@ -297,8 +295,8 @@ def _require_repeatable(ctx: Context) -> None:
     ctx.authorise(Action.RUN_GROUP, Target(group_id=last.group_id))
     group = ctx.tx.groups.get(last.group_id)
     if last.repeated_at <= ctx.now:
-        raise Refusal("This time is in the past. I read {at}.", at=last.repeated_at).offer(
-            "Plan a call", "call", group.slug
+        raise Refusal("That time is in the past. The requested time was {at}.", at=last.repeated_at).offer(
+            "Schedule a call", "call", group.slug
         )
     _require_calls(ctx, group)
 
@@ -306,11 +304,11 @@ def _require_repeatable(ctx: Context) -> None:
 @router.command(
     "repeat call",
     Action.RUN_GROUP,
-    summary="Plan a call again four weeks later",
+    summary="Repeat a call four weeks later",
     example="repeat call 1",
     params=(replace(CALL, options=None, key=False, dated=False),),
-    title="Plan a call",
-    submit="Plan the call",
+    title="Schedule a call",
+    submit="Schedule call",
     hidden=True,
     requires=_require_repeatable,
 )

@@ -34,7 +34,7 @@ LANGUAGES = Param(
     "Languages",
     optional=True,
     after="in",
-    hint="One or two",
+    hint="Choose one or two languages",
     options=list_languages,
     several=True,
 )
@@ -56,9 +56,10 @@ def _read_saved_channel(ctx: Context) -> Saved | None:
 def _require_channel(ctx: Context) -> None:
     if ctx.request.conversation.personal:
         raise Refusal(
-            "This works only in a channel.",
+            "This command only works in a channel.",
             remedy=phrase(
-                "Add me to the channel that should show the group, and type {command} there.",
+                "Add Plenary to the channel that you want to link to the group, then type "
+                "{command} in that channel.",
                 command=to_type("follow"),
             ),
         )
@@ -73,17 +74,17 @@ def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
         return refusal
     values = {**ctx.words, "channel": here.id, "name": ctx.request.channel_name}
     given = {name: value for name, value in values.items() if value}
-    return refusal.offer("Send a request", "ask-channel", *Args.from_names(given).to_button())
+    return refusal.offer("Send request", "ask-channel", *Args.from_names(given).to_button())
 
 
 @router.command(
     "follow",
     Action.RUN_GROUP,
-    summary="Show a group’s votes and updates in this channel",
+    summary="Link this channel to a group to receive its votes and updates",
     example="follow {group} in fr,en",
     params=(GROUP, LANGUAGES),
-    title="Show a group here",
-    submit="Show the group here",
+    title="Link group to channel",
+    submit="Link to this channel",
     stored=_read_saved_channel,
     requires=_require_channel,
     helps=_offer_request,
@@ -94,15 +95,18 @@ def follow(ctx: Context) -> Reply:
     before = ctx.followed_group()
     _show_group(ctx, conversation.id, _choose_languages(ctx, conversation))
     reply = ctx.done(
-        "This channel now follows a group",
+        "This channel is now linked to a group",
         ctx.l10n.text(
-            "This channel now gets {group}’s news, calls and votes.",
+            "This channel will now receive updates, calls and votes from {group}.",
             group=Strong(group.name_in(ctx.language)),
         ),
-        ctx.l10n.text("A channel shows one group, so {group} no longer appears here.", group=before)
+        ctx.l10n.text(
+            "A channel can only be linked to one group, so this channel is no longer linked to {group}.",
+            group=before,
+        )
         if before and before.id != group.id
         else None,
-        ctx.button("Stop showing it", "unfollow", group.slug),
+        ctx.button("Unlink from channel", "unfollow", group.slug),
     )
     return Reply(reply.view, public=True)
 
@@ -133,9 +137,10 @@ def _find_wanted_channel(ctx: Context) -> Conversation:
     channel = ctx.tx.conversations.get(replace(key, id=named) if key.personal else key)
     if channel is None or channel.key.personal:
         raise Refusal(
-            "This works only in a channel.",
+            "This command only works in a channel.",
             remedy=phrase(
-                "Add me to the channel that should show the group, and type {command} there.",
+                "Add Plenary to the channel that you want to link to the group, then type "
+                "{command} in that channel.",
                 command=to_type("ask-channel", ctx.group().slug),
             ),
         )
@@ -158,7 +163,7 @@ def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "ask-channel",
     Action.TAKE_PART,
     hidden=True,
-    summary="Ask a group’s lead to show it in this channel",
+    summary="Ask a group’s lead to link the group to this channel",
     example="ask-channel {group}",
     params=(
         GROUP,
@@ -166,8 +171,8 @@ def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
         replace(CHANNEL, takes=Takes.WORD),
         Param("name", Takes.LINE, "Name", optional=True, typed_only=True),
     ),
-    title="Send a request",
-    submit="Send a request",
+    title="Send request",
+    submit="Send request",
     form=_build_request_form,
     never_asks=True,
     requires=_require_wanted_channel,
@@ -177,7 +182,7 @@ def ask_for_channel(ctx: Context) -> Reply:
     group = ctx.group()
     channel = _find_wanted_channel(ctx)
     if channel.follows == group.id:
-        return ctx.show(ctx.l10n.words("This channel already shows {group}", group=group))
+        return ctx.show(ctx.l10n.words("This channel is already linked to {group}", group=group))
     name = ctx.l10n.excerpt(ctx.request.channel_name or ctx.text("name"), LONGEST_NAME)
     request = ChannelRequest(channel.id, ctx.identity.id, _choose_languages(ctx, channel), name)
     readers = sorted(list_lead_ids(ctx.tx, group.id) or list_secretary_ids(ctx.tx))
@@ -185,8 +190,8 @@ def ask_for_channel(ctx: Context) -> Reply:
     channel_requests.send_request(ctx.tx, group.id, request, readers)
     names = ", ".join(ctx.tx.people.member(reader).name for reader in readers)
     return ctx.done(
-        "Request for a channel",
-        ctx.l10n.text("I have asked {names} to show {group} in the channel.", names=names, group=group),
+        "Request to link channel",
+        ctx.l10n.text("{names} will be asked to link {group} to the channel.", names=names, group=group),
     )
 
 
@@ -205,18 +210,18 @@ def _find_request(ctx: Context) -> Prompt | None:
 def _require_request(ctx: Context) -> None:
     """Without a request, a lead could take over any channel by its number."""
     if _find_request(ctx) is None:
-        raise Refusal("There is no open request for this channel.")
+        raise Refusal("There is no pending request for this channel.")
 
 
 @router.command(
     "allow-channel",
     Action.RUN_GROUP,
     hidden=True,
-    summary="Show a group in the channel that a member has asked for",
+    summary="Approve a member’s request to link a group to a channel",
     example="allow-channel {group} 12",
     params=(GROUP, CHANNEL),
-    title="Request for a channel",
-    submit="Show it there",
+    title="Request to link channel",
+    submit="Link to channel",
     requires=_require_request,
 )
 def allow_channel(ctx: Context) -> Reply:
@@ -236,17 +241,17 @@ def _require_followed(ctx: Context) -> None:
     group = ctx.group()
     channel = _find_channel(ctx)
     if channel is None or channel.follows != group.id:
-        raise Refusal("This channel does not show {group}.", group=group)
+        raise Refusal("{group} is not linked to this channel.", group=group)
 
 
 @router.command(
     "unfollow",
     Action.RUN_GROUP,
-    summary="Stop showing a group in this channel",
+    summary="Unlink a group from this channel",
     example="unfollow {group}",
     params=(GROUP, CHANNEL),
-    title="Stop showing a group",
-    submit="Stop showing it",
+    title="Unlink a group",
+    submit="Unlink from channel",
     requires=_require_followed,
 )
 def unfollow(ctx: Context) -> Reply:
@@ -255,10 +260,11 @@ def unfollow(ctx: Context) -> Reply:
     conversation = expect(_find_channel(ctx))
     ctx.tx.conversations.follow(conversation.id, None, ())
     if conversation.key != ctx.request.conversation:
-        return ctx.show(ctx.l10n.words("That channel no longer shows {group}", group=group))
+        return ctx.show(ctx.l10n.words("The channel is no longer linked to {group}", group=group))
     return ctx.done(
-        "No longer shown here",
+        "Group unlinked from this channel",
         ctx.l10n.text(
-            "Nothing new from {group} appears here any more.", group=Strong(group.name_in(ctx.language))
+            "New posts from {group} will no longer appear in this channel.",
+            group=Strong(group.name_in(ctx.language)),
         ),
     )

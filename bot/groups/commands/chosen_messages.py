@@ -33,7 +33,7 @@ router = Router()
     Action.TAKE_PART,
     Action.BASICS,
     hidden=True,
-    summary="See a text before it is posted as an update",
+    summary="Preview an update before posting it",
     example="preview-update {group} The module was tested in Dakar.",
     params=(ANY_GROUP, TEXT),
     title="Write an update",
@@ -64,7 +64,7 @@ def _refuse_own_message(ctx: Context) -> None:
     """A copy of one of Plenary's messages would repeat other people's words, and outlive them."""
     here = ctx.request.conversation
     if ctx.request.answers and (here.personal or ctx.tx.slots.find_key(here, ctx.request.answers)):
-        refusal = Refusal("This message is mine, so I do not post it again.")
+        refusal = Refusal("Messages from Plenary cannot be posted as updates.")
         raise suggest_writing(ctx, refusal)
 
 
@@ -73,8 +73,8 @@ def _find_author(ctx: Context, key: IdentityKey) -> Member:
     author = ctx.tx.people.member(account.member_id) if account else None
     if author is None or not (author.id == ctx.member.id or list_postable_groups(ctx.tx, author)):
         refusal = Refusal(
-            "Only its author can post this message, and they are in no group yet.",
-            remedy="You can tell the news in your own words.",
+            "You cannot post this message for its author, because the author has not joined a group yet.",
+            remedy="You can write an update in your own words instead.",
         )
         raise suggest_writing(ctx, refusal)
     return author
@@ -87,11 +87,15 @@ def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
         title = ctx.l10n.words("{person} has already posted this to {group}", person=author.name, group=group)
         return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
     if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
-        return ctx.show(ctx.l10n.words("I have already asked {person} about this", person=author.name))
+        return ctx.show(
+            ctx.l10n.words(
+                "{person} has already been asked to post this message as an update", person=author.name
+            )
+        )
     content = UpdateContent(check_text(ctx.text("text")), file_ids=list_offered_ids(ctx))
     draft = ctx.tx.update_drafts.add(author.id, content, ctx.request.origin)
     suggest_draft(ctx.tx, draft, ctx.followed_group(), ctx.member)
     return ctx.show(
-        ctx.l10n.words("I will ask {person} to post this", person=author.name),
-        ctx.l10n.text("It is their news, so it appears under their name."),
+        ctx.l10n.words("I will ask {person} to post this message as an update", person=author.name),
+        ctx.l10n.text("The update will appear under the name of the person who wrote the message."),
     )

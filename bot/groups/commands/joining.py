@@ -43,7 +43,7 @@ def list_groups(ctx: Context) -> Reply:
             ctx.button("Details", "groups", "everything", style=Style.MUTED),
             *offer_new_group(ctx),
         )
-    buttons = tuple(ctx.button("Show {group}", "show", group.slug, group=group) for group in groups)
+    buttons = tuple(ctx.button("View {group}", "show", group.slug, group=group) for group in groups)
     endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.l10n, ctx.url)
     return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons), *offer_new_group(ctx))
 
@@ -59,10 +59,10 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
     l10n = ctx.l10n
     header = (
         l10n.words("Group"),
-        l10n.words("Kind"),
-        l10n.words("State"),
+        l10n.words("Type"),
+        l10n.words("Status"),
         l10n.words("Organisations"),
-        l10n.words("You are in it"),
+        l10n.words("You are a member"),
         l10n.words("Purpose"),
     )
     rows = (
@@ -82,23 +82,23 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
 def _require_joinable(ctx: Context) -> None:
     group = ctx.group()
     if group.kind not in JOINABLE:
-        raise Refusal("You cannot join {group}: its members are named or elected.", group=group).offer(
-            "See groups", "groups"
-        )
+        raise Refusal(
+            "You cannot join {group} because its members are appointed or elected.", group=group
+        ).offer("See groups", "groups")
     require_active(group, ctx.language)
 
 
 @router.command(
     "join",
     Action.BASICS,
-    summary="Join a group for your organisation",
+    summary="Join a group on behalf of your organisation",
     example="join {group}",
     params=(
         JOINABLE_GROUP,
         Param(
             "role",
             Takes.WORD,
-            "As",
+            "Role",
             optional=True,
             after="as",
             options=offer_names("role", (Role.REPRESENTATIVE, Role.OBSERVER)),
@@ -106,7 +106,7 @@ def _require_joinable(ctx: Context) -> None:
         ),
     ),
     title="Join a group",
-    submit="Join the group",
+    submit="Join group",
     never_asks=True,
     requires=_require_joinable,
 )
@@ -120,7 +120,7 @@ def join(ctx: Context) -> Reply:
         *render_purpose(group, ctx.l10n),
         ctx.l10n.text("Your role: {role}.", role=ctx.l10n.name("role", role.value)),
         _offer_observing(ctx, group) if role is Role.REPRESENTATIVE else None,
-        yes=ctx.l10n.words("Join the group"),
+        yes=ctx.l10n.words("Join group"),
     )
     if ctx.member.organisation_id is None:
         return _keep_wish(ctx, group, role)
@@ -128,18 +128,20 @@ def join(ctx: Context) -> Reply:
     if role is Role.REPRESENTATIVE:  # a lead who joins stays a lead
         change = replace(change, after=change.after | (change.before & IN_CHARGE))
     if change.ends_office:
-        raise Refusal("You lead {group}, so you cannot be an observer there.", group=group)
+        raise Refusal("You lead {group}, so you cannot join it as an observer.", group=group)
     if change.changed:
         change_roles(ctx.tx, group, [change], ctx.member.id)
     elif IN_CHARGE.isdisjoint(change.before):  # a lead may be in it without having joined
-        raise Refusal("You are already in {group}.", group=group).offer("Show the group", "show", group.slug)
+        raise Refusal("You are already a member of {group}.", group=group).offer(
+            "View group", "show", group.slug
+        )
     return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.l10n))
 
 
 def _offer_observing(ctx: Context, group: Group) -> Button | None:
     if not ctx.request.is_guess or list_held_roles(ctx.tx, group.id, ctx.member.id):
         return None
-    return ctx.button("As observer", "join", group.slug, "as", "observer")
+    return ctx.button("Join as observer", "join", group.slug, "as", "observer")
 
 
 def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
@@ -147,13 +149,13 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.l10n))
     if step := explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.mails):
-        later = ctx.l10n.text("Once that is confirmed, you join {group}.", group=group)
+        later = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
         return Reply(render_next_step(step, ctx.l10n).add_notes(later))
     if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
         return ctx.commands["organisation"].handler(ctx)
     return ctx.show(
         ctx.l10n.words("Which organisation do you work for?"),
-        ctx.l10n.text("Once that is confirmed, you join {group}.", group=group),
+        ctx.l10n.text("You will join {group} once you have been confirmed.", group=group),
         *cards.build_newcomer_buttons(ctx.l10n),
     )
 
@@ -166,7 +168,7 @@ def _read_role(ctx: Context) -> Role:
     raise Refusal(
         "You cannot join as “{role}”.",
         role=ctx.text("role"),
-        remedy="Join as representative or observer. The secretariat names the leads.",
+        remedy="Join as a representative or an observer. Leads are appointed by the secretariat.",
     )
 
 
@@ -180,7 +182,7 @@ def _read_role(ctx: Context) -> Role:
         replace(OWN_GROUP, optional=True),
         I_AM_SURE,
     ),
-    submit="Leave the group",
+    submit="Leave group",
     never_asks=True,
 )
 def leave(ctx: Context) -> Reply:
@@ -192,20 +194,20 @@ def leave(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
-    ctx.propose(ctx.l10n.words("Leave {group}?", group=group), yes=ctx.l10n.words("Leave the group"))
+    ctx.propose(ctx.l10n.words("Leave {group}?", group=group), yes=ctx.l10n.words("Leave group"))
     if ctx.tx.join_wishes.drop(ctx.member.id, group.id):
-        return ctx.show(ctx.l10n.words("You will not join {group}", group=group))
+        return ctx.show(ctx.l10n.words("Your request to join {group} has been cancelled", group=group))
     ctx.authorise(Action.TAKE_PART)
     held = list_held_roles(ctx.tx, group.id, ctx.member.id)
     if not held:
-        raise Refusal("You are not in {group}.", group=group)
+        raise Refusal("You are not a member of {group}.", group=group)
     if given := [role for role in held if role in _GIVEN]:
         _confirm_leaving(ctx, group, given)
     lapsed = change_roles(ctx.tx, group, [plan_role(ctx.tx, group, ctx.member, None)], ctx.member.id)
     return ctx.show(
-        ctx.l10n.words("You have left: {group}", group=group),
+        ctx.l10n.words("You have left {group}", group=group),
         *render_lapses(ctx.tx, lapsed, ctx.l10n),
-        ctx.button("Join again", "join", group.slug) if can_be_joined(group) else None,
+        ctx.button("Rejoin", "join", group.slug) if can_be_joined(group) else None,
     )
 
 
@@ -216,11 +218,13 @@ _GIVEN = IN_CHARGE | {Role.GUEST}
 def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> None:
     names = ", ".join(ctx.l10n.name("role", role.value) for role in roles)
     ctx.confirm(
-        ctx.l10n.words("Leave {group} and end your role?", group=group),
-        ctx.l10n.text("You lead {group}. Joining again does not bring that back.", group=group)
+        ctx.l10n.words("Leave {group} and give up your role?", group=group),
+        ctx.l10n.text("You lead {group}. You will not get this role back if you rejoin.", group=group)
         if LEADING.intersection(roles)
-        else ctx.l10n.text("Your role there: {role}. Joining again does not bring it back.", role=names),
-        ctx.button("Show the group", "show", group.slug),
-        yes=ctx.l10n.words("Leave the group"),
+        else ctx.l10n.text(
+            "Your role in this group is {role}. You will not get it back if you rejoin.", role=names
+        ),
+        ctx.button("View group", "show", group.slug),
+        yes=ctx.l10n.words("Leave group"),
         erases=True,
     )

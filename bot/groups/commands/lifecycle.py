@@ -32,10 +32,14 @@ from bot.views import Element, Form
 router = Router()
 
 REPORT = Param(
-    "report", Takes.TEXT, "Final report", after="report", hint="What was achieved, and where the outputs went"
+    "report",
+    Takes.TEXT,
+    "Final report",
+    after="report",
+    hint="What the group achieved and where to find its outputs",
 )
-REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Why there is no final report")
-UNTIL = Param("until", Takes.MOMENT, "Until the end of", after="until", day=True)
+REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Explain why there is no final report")
+UNTIL = Param("until", Takes.MOMENT, "End date (inclusive)", after="until", day=True)
 
 
 def _list_steps(ctx: Context) -> list[tuple[str, str]]:
@@ -44,23 +48,23 @@ def _list_steps(ctx: Context) -> list[tuple[str, str]]:
     return [(move.value, ctx.l10n.name("group step", move.value)) for move in moves]
 
 
-STEP = Param("step", Takes.WORD, "Step", options=_list_steps, key=True)
+STEP = Param("step", Takes.WORD, "Action", options=_list_steps, key=True)
 
 _TITLES = {
     GroupMove.APPROVE: gettext_noop("Approve {group}"),
-    GroupMove.EXTEND: gettext_noop("Extend {group}"),
-    GroupMove.COMPLETE: gettext_noop("Complete {group}"),
+    GroupMove.EXTEND: gettext_noop("Extend {group}’s mandate"),
+    GroupMove.COMPLETE: gettext_noop("Mark {group} as completed"),
     GroupMove.CLOSE: gettext_noop("Close {group}"),
     GroupMove.DORMANT: gettext_noop("Make {group} dormant"),
-    GroupMove.REVIVE: gettext_noop("Revive {group}"),
+    GroupMove.REVIVE: gettext_noop("Reactivate {group}"),
 }
 _ACTS = {
-    GroupMove.APPROVE: gettext_noop("Approve the group"),
-    GroupMove.EXTEND: gettext_noop("Extend the mandate"),
-    GroupMove.COMPLETE: gettext_noop("Complete the group"),
-    GroupMove.CLOSE: gettext_noop("Close the group"),
-    GroupMove.DORMANT: gettext_noop("Make it dormant"),
-    GroupMove.REVIVE: gettext_noop("Revive the group"),
+    GroupMove.APPROVE: gettext_noop("Approve group"),
+    GroupMove.EXTEND: gettext_noop("Extend mandate"),
+    GroupMove.COMPLETE: gettext_noop("Mark group as completed"),
+    GroupMove.CLOSE: gettext_noop("Close group"),
+    GroupMove.DORMANT: gettext_noop("Make group dormant"),
+    GroupMove.REVIVE: gettext_noop("Reactivate group"),
 }
 
 
@@ -114,31 +118,31 @@ def _require_possible_step(ctx: Context) -> None:
     group = ctx.tx.groups.lock(ctx.group().id)
     if group.kind not in JOINABLE:
         raise Refusal(
-            "{group} has no such life: it lasts as long as the community.",
+            "{group} is permanent. You cannot close it or change its status.",
             group=group,
-            remedy="Working groups and information-sharing groups have one.",
+            remedy="You can only change the status of working groups and information-sharing groups.",
         )
     if move and not can_take(move, group.state):
         raise Refusal(
-            "{group} is {state} now, so this step cannot be taken.",
+            "This action is not available while {group} is {state}.",
             group=group,
             state=ctx.l10n.name("group state", group.state.value),
-        ).offer("Show the group", "show", group.slug)
+        ).offer("View group", "show", group.slug)
 
 
 @router.command(
     "group",
     Action.ADMINISTER,
     Action.REST_GROUP,
-    summary="Approve, extend, complete, rest, revive or close a group under a decision",
+    summary="Apply a decision to approve, extend, complete, reactivate or close a group, or make it dormant",
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
     params=(
         replace(GROUP, key=True),
         STEP,
         *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON)),
     ),
-    title="Change a group",
-    submit="Change the group",
+    title="Change group status",
+    submit="Change status",
     form=_build_step_form,
     requires=_require_possible_step,
 )
@@ -155,10 +159,10 @@ def _read_move(ctx: Context) -> GroupMove:
     ctx.authorise(action, Target(group_id=ctx.group().id))
     if move is None:
         raise Refusal(
-            "“{step}” is not a step in the life of a group.",
+            "“{step}” is not an action you can take on a group.",
             step=ctx.text("step"),
             remedy=phrase(
-                "Steps: {steps}.",
+                "Available actions: {steps}.",
                 steps=", ".join(ctx.l10n.name("group step", offered.value) for offered in GroupMove),
             ),
         )
@@ -173,9 +177,9 @@ def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if draft:
         if find_mandate_end(draft.charter, ctx.tx.community.zone) <= ctx.now:
             raise Refusal(
-                "The mandate that was proposed has ended already, on {day}.",
+                "The proposed mandate’s end date ({day}) has already passed.",
                 day=draft.charter.end,
-                remedy="Choose a later last day.",
+                remedy="Choose a later end date.",
             ).offer("Draft a new version", "amend", group.slug)
         ctx.tx.mandates.adopt(group.id, draft.charter, decision)
         ctx.tx.mandates.delete_draft(group.id)
@@ -198,7 +202,9 @@ def _read_later_day(ctx: Context, than: date) -> date:
     day = read_day(ctx.text("until").strip())
     today = to_local(ctx.now, ctx.tx.community.zone).date()
     if day <= max(than, today):
-        raise Refusal("An extension until {day} adds nothing.", day=day, remedy="Choose a later day.")
+        raise Refusal(
+            "The mandate’s new end date ({day}) is too early.", day=day, remedy="Choose a later date."
+        )
     return day
 
 
@@ -216,7 +222,7 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
         ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
     )
     ctx.confirm(
-        ctx.l10n.words("End {group}?", group=group),
+        ctx.l10n.words("Wind up {group}?", group=group),
         *describe_values(ctx, {"decision": decision, "report": report, "reason": "" if report else reason}),
         ctx.l10n.text("You cannot undo this."),
         yes=_name_step(ctx, group, move)[1],
@@ -231,10 +237,12 @@ def _needs_report(ctx: Context, group: Group, move: GroupMove) -> bool:
 
 def _explain_ending(ctx: Context, group: Group) -> Element:
     if list_lead_ids(ctx.tx, group.id):
-        return ctx.l10n.text("Somebody leads this group, so it closes with a final report.")
+        return ctx.l10n.text("This group has a lead, so a final report is required to close it.")
     if group.state is GroupState.PROPOSED:
-        return ctx.l10n.text("It is only proposed. Say why you do not approve it.")
-    return ctx.l10n.text("Nobody leads this group: it may close without a final report, for a reason.")
+        return ctx.l10n.text("This group is still awaiting approval. Give a reason for rejecting it.")
+    return ctx.l10n.text(
+        "This group has no lead, so you can close it without a final report if you give a reason."
+    )
 
 
 def _can_rest_freely(ctx: Context, group: Group) -> bool:
@@ -275,8 +283,8 @@ def _take_step(ctx: Context, group: Group, move: GroupMove, step: GroupStep) -> 
             lifecycle.render_ending(ctx.tx, changed, ctx.l10n)
             or lifecycle.render_last_step(ctx.tx, changed, ctx.l10n)
         ),
-        ctx.l10n.text("Its members get a message."),
-        ctx.button("Show the group", "show", changed.slug),
+        ctx.l10n.text("The group’s members will be notified."),
+        ctx.button("View group", "show", changed.slug),
     )
 
 
@@ -292,17 +300,20 @@ _MOVES: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
 
 def _require_outdated_mandates(ctx: Context) -> None:
     if not list_outdated_groups(ctx.tx):
-        raise Refusal("No mandate waits for this.", remedy="Each group’s page shows when its mandate ends.")
+        raise Refusal(
+            "No imported mandates need to be extended.",
+            remedy="Each group’s page shows when its mandate ends.",
+        )
 
 
 @router.command(
     "prolong",
     Action.ADMINISTER,
-    summary="Extend all mandates that had ended before they were loaded",
+    summary="Extend all mandates that had already ended when they were imported",
     example="prolong until 2028-12-31",
     params=(UNTIL,),
-    title="Extend the mandates",
-    submit="Extend the mandates",
+    title="Extend mandates",
+    submit="Extend mandates",
     hidden=True,
     is_offered=uses_mandates,
     requires=_require_outdated_mandates,
@@ -318,4 +329,6 @@ def prolong(ctx: Context) -> Reply:
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
         plan_next_step(ctx.tx, group)
     names = ", ".join(group.name_in(ctx.language) for group in groups)
-    return ctx.done("Mandates extended", ctx.l10n.text("Until {day}: {groups}.", day=day, groups=names))
+    return ctx.done(
+        "Mandates extended", ctx.l10n.text("New end date for {groups}: {day}.", day=day, groups=names)
+    )

@@ -30,13 +30,13 @@ EDIT = "edit"
 """This word instead of a link opens the form. As a field, it marks a form of an earlier version."""
 LONGEST_QUOTE = 60
 _IN_BRACKETS = re.compile(r"^\((.+)\)[.,;]?$")
-LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a title, then the address")
+LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a title followed by the link")
 
 
 def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Without typed links it only asks whose links to show."""
     form = build_form(ctx, ctx.command, values)
-    return form if "links" in values else replace(form, submit=ctx.l10n.words("Show the links"))
+    return form if "links" in values else replace(form, submit=ctx.l10n.words("View links"))
 
 
 def _require_right_to_add(ctx: Context) -> None:
@@ -48,11 +48,11 @@ def _require_right_to_add(ctx: Context) -> None:
     "links",
     Action.SEE,
     Action.RUN_GROUP,
-    summary="The links of a group; its leads can add and change them",
+    summary="View a group’s links, or add links if you are a lead",
     example="links {group} Shared folder https://example.org/folder",
     params=(GROUP, replace(LINKS, typed_only=True)),
-    title="Links of a group",
-    submit="Add the links",
+    title="Group links",
+    submit="Add links",
     form=_build_adding_form,
     requires=_require_right_to_add,
 )
@@ -69,9 +69,9 @@ def show_or_add_links(ctx: Context) -> Reply:
         added = _read_links(ctx, words)
         _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *added])
         ctx.propose(
-            ctx.l10n.words("Add to the links of {group}?", group=group),
+            ctx.l10n.words("Add these links to {group}?", group=group),
             *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in added),
-            yes=ctx.l10n.words("Add the links"),
+            yes=ctx.l10n.words("Add links"),
         )
     return _show_links(ctx, group)
 
@@ -95,11 +95,11 @@ def _build_editing_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "edit links",
     Action.RUN_GROUP,
-    summary="Change or remove the links of a group",
+    summary="Edit or remove a group’s links",
     example="edit links {group}",
     params=(replace(RUN_GROUP, key=True), LINKS),
-    title="Links of a group",
-    submit="Save the links",
+    title="Group links",
+    submit="Save links",
     stored=_read_saved_links,
     form=_build_editing_form,
     hidden=True,
@@ -123,7 +123,7 @@ def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
         ctx.confirm(
             ctx.l10n.words("Remove these links?"),
             *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed),
-            yes=ctx.l10n.words("Remove the links"),
+            yes=ctx.l10n.words("Remove links"),
             erases=True,
         )
 
@@ -132,16 +132,18 @@ def _show_links(ctx: Context, group: Group) -> Reply:
     can_edit = ctx.may_run(group.id)
     return ctx.show(
         ctx.l10n.words("Links: {group}", group=group),
-        *(render_links(ctx.tx, group, ctx.l10n) or [ctx.l10n.text("There is no link yet.")]),
+        *(render_links(ctx.tx, group, ctx.l10n) or [ctx.l10n.text("There are no links yet.")]),
         ctx.button("Edit links", "edit links", group.slug, form=True) if can_edit else None,
-        ctx.button("Show the group", "show", group.slug),
+        ctx.button("View group", "show", group.slug),
     )
 
 
 def _store_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     by_address = {link.url: link for link in wanted}
     if len(by_address) > MOST_LINKS:
-        refusal = Refusal("A group can have {limit} links.", limit=MOST_LINKS, remedy="Remove one first.")
+        refusal = Refusal(
+            "A group can have up to {limit} links.", limit=MOST_LINKS, remedy="Remove a link first."
+        )
         raise refusal.offer("Edit links", "edit links", group.slug)
     ctx.tx.groups.set_links(group.id, [*by_address.values()])
     ctx.log("links-changed", Key.GROUP.of(group.id), links=len(by_address))
@@ -157,9 +159,9 @@ def _read_link(ctx: Context, line: str) -> GroupLink:
     addresses = [word for word in words if "://" in word]
     if len(addresses) != 1:
         raise Refusal(
-            "“{line}” needs exactly one address.",
+            "“{line}” must contain exactly one link.",
             line=ctx.l10n.excerpt(line, LONGEST_QUOTE),
-            remedy=phrase("Write a title, then the whole address, one link per line."),
+            remedy=phrase("On each line, enter a title followed by the full link."),
         )
     url = check_link(_IN_BRACKETS.sub(r"\1", addresses[0]))
     title = " ".join(word for word in words if word not in addresses).strip(" :-–•")

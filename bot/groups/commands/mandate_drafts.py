@@ -32,7 +32,7 @@ from bot.votes.version_requests import ask_about_earlier_votes
 
 router = Router()
 
-_LINES = gettext_noop("One per line. If you reword a text, keep its number.")
+_LINES = gettext_noop("One per line. If you reword an objective, keep its number.")
 PURPOSE = Param("purpose", Takes.TEXT, "Purpose", after="purpose")
 OBJECTIVES = Param("objectives", Takes.LINES, "Objectives", hint=_LINES)
 DELIVERABLES = Param(
@@ -40,19 +40,21 @@ DELIVERABLES = Param(
     Takes.TEXT,
     "Deliverables",
     after="deliverables",
-    hint="One per line, with its due date at the end: A module on customs 2027-06-30",
+    hint="One per line, with the due date at the end. For example: Customs training module 2027-06-30",
 )
-END = Param("end", Takes.MOMENT, "Until the end of", after="until", day=True)
+END = Param("end", Takes.MOMENT, "End date (inclusive)", after="until", day=True)
 _FIELDS = (
     OBJECTIVES,
     PURPOSE,
     DELIVERABLES,
     Param("start", Takes.MOMENT, "From", after="from", day=True),
     END,
-    Param("review", Takes.WORD, "Weeks between two reviews", after="weeks", rare=True),
+    Param("review", Takes.WORD, "Weeks between reviews", after="weeks", rare=True),
     Param("units", Takes.WORD, "Minimum number of organisations", after="units", rare=True),
-    Param("pillar", Takes.LINE, "Pillar", after="pillar", hint="Its title and its link", rare=True),
-    Param("plan", Takes.LINE, "Plan", after="plan", hint="Its title and its link", rare=True),
+    Param(
+        "pillar", Takes.LINE, "Strategic pillar", after="pillar", hint="Enter a title and a link", rare=True
+    ),
+    Param("plan", Takes.LINE, "Related plan", after="plan", hint="Enter a title and a link", rare=True),
 )
 NAMES = tuple(param.name for param in _FIELDS)
 TRANSLATED = ("objectives", "purpose", "deliverables", "pillar", "plan")
@@ -87,8 +89,8 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title = ctx.l10n.words("Amend {group}’s mandate", group=group)
     intro: list[Element] = [
         ctx.l10n.text(
-            "The mandate changes only with a decision: a vote of the group, or one that the "
-            "secretariat names."
+            "Changes to the mandate only take effect after a vote by the group or a decision "
+            "recorded by the secretariat."
         )
     ]
     if language != original:
@@ -96,7 +98,10 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
         name = ctx.l10n.name("language", language)
         title = ctx.l10n.words("{group}’s mandate: {language}", group=group, language=name)
         intro.append(
-            ctx.l10n.text("The original prevails. If you leave a text empty, readers see the original.")
+            ctx.l10n.text(
+                "The original text takes precedence. "
+                "If you leave a field blank, readers will see the original."
+            )
         )
         intro += cards.render_draft(base, ctx.localizers(original)) if base is not EMPTY else []
     params = (GROUP, LANGUAGE, *_list_fields(ctx, language))
@@ -110,11 +115,11 @@ def _require_amendable(ctx: Context) -> None:
 @router.command(
     "amend",
     Action.RUN_GROUP,
-    summary="Draft a new version of a group’s mandate, or its translation",
+    summary="Draft a new version or a translation of a group’s mandate",
     example="amend {group} until 2028-12-31",
     params=(replace(RUN_GROUP, key=True), *(replace(param, optional=True) for param in (*_FIELDS, LANGUAGE))),
     title="Amend a mandate",
-    submit="Save the draft",
+    submit="Save draft",
     stored=_read_saved_mandate,
     form=_build_draft_form,
     requires=_require_amendable,
@@ -135,7 +140,7 @@ def amend(ctx: Context) -> Reply:
         else translate_charter(base, write_charter_fields(base, language) | fields, language)
     )
     if earlier and charter == earlier[-1]:
-        raise Refusal("This is the mandate already in force, so there is nothing to decide.")
+        raise Refusal("This draft is the same as the current mandate, so there is nothing to decide.")
     _confirm_overwriting(ctx, group, charter, language)
     ctx.tx.mandates.save_draft(group.id, charter, ctx.member.id)
     ctx.log("mandate-drafted", Key.GROUP.of(group.id), language=language)
@@ -144,7 +149,7 @@ def amend(ctx: Context) -> Reply:
 
 def _refuse_unable(group: Group) -> None:
     if group.kind is not GroupKind.WORKING:
-        raise Refusal("{group} has no mandate.", group=group, remedy="Working groups have one.")
+        raise Refusal("{group} has no mandate.", group=group, remedy="Only working groups have a mandate.")
     if not can_be_amended(group):
         raise Refusal("{group} is closed.", group=group)
 
@@ -162,7 +167,7 @@ def _read_language(ctx: Context) -> str:
     if code := find_language(ctx, word):
         return code
     raise Refusal(
-        "“{language}” is not a language of this community.",
+        "“{language}” is not one of this community’s languages.",
         language=ctx.text("language"),
         remedy=phrase("Choose one of: {codes}.", codes=", ".join(languages)),
     )
@@ -187,10 +192,10 @@ def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language:
     if any(all(drafted[name] not in fields[name] for fields in kept) for name in TRANSLATED):
         person = ctx.tx.people.member(draft.member_id).name
         ctx.confirm(
-            ctx.l10n.words("Replace a text in the draft?"),
-            ctx.muted("{person} kept this draft {at}:", person=person, at=draft.at),
+            ctx.l10n.words("Replace existing text in the draft?"),
+            ctx.muted("{person} saved this draft on {at}:", person=person, at=draft.at),
             *cards.render_difference(draft.charter, charter, ctx.l10n),
-            yes=ctx.l10n.words("Replace the text"),
+            yes=ctx.l10n.words("Replace text"),
         )
 
 
@@ -201,13 +206,16 @@ def _show_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Char
         else cards.render_draft(charter, ctx.l10n)
     )
     translations = (
-        ctx.button("Translate it", "amend", group.slug, "in", code) for code in ctx.tx.community.languages[1:]
+        ctx.button("Translate", "amend", group.slug, "in", code) for code in ctx.tx.community.languages[1:]
     )
     return ctx.done(
         "Draft saved",
         *changed,
-        ctx.muted("If you changed a text, its translations are gone. Translate it again."),
-        ctx.button("Edit the draft", "amend", group.slug),
+        ctx.muted(
+            "If you changed any text, its translations have been removed and you will need "
+            "to translate it again."
+        ),
+        ctx.button("Edit draft", "amend", group.slug),
         *translations,
         *offer_adoption(ctx, group, charter),
     )
@@ -234,11 +242,11 @@ def _require_adoptable_draft(ctx: Context) -> None:
 @router.command(
     "adopt",
     Action.ADMINISTER,
-    summary="Put the drafted version of a group’s mandate into force, under a decision",
+    summary="Apply a decision to adopt a group’s draft mandate",
     example="adopt {group} under “Decision 4”",
     params=(GROUP, DECISION),
     title="Adopt a mandate",
-    submit="Put it into force",
+    submit="Adopt mandate",
     form=_build_adoption_form,
     requires=_require_adoptable_draft,
 )
@@ -250,15 +258,15 @@ def adopt(ctx: Context) -> Reply:
     vote = find_named_vote(ctx, decision)
     if vote and vote.opened_at and draft.at > vote.opened_at:
         raise Refusal(
-            "Vote {number} did not decide this. The draft was changed after the vote had opened.",
+            "Vote {number} does not apply to this draft. The draft was changed after the vote opened.",
             number=vote.id,
-            remedy="Put it to another vote.",
-        ).offer("Show the mandate", "mandate", group.slug)
+            remedy="Put the draft to a new vote.",
+        ).offer("View mandate", "mandate", group.slug)
     ctx.propose(
-        ctx.l10n.words("Put {group}’s new mandate into force?", group=group),
+        ctx.l10n.words("Adopt {group}’s new mandate?", group=group),
         *describe_values(ctx, {"decision": decision}),
         *_render_changes(ctx, draft),
-        yes=ctx.l10n.words("Put it into force"),
+        yes=ctx.l10n.words("Adopt mandate"),
     )
     mandate = ctx.tx.mandates.adopt(group.id, draft.charter, decision)
     ctx.tx.mandates.delete_draft(group.id)
@@ -268,9 +276,9 @@ def adopt(ctx: Context) -> Reply:
     ask_about_earlier_votes(ctx.tx, Subject.of_mandate(group, mandate.version), ctx.member.id)
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.l10n),
-        ctx.l10n.text("It is in force from now on. Its members get a message."),
+        ctx.l10n.text("This version of the mandate is now in force. The group’s members will be notified."),
         *cards.render_version(ctx.tx, group, mandate, ctx.l10n, ctx.url, ()),
-        ctx.button("Show the mandate", "mandate", group.slug),
+        ctx.button("View mandate", "mandate", group.slug),
     )
 
 
@@ -278,13 +286,15 @@ def _find_adoptable_draft(ctx: Context, group: Group) -> MandateDraft:
     _refuse_unable(group)
     if group.state is GroupState.PROPOSED:
         raise Refusal(
-            "{group} is only proposed.", group=group, remedy="Its approval puts its first mandate into force."
-        ).offer("Approve it", "group", group.slug, "approve")
+            "{group} is still awaiting approval.",
+            group=group,
+            remedy="The first mandate will take effect when the group is approved.",
+        ).offer("Approve group", "group", group.slug, "approve")
     draft = ctx.tx.mandates.get_draft(group.id)
     if draft is None:
-        raise Refusal("{group} has no draft of a mandate.", group=group).offer(
+        raise Refusal("{group} has no draft mandate.", group=group).offer(
             "Draft a new version", "amend", group.slug
         )
     if expired := find_expiry_refusal(ctx, draft.charter):
-        raise expired.offer("Edit the draft", "amend", group.slug)
+        raise expired.offer("Edit draft", "amend", group.slug)
     return draft

@@ -38,7 +38,7 @@ _ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
     *_ACTIONS,
     hidden=True,
     effect=Effect.REPEATS,
-    summary="Add the files that arrived after their message",
+    summary="Attach files that finished uploading after their message was sent",
     example="attach-files",
     never_asks=True,
     takes_files=True,
@@ -50,10 +50,10 @@ def attach_files(ctx: Context) -> Reply:
     has_text = _change_text(ctx, lambda markdown: add_files(markdown, files), stored)
     if not (has_text and all(file.url for file in files)):
         raise Refusal(
-            "Your message reached me without its attachments.",
-            remedy="To share a file, put its link in the text.",
+            "Your message arrived without its attachments.",
+            remedy="To share a file, include a link to it in your text.",
         )
-    reply = ctx.show(ctx.l10n.words("Your files arrived after your message"))
+    reply = ctx.show(ctx.l10n.words("The files attached to your earlier message have now arrived"))
     is_posted = any(ctx.tx.files.list_subjects(file.id) for file in stored)
     return reply.as_step() if stored and not is_posted else reply  # they wait with their preview
 
@@ -63,7 +63,7 @@ def attach_files(ctx: Context) -> Reply:
     *_ACTIONS,
     hidden=True,
     effect=Effect.REPEATS,
-    summary="Remove the links to files that were deleted from their message",
+    summary="Remove links to files that were deleted from a message",
     example="detach-files",
     params=(Param("files", Takes.LINE, "Files", optional=True, typed_only=True),),
     never_asks=True,
@@ -81,7 +81,7 @@ def detach_files(ctx: Context) -> Reply:
 
     has_stored = _remove_stored(ctx, removed)
     if not (_change_text(ctx, drop_links) or has_stored):
-        raise Refusal("I no longer have this text.")
+        raise Refusal("This text is no longer available.")
     return ctx.show(ctx.l10n.words("Done"))
 
 

@@ -59,14 +59,18 @@ def list_objectives(ctx: Context, group: Group | None) -> list[tuple[str, str]]:
 
 
 TEXT = Param(
-    "text", Takes.TEXT, "Update", hint="Two lines are enough. Lists and links are kept.", shaped=True
+    "text",
+    Takes.TEXT,
+    "Update",
+    hint="A couple of lines is enough. You can include lists and links.",
+    shaped=True,
 )
 OBJECTIVE = Param(
     "objective",
     Takes.NUMBERED,
     "Objective",
     optional=True,
-    hint="Its number in the mandate, for example 2",
+    hint="The objective’s number in the mandate, for example 2",
 )
 ANY_GROUP = replace(OWN_GROUP, optional=True)
 DRAFT = Param("number", Takes.NUMBER, "Draft")
@@ -88,11 +92,11 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "update",
     Action.TAKE_PART,
     Action.BASICS,
-    summary="Post news to one of your groups",
+    summary="Post an update to one of your groups",
     example="update {group}: The module was tested in Dakar.",
     params=(replace(ANY_GROUP, leads_text=True), OBJECTIVE, replace(TEXT, optional=True)),
     title="Write an update",
-    submit="Post it",
+    submit="Post",
     form=build_update_form,
     never_asks=True,
     requires=require_destination,
@@ -158,8 +162,8 @@ def post_text(ctx: Context, group: Group, written: UpdateContent, draft: UpdateD
     if awaiting is None:
         return show_posted(ctx, update, further)
     args = ("report-from", group.slug, "update", str(update.id))
-    as_report = ctx.button("Use as the report", *args, style=Style.PRIMARY, form=True)
-    missing = ctx.l10n.text("{group}’s report is still missing.", group=group)
+    as_report = ctx.button("Use as report", *args, style=Style.PRIMARY, form=True)
+    missing = ctx.l10n.text("{group}’s report has not been sent yet.", group=group)
     return show_posted(ctx, update, missing, as_report, further)
 
 
@@ -209,7 +213,7 @@ def revise_text(ctx: Context, written: UpdateContent) -> Reply:
         content = check_content(ctx, ctx.tx.groups.get(update.group_id), written)
         content = replace(content, objective=content.objective or update.objective)
         posted = show_posted(ctx, publishing.edit_update(ctx, update, content))
-        return replace(posted, view=replace(posted.view, title=ctx.l10n.words("Update changed")))
+        return replace(posted, view=replace(posted.view, title=ctx.l10n.words("Update edited")))
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
         raise refuse_edit()
@@ -223,7 +227,7 @@ def revise_text(ctx: Context, written: UpdateContent) -> Reply:
 def find_draft(ctx: Context, number: str) -> UpdateDraft:
     draft = ctx.tx.update_drafts.get(read_number(number))
     if draft is None or draft.member_id != ctx.member.id or not (draft.text or draft.update_id):
-        raise suggest_writing(ctx, Refusal("I no longer have this text."))
+        raise suggest_writing(ctx, Refusal("This text is no longer available."))
     return draft
 
 
@@ -231,11 +235,11 @@ def find_draft(ctx: Context, number: str) -> UpdateDraft:
     "no-news",
     Action.TAKE_PART,
     hidden=True,
-    summary="Answer that your organisation has no news",
+    summary="Reply that your organisation has nothing to report",
     example="no-news {group}",
     params=(ANY_GROUP,),
-    title="No news",
-    submit="No news",
+    title="Nothing to report",
+    submit="Nothing to report",
     labels=("Nothing to report",),
 )
 def note_no_news(ctx: Context) -> Reply:
@@ -245,9 +249,13 @@ def note_no_news(ctx: Context) -> Reply:
     if group:
         require_group(ctx, group)
     elif not list_postable(ctx):
-        raise Refusal("You are in no group yet.", remedy="Join one first.").offer("See groups", "groups")
+        raise Refusal("You have not joined any groups yet.", remedy="Join a group first.").offer(
+            "See groups", "groups"
+        )
     if ctx.request.is_guess:  # also if nothing will change, because the answer would still say “Noted”
-        ctx.confirm(ctx.l10n.words("Answer that you have no news?"), yes=ctx.l10n.words("No news"))
+        ctx.confirm(
+            ctx.l10n.words("Reply that you have nothing to report?"), yes=ctx.l10n.words("Nothing to report")
+        )
     groups = (
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )
@@ -255,6 +263,8 @@ def note_no_news(ctx: Context) -> Reply:
         if ctx.member.id not in ctx.tx.updates.list_writers(silent.id, ctx.now - AGAIN):
             publishing.add_update(ctx, silent, UpdateContent())
     listed = ctx.muted(
-        "It counts as taking part. The list of updates shows “Nothing to report” with your name."
+        "This counts as participation. The list of updates will show “Nothing to report” next to your name."
     )
-    return ctx.show(ctx.l10n.words("Noted: no news"), listed if groups else None, offer_writing(ctx, group))
+    return ctx.show(
+        ctx.l10n.words("Noted: nothing to report"), listed if groups else None, offer_writing(ctx, group)
+    )

@@ -46,9 +46,11 @@ MOST_NAMED = 8
 
 ASKED = replace(REPORTED, key=True)
 QUESTION = Param("text", Takes.TEXT, "Question", optional=True, shaped=True, limit=LONGEST_REQUEST)
-REPEAT = replace(HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.l10n.words("Once, now")), *list_rhythms(ctx)])
-DAY = replace(WEEKDAY, hint=gettext_noop("Day and hour matter only if it repeats."))
-HOUR = Param("hour", Takes.WORD, "Hour, in each member’s time zone", optional=True)
+REPEAT = replace(
+    HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.l10n.words("Once (send now)")), *list_rhythms(ctx)]
+)
+DAY = replace(WEEKDAY, hint=gettext_noop("The day and time only apply to recurring requests."))
+HOUR = Param("hour", Takes.WORD, "Time (in each member’s time zone)", optional=True)
 
 
 @name_parameter(REPEAT.name)
@@ -59,12 +61,14 @@ def _find_audience(ctx: Context) -> Audience:
         return audience
     regularly = offer_schedule(group, ctx.l10n).args
     if audience.asks_again is None:
-        raise Refusal("There is nobody left to ask").offer("Ask regularly", "ask for news", *regularly)
+        raise Refusal("There is no one else in this group to ask for updates").offer(
+            "Set a schedule", "ask for news", *regularly
+        )
     raise Refusal(
-        "{group} was asked for news this week.",
+        "{group} has already been asked for updates this week.",
         group=group,
-        remedy=phrase("You can ask again {at}.", at=audience.asks_again),
-    ).offer("Ask regularly", "ask for news", *regularly)
+        remedy=phrase("You can request updates again from {at}.", at=audience.asks_again),
+    ).offer("Set a schedule", "ask for news", *regularly)
 
 
 def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
@@ -96,7 +100,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         replace(param, optional=False) for param in (REPEAT if audience.askable else HOW_OFTEN, DAY, HOUR)
     )
     form = build_form(ctx, replace(ctx.command, params=(ASKED, QUESTION, *when)), shown)
-    form = replace(form, title=ctx.l10n.words("Ask {group} for news", group=group))
+    form = replace(form, title=ctx.l10n.words("Request updates from {group}", group=group))
     return _add_people(ctx, form, audience) if is_once else replace(form, submit=ctx.l10n.words("Save"))
 
 
@@ -107,19 +111,21 @@ def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
     options = tuple((str(person.id), describe_member(ctx.tx, person)) for person in people)
     sent = ctx.request.args.fields.get(CHOSEN)
     chosen = [str(person.id) for person in proposed] if sent is None else sent.split(",")
-    hint = ctx.l10n.words("You can ask each person once a week. A regular request goes to everybody.")
-    choice = Several(CHOSEN, ctx.l10n.words("Who gets it"), options, tuple(chosen), hint, optional=True)
+    hint = ctx.l10n.words(
+        "You can ask each person for an update once a week. Recurring requests are sent to everyone."
+    )
+    choice = Several(CHOSEN, ctx.l10n.words("Recipients"), options, tuple(chosen), hint, optional=True)
     return replace(form, intro=(count_silent(len(audience.silent), ctx.l10n),), inputs=(*form.inputs, choice))
 
 
 @router.command(
     "ask for news",
     Action.REPORT,
-    summary="Ask your group for news, once or regularly",
-    example="ask for news {group}",
+    summary="Request updates from your group, once or on a schedule",
+    example="request updates {group}",
     params=(ASKED, QUESTION, REPEAT, DAY, HOUR),
-    title="Ask for news",
-    submit="Ask for news",
+    title="Request updates",
+    submit="Request updates",
     form=_build_form,
     never_asks=True,
     requires=lambda ctx: require_reporting(ctx, ctx.group()),
@@ -151,13 +157,18 @@ def _ask_once(ctx: Context) -> Reply:
     deadline = meeting.starts_at if meeting else ctx.now + ASKED_APART
     NewsRequested(group.id, ctx.quote(ctx.text("text"))).send(ctx.tx, readers, key=key, deadline=deadline)
     title = ctx.l10n.count_words(
-        "I ask {count} person for news", "I ask {count} people for news", len(readers)
+        "Requesting updates from {count} person", "Requesting updates from {count} people", len(readers)
     )
-    answers = ctx.button("Who answered", "news-answers", group.slug)
+    answers = ctx.button("See who answered", "news-answers", group.slug)
     if meeting is None:
         return ctx.show(title, answers)
-    finish = ctx.button("Finish the report", "report", group.slug, form=True)
-    return ctx.show(title, ctx.l10n.text("Their updates will be attached to the report."), finish, answers)
+    finish = ctx.button("Finish report", "report", group.slug, form=True)
+    return ctx.show(
+        title,
+        ctx.l10n.text("Any updates posted in response will be attached to the group’s report."),
+        finish,
+        answers,
+    )
 
 
 def _read_chosen(ctx: Context, audience: Audience) -> frozenset[int]:
@@ -165,7 +176,7 @@ def _read_chosen(ctx: Context, audience: Audience) -> frozenset[int]:
     readers = frozenset(member_id for member_id in audience.askable if str(member_id) in chosen)
     if not readers:
         with name_parameter(CHOSEN):
-            raise Refusal("Nobody is left to send it to.", remedy="Choose at least one person.")
+            raise Refusal("No recipients are selected.", remedy="Choose at least one person.")
     return readers
 
 
@@ -173,10 +184,12 @@ def _confirm_proposed(ctx: Context, readers: Collection[int]) -> None:
     names = [describe_member(ctx.tx, person) for person in _list_people(ctx, readers)[:MOST_NAMED]]
     sentence = ctx.text("text")
     ctx.confirm(
-        ctx.l10n.words("Ask {group} for news?", group=ctx.group()),
-        ctx.l10n.text("Nothing for four weeks from: {names}", names=ctx.l10n.join_some(names, len(readers))),
-        ctx.muted("I ask now, with these words:") if sentence else None,
+        ctx.l10n.words("Request updates from {group}?", group=ctx.group()),
+        ctx.l10n.text(
+            "No updates in the last four weeks from: {names}", names=ctx.l10n.join_some(names, len(readers))
+        ),
+        ctx.muted("This question will be sent now:") if sentence else None,
         # With a sentence, the question gets the button *Edit*, which opens the same form.
         ctx.l10n.prose(sentence) if sentence else offer_asking(ctx.group(), ctx.l10n),
-        yes=ctx.l10n.words("Ask for news"),
+        yes=ctx.l10n.words("Request updates"),
     )

@@ -61,8 +61,9 @@ def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
     if not repetition.rhythms or (goes_on and names_end(typed.question, vocabulary)):
         offer = cards.offer_schedule(ctx.group(), ctx.l10n, describe_typed(ctx, typed))
         raise Refusal(
-            "I can ask every week, every two or four weeks, or every month, until you stop it."
-        ).offer("Ask regularly", "ask for news", *offer.args)
+            "Update requests can repeat every week, every two or four weeks, or every month, "
+            "until you stop them."
+        ).offer("Set a schedule", "ask for news", *offer.args)
     before = ctx.tx.news_schedules.get(ctx.group().id)
     question = typed.question or (before.question if before else "")
     schedule = _build_schedule(ctx, repetition, typed.hour, question)
@@ -70,10 +71,10 @@ def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
         return Reply(open_form(ctx, {"group": ctx.group().slug, **describe_schedule(schedule)}))
     ctx.exact |= describe_schedule(schedule)
     ctx.confirm(
-        ctx.l10n.words("Ask {group} for news regularly?", group=ctx.group()),
+        ctx.l10n.words("Set up a recurring update request for {group}?", group=ctx.group()),
         *cards.render_schedule(schedule, ctx.l10n),
         _name_next(ctx, schedule),
-        yes=ctx.l10n.words("Ask regularly"),
+        yes=ctx.l10n.words("Set a schedule"),
     )
     return _store_schedule(ctx, schedule)
 
@@ -107,7 +108,7 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
         ctx.tx.deliveries.take_back(ScheduledNewsRequest.name, group.id)
     ctx.tx.news_schedules.save(schedule)
     return ctx.show(
-        ctx.l10n.words("I ask {group} for news regularly", group=group),
+        ctx.l10n.words("Recurring update request set up for {group}", group=group),
         *cards.render_schedule(schedule, ctx.l10n),
         _name_next(ctx, schedule),
         *cards.offer_changes(group, ctx.l10n),
@@ -116,7 +117,8 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
 
 def _name_next(ctx: Context, schedule: NewsSchedule) -> Text:
     return ctx.muted(
-        "Next time: {at}. I skip people who have just posted or are away, and wait for each member’s hours.",
+        "The next request will be sent on {at}. "
+        "It skips people who are away or have just posted, and respects each member’s quiet hours.",
         at=schedule.find_next(ctx.now, ctx.member.zone),
     )
 
@@ -124,29 +126,29 @@ def _name_next(ctx: Context, schedule: NewsSchedule) -> Text:
 @router.command(
     "end-news",
     Action.REPORT,
-    summary="Stop asking your group for news regularly",
+    summary="Stop your group’s recurring update request",
     example="end-news {group}",
     params=(REPORTED,),
-    title="Stop asking for news",
-    submit="Stop asking",
+    title="Stop update requests",
+    submit="Stop requests",
     effect=Effect.REPEATS,
     hidden=True,
 )
 def end_schedule(ctx: Context) -> Reply:
     group = ctx.group()
     if schedule := ctx.tx.news_schedules.get(group.id):
-        title = ctx.l10n.words("Stop asking {group} for news?", group=group)
-        ctx.confirm(title, *cards.render_schedule(schedule, ctx.l10n), yes=ctx.l10n.words("Stop asking"))
+        title = ctx.l10n.words("Stop the recurring update request for {group}?", group=group)
+        ctx.confirm(title, *cards.render_schedule(schedule, ctx.l10n), yes=ctx.l10n.words("Stop requests"))
         ctx.tx.news_schedules.delete(group.id)
         ctx.tx.deliveries.take_back(ScheduledNewsRequest.name, group.id)
-    title = ctx.l10n.words("{group} gets no regular request for news", group=group)
-    return ctx.show(title, ctx.button("Show the group", "show", group.slug))
+    title = ctx.l10n.words("{group} has no recurring update request", group=group)
+    return ctx.show(title, ctx.button("View group", "show", group.slug))
 
 
 @router.command(
     "mute-news",
     Action.SEE,
-    summary="Turn off a group’s regular request for news",
+    summary="Stop receiving a group’s recurring update requests",
     example="mute-news {group}",
     params=(OWN_GROUP,),
     title="Stop asking me",
@@ -157,35 +159,35 @@ def end_schedule(ctx: Context) -> Reply:
 def mute_requests(ctx: Context) -> Reply:
     group = ctx.group()
     ctx.tx.news_schedules.set_muted(group.id, ctx.member.id, is_muted=True)
-    title = ctx.l10n.words("{group}’s regular request is off for you", group=group)
-    return ctx.show(title, ctx.button("Ask me again", "unmute-news", group.slug))
+    title = ctx.l10n.words("You will no longer receive recurring update requests from {group}", group=group)
+    return ctx.show(title, ctx.button("Resume update requests", "unmute-news", group.slug))
 
 
 @router.command(
     "unmute-news",
     Action.SEE,
-    summary="Turn a group’s regular request for news on again",
+    summary="Start receiving a group’s recurring update requests again",
     example="unmute-news {group}",
     params=(OWN_GROUP,),
-    title="Ask me again",
-    submit="Ask me again",
+    title="Resume update requests",
+    submit="Resume update requests",
     effect=Effect.REPEATS,
     hidden=True,
 )
 def unmute_requests(ctx: Context) -> Reply:
     group = ctx.group()
     ctx.tx.news_schedules.set_muted(group.id, ctx.member.id, is_muted=False)
-    title = ctx.l10n.words("{group}’s regular request is on for you", group=group)
+    title = ctx.l10n.words("You will receive recurring update requests from {group}", group=group)
     return ctx.show(title, ctx.button("Stop asking me", "mute-news", group.slug))
 
 
 @router.command(
     "news-answers",
     Action.REPORT,
-    summary="See who has answered the last request for news",
+    summary="See who has answered the latest update request",
     example="news-answers {group}",
     params=(REPORTED,),
-    title="Who answered",
+    title="See who answered",
     effect=Effect.READS,
     hidden=True,
 )
@@ -196,19 +198,22 @@ def show_answers(ctx: Context) -> Reply:
     asked = [person for person in people if person.id in asked_at]
     read = ctx.button("Read updates", "updates", group.slug)
     if not asked:
-        return ctx.show(ctx.l10n.words("Nobody in {group} has been asked lately", group=group), read)
+        return ctx.show(ctx.l10n.words("No recent update requests in {group}", group=group), read)
     silent_ids = {person.id for person in asked if is_silent(ctx.tx, group, person, asked_at[person.id])}
     answered = [person for person in asked if person.id not in silent_ids]
     lists = {
         ctx.l10n.words("Answered"): answered,
         ctx.l10n.words("No answer yet"): [person for person in asked if person.id in silent_ids],
-        ctx.l10n.words("Not asked"): [person for person in people if person.id not in asked_at],
+        ctx.l10n.words("Not asked for an update"): [person for person in people if person.id not in asked_at],
     }
     return ctx.show(
         ctx.l10n.words(
-            "Answers in {group}: {done} of {all}", group=group, done=len(answered), all=len(asked)
+            "{done} of {all} in {group} answered the update request",
+            group=group,
+            done=len(answered),
+            all=len(asked),
         ),
-        ctx.muted("Since {at}.", at=min(asked_at.values())),
+        ctx.muted("Showing activity since {at}.", at=min(asked_at.values())),
         ctx.l10n.fields((label, _join_names(ctx, some)) for label, some in lists.items() if some),
         read,
     )

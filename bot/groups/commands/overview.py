@@ -31,10 +31,10 @@ router = Router()
     "show",
     Action.BASICS,
     effect=Effect.READS,
-    summary="One group: its mandate, people and latest updates",
+    summary="View a group’s mandate, members and latest updates",
     example="show {group}",
     params=(GROUP, EVERYTHING),
-    title="See a group",
+    title="View a group",
 )
 def show_group(ctx: Context) -> Reply:
     group = ctx.group()
@@ -62,7 +62,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
     if not ctx.is_brief:
         buttons += _offer_details(ctx, group)
     if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
-        buttons.append(ctx.button("Hand-over sheet", "handover", group.slug))
+        buttons.append(ctx.button("Handover sheet", "handover", group.slug))
     if ctx.may_run(group.id):
         buttons.append(ctx.button("Change a role", "role", group.slug, form=True))
         buttons.append(ctx.button("Edit links", "edit links", group.slug, form=True))
@@ -73,13 +73,13 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
 
 def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
     if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
-        yield ctx.button("Show the mandate", "mandate", group.slug)
+        yield ctx.button("View mandate", "mandate", group.slug)
     yield ctx.button("Outputs", "outputs", group.slug)
     if ctx.may_run(group.id) and group.state in ACTIVE_STATES:
-        yield ctx.button("Ask for news", "ask for news", group.slug, form=True)
+        yield ctx.button("Request updates", "ask for news", group.slug, form=True)
         yield ctx.button("Make an announcement", "announce", group.slug, form=True)
     if group in list_groups_with_standing(ctx.tx):
-        yield ctx.button("Taking part", "standing", group.slug)
+        yield ctx.button("Participation", "standing", group.slug)
 
 
 def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
@@ -92,7 +92,7 @@ def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
         group.title_in(ctx.language),
         *about,
         *seats.render_seats(ctx.tx, group, ctx.l10n, persons=False),
-        ctx.muted("You can read its updates once you are confirmed."),
+        ctx.muted("You can read this group’s updates once your membership has been confirmed."),
         _offer_way_in(ctx, group),
         ctx.button("Details", "show", group.slug, "everything") if ctx.is_brief else None,
     )
@@ -121,7 +121,8 @@ def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
 
 def _describe(ctx: Context, group: Group) -> list[Element]:
     shared = ctx.muted(
-        "Work of groups is shared, not endorsed, unless {body} has voted for it.", body=ctx.tx.groups.plenary
+        "A group’s work is shared, not endorsed, unless {body} has voted in favour of it.",
+        body=ctx.tx.groups.plenary,
     )
     return [
         *cards.render_mandate(ctx.tx, group, ctx.l10n, ctx.url),

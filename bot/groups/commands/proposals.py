@@ -31,7 +31,7 @@ from bot.views import Form, Style
 router = Router()
 
 _KINDS = (GroupKind.WORKING, GroupKind.INFORMATION)
-KIND = Param("kind", Takes.WORD, "Kind", after="as", options=offer_names("group kind", _KINDS))
+KIND = Param("kind", Takes.WORD, "Type", after="as", options=offer_names("group kind", _KINDS))
 
 
 def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -41,7 +41,7 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if values.get("name") and kind is GroupKind.WORKING:
         needed |= {OBJECTIVES.name, PURPOSE.name, END.name}
     params = tuple(replace(param, optional=param.name not in needed) for param in ctx.command.params)
-    remark = ctx.l10n.text("A working group also needs objectives, a purpose and an end.")
+    remark = ctx.l10n.text("A working group also needs objectives, a purpose and an end date.")
     intro = () if values.get("name") else (remark,)
     form = build_form(ctx, replace(ctx.command, params=params), {**values, KIND.name: kind.value}, intro)
     translations = build_translations(ctx, "name", ctx.request.args.by_name)
@@ -60,7 +60,7 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
         *(replace(param, optional=True) for param in (OBJECTIVES, PURPOSE, END, KIND, DELIVERABLES)),
     ),
     title="Propose a group",
-    submit="Propose the group",
+    submit="Propose group",
     form=_build_proposal_form,
     is_offered=has_organisations,
 )
@@ -85,18 +85,18 @@ def propose(ctx: Context) -> Reply:
     secretaries = set(list_secretary_ids(ctx.tx)) - {ctx.member.id}
     tell_members(ctx.tx, GroupProposed(proposed.id), secretaries)
     told = ctx.l10n.text(
-        "I have told the secretariat. Once it approves the group, organisations can join; "
-        "those of the first {days} days are its founders.",
+        "The secretariat has been notified. Once it approves the group, organisations can join. "
+        "Those that join in the first {days} days will be its founding members.",
         days=ctx.tx.community.founding_period.days,
     )
     return ctx.done(
         "Group proposed",
         ctx.l10n.text("{group}", group=proposed),
         *(cards.render_draft(charter, ctx.l10n) if charter else render_purpose(proposed, ctx.l10n)),
-        ctx.button("Approve it", "group", entry.slug, "approve", style=Style.PRIMARY)
+        ctx.button("Approve group", "group", entry.slug, "approve", style=Style.PRIMARY)
         if is_secretary
         else told,
-        ctx.button("Show the group", "show", entry.slug),
+        ctx.button("View group", "show", entry.slug),
         ctx.button("See groups", "groups"),
     ).as_step()
 
@@ -104,7 +104,8 @@ def propose(ctx: Context) -> Reply:
 def _refuse_mandate(ctx: Context) -> Reply:
     """Returns the form with all that was written, so that the writer can change the kind or the texts."""
     reason = ctx.l10n.words(
-        "Only working groups have objectives, deliverables and an end. Remove these, or change the kind."
+        "Only working groups can have objectives, deliverables and an end date. "
+        "Remove these or change the group type."
     )
     notice = ctx.l10n.paragraph(reason, style=Style.NOTICE)
     form = open_form(ctx, ctx.words)
@@ -114,7 +115,7 @@ def _refuse_mandate(ctx: Context) -> Reply:
 def _read_kind(ctx: Context) -> GroupKind:
     if "kind" not in ctx.values:
         return GroupKind.WORKING
-    unknown = gettext_noop("A group of the kind “{word}” cannot be proposed.")
+    unknown = gettext_noop("You cannot propose a group of type “{word}”.")
     return ctx.choose("group kind", _KINDS, ctx.text("kind"), unknown)
 
 

@@ -32,7 +32,7 @@ REMARK = Param(
     "remark",
     Takes.NUMBER,
     "Comment or reason",
-    hint="Its button carries its number.",
+    hint="The comment’s number, which is filled in for you when you use a button on the comment",
     key=True,
     comes_from="comments",
 )
@@ -73,11 +73,11 @@ def _find_rewordable(ctx: Context) -> Remark:
     Action.COMMENT,
     Action.CAST,
     hidden=True,
-    summary="Change a comment or a reply of yours",
+    summary="Edit one of your comments or replies",
     example="reword 12 Who pays for fuel and drivers?",
     params=(REMARK, TEXT),
-    title="Change a comment",
-    submit="Save the text",
+    title="Edit comment",
+    submit="Save text",
     stored=_read_remark,
     form=_build_rewording_form,
     never_asks=True,
@@ -89,7 +89,9 @@ def reword(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
     return _show(
-        ctx, ctx.l10n.words("Nothing changed") if changed.hidden else ctx.l10n.words("Changed"), changed
+        ctx,
+        ctx.l10n.words("No changes were made") if changed.hidden else ctx.l10n.words("Changes saved"),
+        changed,
     )
 
 
@@ -97,25 +99,25 @@ def reword(ctx: Context) -> Reply:
     "unsay",
     Action.EDIT_REMARK,
     hidden=True,
-    summary="Take back a comment or a reply of yours",
+    summary="Withdraw one of your comments or replies",
     example="unsay 12",
     params=(replace(REMARK, key=False),),
-    title="Take a comment back",
-    submit="Take it back",
+    title="Withdraw comment",
+    submit="Withdraw",
     requires=_find_own_remark,
 )
 def unsay(ctx: Context) -> Reply:
     remark = _find_remark(ctx)
     if remark.withdrawn_at is None:
         ctx.confirm(
-            ctx.l10n.words("Take this back?"),
+            ctx.l10n.words("Withdraw what you wrote?"),
             ctx.l10n.prose(remark.markdown),
-            yes=ctx.l10n.words("Take it back"),
+            yes=ctx.l10n.words("Withdraw"),
             erases=True,
             quotes=Key.REMARK.of(remark.id),
         )
     withdrawn = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
-    return _show(ctx, ctx.l10n.words("Taken back"), withdrawn)
+    return _show(ctx, ctx.l10n.words("Withdrawn"), withdrawn)
 
 
 def _require_right_to_hide(ctx: Context) -> None:
@@ -128,11 +130,11 @@ def _require_right_to_hide(ctx: Context) -> None:
     Action.RUN_GROUP,
     Action.ADMINISTER,
     hidden=True,
-    summary="Hide a comment or a reply, with a reason",
+    summary="Hide a comment or reply and give a reason",
     example="hide 12 It names a private person.",
-    params=(REMARK, Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it.")),
+    params=(REMARK, Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason.")),
     title="Hide a comment",
-    submit="Hide it",
+    submit="Hide",
     requires=_require_right_to_hide,
 )
 def hide(ctx: Context) -> Reply:
@@ -150,7 +152,7 @@ def hide(ctx: Context) -> Reply:
         ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
         None if is_gone else ctx.l10n.prose(remark.markdown),
         ctx.l10n.text("Reason: {reason}", reason=remark.hidden),
-        yes=ctx.l10n.words("Hide it"),
+        yes=ctx.l10n.words("Hide"),
         erases=True,
     )
     return _show(ctx, ctx.l10n.words("Hidden"), remark)
@@ -159,7 +161,7 @@ def hide(ctx: Context) -> Reply:
 def _find_remark(ctx: Context) -> Remark:
     remark = ctx.tx.remarks.get(ctx.number("remark"))
     if remark is None:
-        raise Refusal("I cannot find comment {word}.", word=ctx.text("remark")).offer("See votes", "votes")
+        raise Refusal("Comment {word} was not found.", word=ctx.text("remark")).offer("See votes", "votes")
     return remark
 
 

@@ -27,14 +27,19 @@ PAGE = 10
 """Replies in one answer."""
 
 UPDATE = Param(
-    "update", Takes.NUMBER, "Update", hint="Its button carries its number.", key=True, comes_from="updates"
+    "update",
+    Takes.NUMBER,
+    "Update",
+    hint="The number of the update, as shown in the list",
+    key=True,
+    comes_from="updates",
 )
 
 
 def _find_update(ctx: Context) -> Update:
     update = ctx.tx.updates.get(ctx.number("update"))
     if update is None:
-        refusal = Refusal("“{word}” is not the number of an update.", word=ctx.text("update"))
+        refusal = Refusal("“{word}” is not a valid update number.", word=ctx.text("update"))
         raise refusal.offer("Read updates", "updates")
     return update
 
@@ -43,7 +48,7 @@ def _find_answerable(ctx: Context) -> Update:
     ctx.authorise(Action.COMMENT, replies.find_who_may_reply(ctx))
     update = _find_update(ctx)
     if update.withdrawn_at is not None:
-        refusal = Refusal("This is no longer posted, so you cannot reply to it.")
+        refusal = Refusal("This post is no longer available, so you cannot reply to it.")
         raise refusal.offer("Read updates", "updates")
     return update
 
@@ -65,7 +70,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="reply update 12 I can review it next week.",
     params=(UPDATE, TEXT),
     title="Reply",
-    submit="Post the reply",
+    submit="Post reply",
     form=_build_form,
     never_asks=True,
     requires=_find_answerable,
@@ -80,10 +85,12 @@ def reply_to_update(ctx: Context) -> Reply:
         l10n.words("Post this reply?"),
         cards.name_subject(ctx.tx, update, l10n),
         l10n.prose(text),
-        ctx.muted("All members can read it, with your name."),
-        yes=l10n.words("Post the reply"),
+        ctx.muted("All members will see your reply and your name."),
+        yes=l10n.words("Post reply"),
     )
-    return show_reply(ctx, l10n.words("Your reply is posted"), update, replies.add_reply(ctx, update, text))
+    return show_reply(
+        ctx, l10n.words("Your reply has been posted"), update, replies.add_reply(ctx, update, text)
+    )
 
 
 def _show_gone(ctx: Context) -> Reply:
@@ -110,11 +117,18 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
     Action.SEE,
     effect=Effect.READS,
     hidden=True,
-    summary="The replies to an update or a report",
+    summary="Read the replies to an update or a report",
     example="replies 12",
     params=(
         replace(UPDATE, key=False),
-        Param("before", Takes.NUMBER, "Older than number", optional=True, after="before", typed_only=True),
+        Param(
+            "before",
+            Takes.NUMBER,
+            "Show posts older than post number",
+            optional=True,
+            after="before",
+            typed_only=True,
+        ),
     ),
     title="Read replies",
 )
@@ -134,7 +148,7 @@ def list_replies(ctx: Context) -> Reply:
         ctx.l10n.words("Replies"),
         cards.name_subject(ctx.tx, update, ctx.l10n),
         *(part for row in rows for part in row),
-        None if rows else ctx.l10n.text("Nobody has said anything yet."),
+        None if rows else ctx.l10n.text("No one has commented yet."),
         cards.offer_reply(update, ctx.l10n),
         older,
         quotes=Key.THREAD.of(update.id),

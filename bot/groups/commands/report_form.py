@@ -72,9 +72,11 @@ KEEP = Param(
     optional=True,
     several=True,
     rare=True,
-    options=lambda ctx: [("yes", ctx.l10n.words("Keep as a draft"))],
+    options=lambda ctx: [("yes", ctx.l10n.words("Save draft"))],
 )
-LEAVING_OUT = Param(LEFT_OUT, Takes.WORD, "Leave out", optional=True, several=True, options=_list_offered)
+LEAVING_OUT = Param(
+    LEFT_OUT, Takes.WORD, "Updates to leave out", optional=True, several=True, options=_list_offered
+)
 
 
 def _find_meeting(ctx: Context) -> Meeting:
@@ -149,8 +151,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _explain_readers(ctx: Context) -> Text:
     if ctx.stores_files:
-        return ctx.muted("What you write becomes public with the minutes. Files are only for members.")
-    return ctx.muted("What you write becomes public with the minutes.")
+        return ctx.muted(
+            "What you write will be made public with the minutes. Files are only visible to members."
+        )
+    return ctx.muted("What you write will be made public with the minutes.")
 
 
 def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
@@ -158,13 +162,15 @@ def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -
         return
     yield from cards.render_copy_warning(list_copied(ctx.tx, ctx.group().id, saved), ctx.l10n)
     if saved.is_draft:
-        yield ctx.l10n.text("Your draft is not sent yet.")
+        yield ctx.l10n.text("Your draft has not been sent yet.")
     else:
-        yield ctx.l10n.text("You can change it until the meeting begins.")
+        yield ctx.l10n.text("You can edit the report until the meeting starts.")
     if not has_text:
-        page = Link(ctx.l10n.words("Change it on the web"), f"{ctx.url}/groups/{ctx.group().slug}/report")
+        page = Link(ctx.l10n.words("Edit in browser"), f"{ctx.url}/groups/{ctx.group().slug}/report")
         yield ctx.l10n.paragraph(
-            *ctx.l10n.say("“In short” is too long for this form, and stays as it is."), " ", page
+            *ctx.l10n.say("The summary is too long to edit in this form, so it will stay unchanged."),
+            " ",
+            page,
         )
 
 
@@ -174,19 +180,23 @@ def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str])
     attached = sum(str(update.id) not in left_out for update in list_attachable(ctx.tx, ctx.group(), meeting))
     since = to_local(find_period_start(ctx.tx, ctx.group(), meeting), ctx.tx.community.zone)
     updates = l10n.count_text(
-        "{count} update since {month} is attached, and later ones will be.",
-        "{count} updates since {month} are attached, and later ones will be.",
+        "{count} update posted since {month} is attached. New updates will be attached too.",
+        "{count} updates posted since {month} are attached. New updates will be attached too.",
         attached,
         month=l10n.month(since),
     )
-    return updates if attached else l10n.text("Updates that come before the meeting will be attached.")
+    return (
+        updates
+        if attached
+        else l10n.text("Any updates posted before the meeting will be attached to the report.")
+    )
 
 
 @router.command(
     "send-report",
     Action.REPORT,
     hidden=True,
-    summary="Send the form of a report",
+    summary="Submit the report form",
     example="send-report {group}",
     params=(
         replace(REPORTED, key=True),
@@ -198,8 +208,8 @@ def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str])
         KEEP,
         LEAVING_OUT,
     ),
-    title="Finish the report",
-    submit="Send the report",
+    title="Finish report",
+    submit="Send report",
     stored=_read_saved_report,
     form=_build_form,
     never_asks=True,
@@ -216,14 +226,14 @@ def send_report(ctx: Context) -> Reply:
     known = _list_known(ctx, group, meeting)
     if ctx.text("keep"):
         publishing.keep_draft(ctx, group, meeting, content, known)
-        finish = ctx.button("Finish the report", "report", group.slug, style=Style.PRIMARY, form=True)
-        kept = ctx.show(ctx.l10n.words("Draft kept"), ctx.muted("Nothing is sent yet."), finish)
+        finish = ctx.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
+        kept = ctx.show(ctx.l10n.words("Draft saved"), ctx.muted("Nothing has been sent yet."), finish)
         file_ids = ctx.tx.report_drafts.list_file_ids(group.id, meeting.id)
         return replace(kept.as_step(), file_ids=file_ids) if file_ids else kept
     sent = reports.drop_nothing(ctx, content)
     if sent.state is None and not (sent.is_nothing and is_nothing(ctx, content.text)):
         with name_parameter("state"):
-            raise Refusal("Say how the group is doing.")
+            raise Refusal("Select how the group is doing.")
     return reports.show_sent(ctx, publishing.send_report(ctx, group, meeting, sent, known))
 
 
@@ -239,7 +249,9 @@ def _read_state(ctx: Context) -> ReportState | None:
 
 
 def _read_content(ctx: Context, meeting: Meeting) -> ReportContent:
-    too_long = phrase("Too long: {length} characters of {limit}. Make it shorter.")
+    too_long = phrase(
+        "The text is too long ({length} characters, maximum {limit}). Shorten it and try again."
+    )
     with name_parameter("request"):
         request = check_length(" ".join(ctx.text("request").split()), LONGEST_REQUEST, too_long)
     with name_parameter("links"):

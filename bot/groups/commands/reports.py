@@ -50,9 +50,9 @@ REPORTED = replace(
 TEXT = Param(
     "text",
     Takes.TEXT,
-    "In short",
+    "Summary",
     optional=True,
-    hint="What should the meeting remember?",
+    hint="What are the key points for the meeting?",
     shaped=True,
     limit=LONGEST_REPORT,
 )
@@ -80,11 +80,11 @@ def _require_writable_report(ctx: Context) -> None:
     "report",
     Action.SEE,
     Action.REPORT,
-    summary="Write your group’s report for the next meeting, or read it",
+    summary="Write or read your group’s report for the next meeting",
     example="report {group} on track: The module was tested in Dakar.",
     params=(replace(REPORTED, optional=True), TEXT),
-    title="Finish the report",
-    submit="Send the report",
+    title="Finish report",
+    submit="Send report",
     form=_build_typed_form,
     is_heading=lambda ctx, words: _split_state(ctx, words)[0] is not None,
     never_asks=True,
@@ -133,15 +133,15 @@ def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
 
 def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
     if text and not is_nothing(ctx, text):
-        raise Refusal("I find no group called “{words}”.", words=text.split(maxsplit=1)[0]).offer(
+        raise Refusal("No group called “{words}” was found.", words=text.split(maxsplit=1)[0]).offer(
             "See groups", "groups"
         )
     if not groups:
-        raise Refusal("No group has a report to write.").offer("See groups", "groups")
+        raise Refusal("No group needs to write a report.").offer("See groups", "groups")
     if _list_reported_groups(ctx):  # each button would lead to a form
         _find_next_meeting(ctx, None)
     buttons = (Button(g.name_in(ctx.language), "report", (g.slug, *filter(None, [text]))) for g in groups)
-    return ctx.done("The report of which group?", Actions(tuple(buttons), ctx.l10n.words("Choose a group")))
+    return ctx.done("Which group’s report?", Actions(tuple(buttons), ctx.l10n.words("Choose a group")))
 
 
 def _show_report(ctx: Context, group: Group) -> Reply:
@@ -157,7 +157,7 @@ def _show_report(ctx: Context, group: Group) -> Reply:
     require_reporting(ctx, group)
     return ctx.show(
         ctx.l10n.words("{group} has no report yet", group=group),
-        ctx.l10n.text("Its leads write it, and the group’s updates are attached."),
+        ctx.l10n.text("The group’s leads write the report, and the group’s updates are attached to it."),
         ctx.button("Write an update", "update", group.slug) if group in list_postable(ctx) else None,
         ctx.button("Read updates", "updates", group.slug),
     )
@@ -165,7 +165,7 @@ def _show_report(ctx: Context, group: Group) -> Reply:
 
 def require_reporting(ctx: Context, group: Group) -> None:
     if group not in list_reporting_groups(ctx.tx):
-        refusal = Refusal("{group} writes no reports.", group=group.title_in(ctx.language))
+        refusal = Refusal("{group} does not send reports.", group=group.title_in(ctx.language))
         raise refusal.offer("Read updates", "updates", group.slug)
 
 
@@ -180,8 +180,12 @@ def _find_next_meeting(ctx: Context, group: Group | None) -> Meeting:
     for meeting in list_coming_meetings(ctx.tx):
         return meeting
     if ctx.tx.meetings.upcoming():
-        raise suggest_writing(ctx, Refusal("The meeting has begun, and the next is not planned yet."), group)
-    raise suggest_writing(ctx, Refusal("No meeting is planned."), group)
+        raise suggest_writing(
+            ctx,
+            Refusal("The meeting has already started, and the next one has not been scheduled yet."),
+            group,
+        )
+    raise suggest_writing(ctx, Refusal("No meeting is scheduled."), group)
 
 
 def open_report_form(
@@ -210,10 +214,10 @@ def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
     if len(both) <= LONGEST_REPORT:
         return both
     ctx.confirm(
-        ctx.l10n.words("Begin again with the new text?"),
-        ctx.l10n.text("Both texts together are too long for a report."),
+        ctx.l10n.words("Replace the existing text with your new text?"),
+        ctx.l10n.text("The existing text and the new text together are too long for a report."),
         *render_saved(ctx.tx, saved, ctx.l10n),
-        yes=ctx.l10n.words("Use the new text"),
+        yes=ctx.l10n.words("Use new text"),
     )
     return text
 
@@ -226,7 +230,9 @@ def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
 
 def refuse_late_change(ctx: Context, group: Group, meeting_id: int | None) -> None:
     if not takes_reports(ctx.tx, meeting_id):
-        raise suggest_writing(ctx, Refusal("The meeting has begun, so its reports cannot change."), group)
+        raise suggest_writing(
+            ctx, Refusal("The meeting has started, so its reports can no longer be changed."), group
+        )
 
 
 def show_sent(ctx: Context, report: Update) -> Reply:
@@ -245,10 +251,10 @@ def _require_open_report(ctx: Context) -> None:
     "preview-report",
     Action.REPORT,
     hidden=True,
-    summary="See a text before it becomes the report",
+    summary="Preview your text before using it as the report",
     example="preview-report {group} The module was tested in Dakar.",
     params=(REPORTED, replace(TEXT, optional=False, hint="")),
-    title="Finish the report",
+    title="Finish report",
     only_shows=True,
     submit="Preview",
     requires=_require_open_report,
@@ -268,14 +274,14 @@ def preview_report(ctx: Context) -> Reply:
     Action.REPORT,
     hidden=True,
     effect=Effect.READS,
-    summary="Begin the report with a text of yours",
+    summary="Use a message you have written as the first draft of the report",
     example="report-from {group} 12",
     params=(
         REPORTED,
         replace(DRAFT, optional=True),
         Param("update", Takes.NUMBER, "Update", optional=True, after="update"),
     ),
-    title="Finish the report",
+    title="Finish report",
     requires=_require_open_report,
 )
 def begin_report(ctx: Context) -> Reply:

@@ -43,7 +43,7 @@ Keep = Callable[[str], object]
     Action.EDIT_REMARK,
     Action.CAST,
     hidden=True,
-    summary="Share a message in the thread of a vote or an update",
+    summary="Share a message posted in the thread of a vote or an update",
     example="share-message I can review it next week.",
     params=(Param("text", Takes.TEXT, "Text", optional=True),),
     title="Reply",
@@ -62,7 +62,7 @@ def share_message(ctx: Context) -> Reply:
     elif place and kind == Key.UPDATE:
         _share_reply(ctx, int(number))
     else:
-        raise Refusal("Write this in the thread of a vote or an update.")
+        raise Refusal("To share a message, post it in the thread of a vote or an update.")
     return ctx.show(ctx.l10n.words("Done"))
 
 

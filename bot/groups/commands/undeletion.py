@@ -25,7 +25,7 @@ RESTORE = "restore-message"
     Action.CAST,
     hidden=True,
     effect=Effect.REPEATS,
-    summary="Bring back what the deletion of a message has withdrawn",
+    summary="Restore a post that was withdrawn when its original message was deleted",
     example="restore-message",
     never_asks=True,
 )
@@ -42,5 +42,5 @@ def restore_message(ctx: Context) -> Reply:
         remarks.authorise_rewording(ctx, remark)
         remarks.restore_remark(ctx.tx, remark)
     else:
-        raise Refusal("I no longer have this text.")
+        raise Refusal("This text is no longer available.")
     return ctx.show(ctx.l10n.words("Done"))

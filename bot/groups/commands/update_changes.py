@@ -84,7 +84,9 @@ EDITED_OBJECTIVE = replace(OBJECTIVE, hint="", options=_list_objectives)
 def find_editable_update(ctx: Context) -> Update:
     update = _find_own_update(ctx)
     if update.withdrawn_at is not None:
-        raise Refusal("Update {number} was withdrawn.", number=update.id, remedy="Write a new one instead.")
+        raise Refusal(
+            "Update {number} was withdrawn.", number=update.id, remedy="Write a new update instead."
+        )
     if update.is_announcement:
         try:
             authorise_announcing(ctx, ctx.tx.groups.get(update.group_id))
@@ -133,7 +135,7 @@ def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _name_saving(ctx: Context, update: Update) -> str:
     l10n = ctx.l10n
-    return l10n.words("Save the announcement") if update.is_announcement else l10n.words("Save the update")
+    return l10n.words("Save the announcement") if update.is_announcement else l10n.words("Save update")
 
 
 @router.command(
@@ -141,11 +143,11 @@ def _name_saving(ctx: Context, update: Update) -> str:
     Action.EDIT_UPDATE,
     Action.REPORT,
     Action.RUN_GROUP,
-    summary="Change one of your updates. The old text is kept",
+    summary="Edit one of your updates (the earlier version is kept)",
     example="edit 12 The module was tested in Dakar and Nairobi.",
     params=(replace(OWN_UPDATE, key=True), EDITED_OBJECTIVE, replace(TEXT, optional=True)),
     title="Edit an update",
-    submit="Save the update",
+    submit="Save update",
     stored=_read_saved_update,
     form=_build_edit_form,
     never_asks=True,
@@ -165,16 +167,14 @@ def edit_update(ctx: Context) -> Reply:
     ctx.propose(
         ctx.l10n.words("Change your announcement?")
         if before.is_announcement
-        else ctx.l10n.words("Change your update?"),
-        ctx.muted("Before: {text}", text=cards.shorten_update(before, EXCERPT, ctx.l10n)),
+        else ctx.l10n.words("Save changes to your update?"),
+        ctx.muted("Previous text: {text}", text=cards.shorten_update(before, EXCERPT, ctx.l10n)),
         render_text(content.text, ctx.l10n),
         yes=_name_saving(ctx, before),
     )
     edited = publishing.edit_update(ctx, before, content)
     return ctx.show(
-        ctx.l10n.words("Announcement changed")
-        if before.is_announcement
-        else ctx.l10n.words("Update changed"),
+        ctx.l10n.words("Announcement changed") if before.is_announcement else ctx.l10n.words("Update edited"),
         *cards.render_body(ctx.tx, edited, ctx.l10n, ctx.url),
         *offer_correction(ctx, edited),
         *offer_changes(ctx, edited),
@@ -193,11 +193,11 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
 @router.command(
     "withdraw",
     Action.EDIT_UPDATE,
-    summary="Withdraw an update of yours",
+    summary="Withdraw one of your updates",
     example="withdraw 12",
     params=(OWN_UPDATE, I_AM_SURE),
     title="Withdraw an update",
-    submit="Withdraw the update",
+    submit="Withdraw update",
 )
 def withdraw_update(ctx: Context) -> Reply:
     """Asks first, because its text is erased. Its number stays, with its author and a note."""
@@ -218,7 +218,9 @@ def withdraw_update(ctx: Context) -> Reply:
     return ctx.show(
         ctx.l10n.words("Withdrawn"),
         ctx.l10n.text(
-            "The group’s report still repeats it. I have asked for it to be taken out.", Style.NOTICE
+            "The group’s report still contains text from this update. "
+            "A request to remove that text has been sent.",
+            Style.NOTICE,
         )
         if list_copying_reports(ctx.tx, update)
         else None,
@@ -237,8 +239,8 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
         ctx.l10n.words("Withdraw this announcement?") if update.is_announcement else title,
         *cards.render_body(ctx.tx, update, ctx.l10n, ctx.url),
         _warn_of_loss(ctx, update),
-        ctx.button("Discard the draft", "discard", str(draft.id)) if draft else None,
-        ctx.button("Keep it", "read-update", *keeping.to_button()),
+        ctx.button("Discard draft", "discard", str(draft.id)) if draft else None,
+        ctx.button("Do not withdraw", "read-update", *keeping.to_button()),
         yes=ctx.l10n.words("Yes, withdraw it"),
         erases=True,
         quotes=Key.POSTED.of(update.id),
@@ -248,10 +250,10 @@ def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> Non
 def _warn_of_loss(ctx: Context, update: Update) -> Element:
     minutes = ctx.tx.minutes.get(update.meeting_id) if update.is_report and update.meeting_id else None
     if minutes and minutes.published_at:
-        return ctx.muted("Its text stays in the published minutes. You cannot undo this.")
+        return ctx.muted("The text will remain in the published minutes. You cannot undo this.")
     if count_files(ctx.tx, Key.UPDATE.of(update.id)):
-        return ctx.muted("Its text and its files will be gone. You cannot undo this.")
-    return ctx.muted("Its text will be gone. You cannot undo this.")
+        return ctx.muted("The text and its attachments will be deleted. You cannot undo this.")
+    return ctx.muted("The text will be deleted. You cannot undo this.")
 
 
 def _find_own_draft(ctx: Context) -> Vote | None:
@@ -271,7 +273,7 @@ def _refuse_publication(ctx: Context, update: Update) -> None:
     if update.is_publication:
         raise Refusal(
             "A published version cannot be edited, withdrawn or hidden.",
-            remedy="Publish a new version to replace it. The secretariat can remove its file.",
+            remedy="Publish a new version to replace this one. The secretariat can remove the attached file.",
         ).offer("Outputs", "outputs", ctx.tx.groups.get(update.group_id).slug)
 
 
@@ -294,14 +296,14 @@ def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "hide update",
     Action.RUN_GROUP,
-    summary="Hide an update of your group, with a reason",
+    summary="Hide an update in your group and give a reason",
     example="hide update 12 It names a private person.",
     params=(
         replace(OWN_UPDATE, options=_list_hideable, key=True),
-        Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it."),
+        Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason."),
     ),
     title="Hide an update",
-    submit="Hide the update",
+    submit="Hide update",
     form=_build_hiding_form,
     requires=_find_hideable,
 )
@@ -312,8 +314,8 @@ def hide_update(ctx: Context) -> Reply:
         ctx.confirm(
             ctx.l10n.words("Hide this update?"),
             *_warn_of_hiding(ctx, update),
-            ctx.l10n.text("Everybody reads your reason: {reason}", reason=reason),
-            yes=ctx.l10n.words("Hide the update"),
+            ctx.l10n.text("Everyone will be able to see your reason: {reason}", reason=reason),
+            yes=ctx.l10n.words("Hide update"),
             erases=True,
             quotes=Key.OPENED.of(update.id),
         )

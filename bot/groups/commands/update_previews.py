@@ -46,12 +46,12 @@ def _read_draft_content(ctx: Context, draft: UpdateDraft) -> UpdateContent:
     "post-update",
     Action.TAKE_PART,
     hidden=True,
-    summary="Post a text that I have shown you",
+    summary="Post an update that you have previewed",
     example="post-update 12 {group}",
     params=(DRAFT, ANY_GROUP, OBJECTIVE),
     title="Write an update",
     never_asks=True,
-    submit="Post it",
+    submit="Post",
 )
 def post_draft(ctx: Context) -> Reply:
     """Without a group, it asks for one. A posted text only goes on to the other groups that it names."""
@@ -80,7 +80,7 @@ def post_draft(ctx: Context) -> Reply:
     "join-and-post",
     Action.TAKE_PART,
     hidden=True,
-    summary="Join a group, and post a text that I have shown you",
+    summary="Join a group and post an update that you have previewed",
     example="join-and-post 12 {group}",
     params=(DRAFT, JOINABLE_GROUP, OBJECTIVE),
     title="Write an update",
@@ -92,7 +92,7 @@ def join_and_post(ctx: Context) -> Reply:
     group = ctx.group()
     if draft.text and must_join(ctx, group):
         join(ctx)
-        title = ctx.l10n.words("Join {group} and post this?", group=group)
+        title = ctx.l10n.words("Join {group} and post this message?", group=group)
         ctx.propose(title, ctx.l10n.prose(draft.text), yes=ctx.l10n.words("Join and post"))
     return post_draft(ctx)
 
@@ -102,7 +102,7 @@ def join_and_post(ctx: Context) -> Reply:
     Action.TAKE_PART,
     hidden=True,
     effect=Effect.READS,
-    summary="Change a text before it is posted",
+    summary="Edit an update before posting it",
     example="edit-preview 12 {group}",
     params=(DRAFT, ANY_GROUP, OBJECTIVE),
     title="Write an update",
@@ -122,7 +122,7 @@ def edit_draft(ctx: Context) -> Reply:
     "drop-preview",
     Action.TAKE_PART,
     hidden=True,
-    summary="Drop a text that I have shown you",
+    summary="Discard an update that you have previewed",
     example="drop-preview 12",
     params=(DRAFT,),
     title="Write an update",

@@ -64,7 +64,7 @@ def explain_standup(ctx: Context, words: str) -> Reply:
         write = ctx.button("Write an update", "update")
     card = l10n.card(
         l10n.words("A stand-up is called an update request here"),
-        l10n.text("The lead of a group sets it up. You can post an update at any time."),
+        l10n.text("A group’s lead sets up update requests. You can post an update at any time."),
         write,
         ctx.button("Read updates", "updates"),
     )

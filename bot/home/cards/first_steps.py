@@ -20,10 +20,10 @@ def render_first_steps(
     people = offer_adding(tx, request, l10n)
     community = choose_name(tx.community.names, l10n.language)
     title = l10n.words("You are the secretary of {community}", community=community)
-    plan = l10n.button("Plan a meeting", "plan-meeting", form=True)
+    plan = l10n.button("Schedule a meeting", "plan-meeting", form=True)
     channel = _offer_channel(tx, here, l10n)
     if not lacks_groups(tx):
-        desk = l10n.button("Open Secretariat", "desk", style=Style.PRIMARY)
+        desk = l10n.button("Open secretariat to-do list", "desk", style=Style.PRIMARY)
         return l10n.card(title, desk, l10n.button("See groups", "groups"), plan, channel, people)
     if task := find_people_task(tx, l10n):
         return l10n.card(title, *render_task(task.highlight(), tx.now, l10n), channel, more)
@@ -38,21 +38,26 @@ def _offer_channel(tx: Transaction, here: ConversationKey, l10n: Localizer) -> B
         return None
     if here.personal:
         return l10n.text(
-            "To show the meetings in a channel, add me to it and write {command} there.",
+            "To receive meeting announcements in a channel, add me to that channel and type {command} in it.",
             command=l10n.write_command("follow", plenary.slug),
         )
     conversation = tx.conversations.get(here)
     if conversation and conversation.follows:  # a channel shows only one group
         return None
-    return l10n.button("Show meetings here", "follow", plenary.slug)
+    return l10n.button("Link this channel to meetings", "follow", plenary.slug)
 
 
 def _explain_new_group(platform: Platform, l10n: Localizer) -> Text:
     command = l10n.write_command("new group")
     match platform:
         case Platform.WEB:
-            return l10n.text("Begin with a group.")
+            return l10n.text("Start by creating a group.")
         case Platform.TEAMS:
-            return l10n.text("Begin with a group. Mention me in its channel with {command}.", command=command)
+            return l10n.text(
+                "Start by creating a group. In the group’s channel, mention me with {command}.",
+                command=command,
+            )
         case _:
-            return l10n.text("Begin with a group. Type {command} in its channel.", command=command)
+            return l10n.text(
+                "Start by creating a group. Type {command} in the group’s channel.", command=command
+            )

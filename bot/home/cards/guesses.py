@@ -112,7 +112,7 @@ def build_button(
     """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
     label = ctx.l10n.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
     if offer.command == "miss call" and "call" in labels:  # a call for all members has its own name
-        label = ctx.l10n.words("Not coming: {name}", name=labels["call"])
+        label = ctx.l10n.words("Not attending: {name}", name=labels["call"])
     command = ctx.commands[offer.command]
     params = _find_params(offer, command, values)
     named = {
@@ -159,7 +159,7 @@ def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dic
 def offer_secretariat(typed: str, l10n: Localizer) -> Button:
     """The button that passes the words on. With too many, it opens a form."""
     return l10n.button(
-        "Write to the secretariat", "contact", *([typed] if len(typed) <= LONGEST_ARGUMENT else ())
+        "Contact the secretariat", "contact", *([typed] if len(typed) <= LONGEST_ARGUMENT else ())
     )
 
 

@@ -38,7 +38,9 @@ def render_main_commands(ctx: Context) -> Iterator[Text]:
         yield l10n.paragraph(l10n.write_command("votes"), " · ", meetings)
     word = l10n.name("noun verb", Verb.HELP)
     yield ctx.muted(
-        "Add “{word}” to any of them: {command}", word=word, command=l10n.write_command("poll", word)
+        "For more information, add “{word}” to any of these commands. For example: {command}",
+        word=word,
+        command=l10n.write_command("poll", word),
     )
 
 
@@ -57,10 +59,13 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
     if noun == "poll":
         anonymous, several, limit = (l10n.name("poll setting", name) for name in SETTINGS)
         lines.append(
-            ctx.muted("After quoted options you can add: {words}", words=f"{anonymous}, {several}, {limit} 2")
+            ctx.muted(
+                "If you put the options in quotation marks, you can add these settings after them: {words}",
+                words=f"{anonymous}, {several}, {limit} 2",
+            )
         )
     if not ctx.is_allowed(Action.SEE):
-        lines.append(ctx.muted("You can do more once you are confirmed as a member."))
+        lines.append(ctx.muted("You will be able to do more once your membership is confirmed."))
     return l10n.card(l10n.words("Help: {topic}", topic=l10n.name("noun", noun)), *lines)
 
 

@@ -25,69 +25,72 @@ def _open_form(**values: str) -> str:
 _POST = Offer(gettext_noop("Post as update"), "preview-update", "{news}")
 _PEOPLE = Offer(gettext_noop("People"), "people")
 _NO_PROXY = (
-    gettext_noop("I cannot give your vote to a proxy"),
+    gettext_noop("Proxy voting is not available"),
     (
-        Offer(gettext_noop("Name an alternate"), "delegate", "alternate"),
+        Offer(gettext_noop("Appoint alternate"), "delegate", "alternate"),
         Offer(gettext_noop("See votes"), "votes"),
-        Offer(gettext_noop("Say when I am away"), "away"),
+        Offer(gettext_noop("Set away dates"), "away"),
     ),
 )
 _NO_CLOSING = (
-    gettext_noop("The secretariat pauses, closes and reopens groups"),
+    gettext_noop("Only the secretariat can pause, close or reopen a group"),
     (Offer(gettext_noop("Review a mandate"), "review"),),
 )
 IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
     "proxy": _NO_PROXY,
     "alternate": _NO_PROXY,
-    "tell all": (gettext_noop("Only the secretariat can write to all members"), (_POST,)),
+    "tell all": (gettext_noop("Only the secretariat can send a message to all members"), (_POST,)),
     "own reminder": (
-        gettext_noop("I cannot set a personal reminder"),
+        gettext_noop("Personal reminders are not available"),
         (
-            Offer(gettext_noop("Give an action"), "action", _open_form(text="{text}")),
+            Offer(gettext_noop("Assign action item"), "action", _open_form(text="{text}")),
             Offer(gettext_noop("My to-do list"), "home"),
         ),
     ),
     "export people": (
-        gettext_noop("I cannot export a list of people"),
-        (Offer(gettext_noop("See the meeting"), "meeting"), _PEOPLE),
+        gettext_noop("Lists of people cannot be exported"),
+        (Offer(gettext_noop("View meeting"), "meeting"), _PEOPLE),
     ),
     "add to group": (
-        gettext_noop("Members join by themselves, or the secretariat adds them"),
+        gettext_noop("Members can join a group themselves, or the secretariat can add them"),
         (
-            Offer(gettext_noop("Give a role"), "role", action=Action.RUN_GROUP),
+            Offer(gettext_noop("Assign role"), "role", action=Action.RUN_GROUP),
             Offer(gettext_noop("Join a group"), "join"),
         ),
     ),
     "hand over": (
-        gettext_noop("Only the secretariat can name a new lead"),
-        (Offer(gettext_noop("Hand-over sheet"), "handover"),),
+        gettext_noop("Only the secretariat can appoint a new lead"),
+        (Offer(gettext_noop("Handover sheet"), "handover"),),
     ),
     "close group": _NO_CLOSING,
     "pause group": _NO_CLOSING,
-    "edit group": (gettext_noop("Only the secretariat can rename or describe a group"), ()),
+    "edit group": (gettext_noop("Only the secretariat can change a group’s name or purpose"), ()),
     "change vote": (
-        gettext_noop("You can change your vote until the vote closes"),
+        gettext_noop("You can change your vote until voting closes"),
         (Offer(gettext_noop("See votes"), "votes"),),
     ),
     "secrecy": (
-        gettext_noop("Each vote says who sees your choice: a public one shows it after the close"),
+        gettext_noop(
+            "Each vote tells you who can see your choice. "
+            "In a public vote, your choice is shown after voting closes"
+        ),
         (Offer(gettext_noop("See votes"), "votes"),),
     ),
     "nudge": (
-        gettext_noop("I remind voters by myself before a vote closes"),
+        gettext_noop("Voters are reminded automatically before a vote closes"),
         (Offer(gettext_noop("Who has not voted"), "votes", "missing"), _POST),
     ),
     "nudge sign-ups": (
-        gettext_noop("I remind people by myself to sign up for the meeting"),
-        (Offer(gettext_noop("See the meeting"), "meeting"), _POST),
+        gettext_noop("People are automatically reminded to sign up for the meeting"),
+        (Offer(gettext_noop("View meeting"), "meeting"), _POST),
     ),
     "invite": (gettext_noop("Only the secretariat can invite people"), ()),
     "propose": (gettext_noop("Only the secretariat can create a group"), ()),
     "contact details": (gettext_noop("I cannot give out contact details"), (_PEOPLE,)),
-    "private message": (gettext_noop("I cannot pass a message to one person"), (_POST, _PEOPLE)),
+    "private message": (gettext_noop("I cannot forward a message to an individual member"), (_POST, _PEOPLE)),
     "translate text": (
         gettext_noop("I cannot translate texts or files"),
-        (_POST, Offer(gettext_noop("Change the language"), "language")),
+        (_POST, Offer(gettext_noop("Change language"), "language")),
     ),
     "errand": (gettext_noop("I cannot book, order or pay for anything"), ()),
 }

@@ -35,10 +35,10 @@ def _also(*offers: Offer) -> tuple[Offer, ...]:
 
 
 _VOTES = Offer(gettext_noop("See votes"), "votes")
-_VOTE = (Offer(gettext_noop("Show vote {number}"), "vote", "{vote}"), _VOTES)
+_VOTE = (Offer(gettext_noop("View vote {number}"), "vote", "{vote}"), _VOTES)
 _GROUPS = Offer(gettext_noop("See groups"), "groups")
-_GROUP = Offer(gettext_noop("Show {group}"), "show", "{group}")
-_MEETING = Offer(gettext_noop("See the meeting"), "meeting")
+_GROUP = Offer(gettext_noop("View {group}"), "show", "{group}")
+_MEETING = Offer(gettext_noop("View meeting"), "meeting")
 _SIGN_UP = Offer(gettext_noop("Sign up for {meeting}"), "attend")
 _ME = Offer(gettext_noop("About you"), "me")
 _UPDATES = (
@@ -48,20 +48,20 @@ _UPDATES = (
 POST = Offer(gettext_noop("Post as update"), "preview-update", "{text}")
 _REGULAR_MEETINGS = Offer(gettext_noop("Regular meetings"), "set-meetings")
 _WRITE = Offer(gettext_noop("Write an update"), "update")
-_REPORT = Offer(gettext_noop("Report of {group}"), "report", "{group}")
+_REPORT = Offer(gettext_noop("Report from {group}"), "report", "{group}")
 _CALLS = Offer(gettext_noop("See calls"), "calls")
 _OUTPUTS = Offer(gettext_noop("Outputs"), "outputs")
 _BRIEFING = Offer(gettext_noop("Read the briefing"), "briefing")
 _MINUTES = Offer(gettext_noop("Read the minutes"), "note")
-_ACTIONS = Offer(gettext_noop("Actions"), "actions")
+_ACTIONS = Offer(gettext_noop("Action items"), "actions")
 _DELEGATES = Offer(gettext_noop("Who votes for {organisation}"), "delegates", "{organisation}")
-_MY_DATA = Offer(gettext_noop("What is kept"), "my data")
+_MY_DATA = Offer(gettext_noop("View my data"), "my data")
 _SEARCH = Offer(gettext_noop("Search for these words"), "find", "{text}")
 _ASK_FOR_NEWS = (
-    Offer(gettext_noop("Ask {group} for news"), "ask for news", "{group}"),
-    Offer(gettext_noop("Ask for news"), "ask for news"),
+    Offer(gettext_noop("Request updates from {group}"), "ask for news", "{group}"),
+    Offer(gettext_noop("Request updates"), "ask for news"),
 )
-_DESK = Offer(gettext_noop("What is missing"), "desk")
+_DESK = Offer(gettext_noop("See what is missing"), "desk")
 _QUIET = Offer(gettext_noop("Quiet hours"), "quiet")
 _FEWER = Offer(gettext_noop("Fewer messages"), "unsubscribe")
 
@@ -73,8 +73,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "votes": (_VOTES,),
     "result": (Offer(gettext_noop("Result of vote {number}"), "result", "{vote}"), *_also(_VOTE[0]), _VOTES),
     "turnout": (
-        Offer(gettext_noop("How many have voted"), "result", "{vote} turnout"),
-        Offer(gettext_noop("How many have voted"), "votes", "turnout"),
+        Offer(gettext_noop("Turnout"), "result", "{vote} turnout"),
+        Offer(gettext_noop("Turnout"), "votes", "turnout"),
     ),
     "who has not voted": (
         Offer(gettext_noop("Who has not voted"), "result", "{vote} missing"),
@@ -90,7 +90,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("Start a vote"), "motion"),
     ),
     "drafts": (Offer(gettext_noop("My drafts"), "drafts"),),
-    "poll": (Offer(gettext_noop("Make a poll"), "poll"),),
+    "poll": (Offer(gettext_noop("Create poll"), "poll"),),
     "extend": (
         Offer(gettext_noop("Extend vote {number}"), "extend", "{vote}"),
         Offer(gettext_noop("Extend a vote"), "extend"),
@@ -108,7 +108,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "groups": (_GROUPS,),
     "group": (_GROUP, _GROUPS),
     "members": (
-        Offer(gettext_noop("Who is in {group}"), "show", "{group} everything"),
+        Offer(gettext_noop("View members of {group}"), "show", "{group} everything"),
         *_also(_GROUP),
         Offer(gettext_noop("People"), "people"),
     ),
@@ -129,38 +129,41 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "mandate": (
         Offer(gettext_noop("Mandate: {group}"), "mandate", "{group}"),
-        Offer(gettext_noop("Show the mandate"), "mandate"),
+        Offer(gettext_noop("View mandate"), "mandate"),
     ),
     "propose": (
         Offer(gettext_noop("Create a group"), "new group"),
         *_also(Offer(gettext_noop("Propose a group"), "propose")),
     ),
-    "edit group": (Offer(gettext_noop("Edit the group"), "edit group"),),
-    "pause group": (Offer(gettext_noop("Change a group"), "group"),),
+    "edit group": (Offer(gettext_noop("Edit group"), "edit group"),),
+    "pause group": (Offer(gettext_noop("Change group status"), "group"),),
     "close group": (
         Offer(gettext_noop("Close {group}"), "close group", "{group}", action=Action.ADMINISTER),
         Offer(gettext_noop("Close a group"), "close group", action=Action.ADMINISTER),
     ),
     "role": (
         Offer(
-            gettext_noop("Make {person} {role} in {group}"), "role", "{group} {person} as {role}", acts=True
+            gettext_noop("Appoint {person} as {role} in {group}"),
+            "role",
+            "{group} {person} as {role}",
+            acts=True,
         ),
-        Offer(gettext_noop("Give a role"), "role"),
+        Offer(gettext_noop("Assign role"), "role"),
     ),
     "add to group": (
         Offer(gettext_noop("Add somebody to {group}"), "role", "{group}", action=Action.ADMINISTER),
-        Offer(gettext_noop("Give a role"), "role", action=Action.ADMINISTER),
+        Offer(gettext_noop("Assign role"), "role", action=Action.ADMINISTER),
     ),
-    "hand over": (Offer(gettext_noop("Give a role"), "role", action=Action.ADMINISTER),),
+    "hand over": (Offer(gettext_noop("Assign role"), "role", action=Action.ADMINISTER),),
     "end role": (
-        Offer(gettext_noop("End {person}’s role"), "end role", "{group} {person} as {role}", acts=True),
+        Offer(gettext_noop("Remove {person}’s role"), "end role", "{group} {person} as {role}", acts=True),
         Offer(gettext_noop("Remove {person} from {group}"), "end role", "{group} {person}", acts=True),
         Offer(gettext_noop("Change a role"), "role", "{group}"),
         Offer(gettext_noop("Change a role"), "role"),
     ),
     "standing": (
-        Offer(gettext_noop("Taking part"), "standing", "{group}"),
-        Offer(gettext_noop("Taking part"), "standing"),
+        Offer(gettext_noop("Participation"), "standing", "{group}"),
+        Offer(gettext_noop("Participation"), "standing"),
     ),
     "outputs": (_OUTPUTS,),
     "output": (Offer(gettext_noop("Publish an output"), "output"), *_also(_OUTPUTS)),
@@ -173,7 +176,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "links": (
         Offer(gettext_noop("Links: {group}"), "links", "{group}"),
-        Offer(gettext_noop("Links of a group"), "links"),
+        Offer(gettext_noop("Group links"), "links"),
     ),
     # updates, reports and calls
     "news": (POST, _WRITE),
@@ -186,8 +189,8 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _WRITE,
     ),
     "no news": (
-        Offer(gettext_noop("No news"), "no-news", "{own}", acts=True),
-        Offer(gettext_noop("No news"), "no-news", acts=True),
+        Offer(gettext_noop("Nothing to report"), "no-news", "{own}", acts=True),
+        Offer(gettext_noop("Nothing to report"), "no-news", acts=True),
     ),
     "updates": _UPDATES,
     "catch up": (_UPDATES[0], Offer(gettext_noop("Catch up"), "catch up")),
@@ -195,70 +198,70 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "withdraw": (Offer(gettext_noop("Withdraw my last update"), "withdraw", "{update}"), *_UPDATES),
     "report": (
         _REPORT,
-        Offer(gettext_noop("The group’s report"), "report"),
+        Offer(gettext_noop("View group report"), "report"),
     ),
-    "report due": (Offer(gettext_noop("When reports are due"), "digest", "due"),),
+    "report due": (Offer(gettext_noop("See report deadline"), "digest", "due"),),
     "read report": (_REPORT, _BRIEFING),
-    "progress": (POST, *_also(Offer(gettext_noop("The group’s report"), "report", action=Action.REPORT))),
+    "progress": (POST, *_also(Offer(gettext_noop("View group report"), "report", action=Action.REPORT))),
     "ask for news": _ASK_FOR_NEWS,
     "who has no news": (
         _DESK,
-        Offer(gettext_noop("Who has sent no news"), "ask for news", "{group}"),
-        Offer(gettext_noop("Who has sent no news"), "ask for news"),
+        Offer(gettext_noop("See who has not posted an update"), "ask for news", "{group}"),
+        Offer(gettext_noop("See who has not posted an update"), "ask for news"),
         *_UPDATES,
     ),
     "calls": (Offer(gettext_noop("Calls: {group}"), "calls", "{group}"), _CALLS),
     "who comes to call": (
-        Offer(gettext_noop("Who is expected"), "calls", "{group} expected"),
-        Offer(gettext_noop("Who is expected"), "calls", "expected"),
+        Offer(gettext_noop("Expected attendees"), "calls", "{group} expected"),
+        Offer(gettext_noop("Expected attendees"), "calls", "expected"),
     ),
     "call notes": (*_UPDATES, *_also(_MINUTES)),
     "call": (
-        Offer(gettext_noop("Plan a call: {date}"), "call", "{date}", acts=True),
-        Offer(gettext_noop("Plan a call: {group}"), "call", "{group}"),
-        Offer(gettext_noop("Plan a call"), "call"),
+        Offer(gettext_noop("Schedule a call: {date}"), "call", "{date}", acts=True),
+        Offer(gettext_noop("Schedule a call: {group}"), "call", "{group}"),
+        Offer(gettext_noop("Schedule a call"), "call"),
         *_also(_CALLS),
     ),
     "move call": (
-        Offer(gettext_noop("Change the call"), "move call"),
-        *_also(Offer(gettext_noop("Change the series"), "move calls", "{series}"), _CALLS),
+        Offer(gettext_noop("Edit call"), "move call"),
+        *_also(Offer(gettext_noop("Edit series"), "move calls", "{series}"), _CALLS),
     ),
     "move calls": (
-        Offer(gettext_noop("Change the series"), "move calls"),
+        Offer(gettext_noop("Edit series"), "move calls"),
         *_also(
-            Offer(gettext_noop("Change the call"), "move call"),
-            Offer(gettext_noop("Plan a call"), "call"),
+            Offer(gettext_noop("Edit call"), "move call"),
+            Offer(gettext_noop("Schedule a call"), "call"),
             _CALLS,
         ),
     ),
     "cancel call": (
-        Offer(gettext_noop("Cancel the call"), "cancel call", "{dated}", acts=True),
-        Offer(gettext_noop("Cancel the call"), "cancel call", "{dated}"),
-        Offer(gettext_noop("Cancel the call"), "cancel call"),
-        *_also(Offer(gettext_noop("Cancel the series"), "cancel calls", "{series}"), _CALLS),
+        Offer(gettext_noop("Cancel call"), "cancel call", "{dated}", acts=True),
+        Offer(gettext_noop("Cancel call"), "cancel call", "{dated}"),
+        Offer(gettext_noop("Cancel call"), "cancel call"),
+        *_also(Offer(gettext_noop("Cancel series"), "cancel calls", "{series}"), _CALLS),
     ),
-    "cancel calls": (Offer(gettext_noop("Cancel the series"), "cancel calls"), *_also(_CALLS)),
+    "cancel calls": (Offer(gettext_noop("Cancel series"), "cancel calls"), *_also(_CALLS)),
     # meetings
     "meeting": (_MEETING,),
     "who comes": (_MEETING,),
     "move meeting": (
         _MEETING,
-        *_also(Offer(gettext_noop("Change the date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
+        *_also(Offer(gettext_noop("Change date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
         *_also(_REGULAR_MEETINGS),
     ),
     "change-meeting": (
-        Offer(gettext_noop("Change the details"), "change-meeting", "{meeting}"),
+        Offer(gettext_noop("Edit meeting details"), "change-meeting", "{meeting}"),
         *_also(_REGULAR_MEETINGS),
         *_also(_MEETING),
     ),
     "cancel-meeting": (
-        Offer(gettext_noop("Cancel the meeting"), "cancel-meeting", "{meeting}"),
+        Offer(gettext_noop("Cancel meeting"), "cancel-meeting", "{meeting}"),
         *_also(_MEETING),
     ),
-    "plan meeting": (Offer(gettext_noop("Plan a meeting"), "plan-meeting"),),
+    "plan meeting": (Offer(gettext_noop("Schedule a meeting"), "plan-meeting"),),
     "sign up": (_SIGN_UP,),
     "in the room": (
-        Offer(gettext_noop("Attend {meeting} in the room"), "attend", "{meeting} in", acts=True),
+        Offer(gettext_noop("Attend {meeting} in person"), "attend", "{meeting} in", acts=True),
         _SIGN_UP,
     ),
     "online": (
@@ -266,15 +269,15 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         _SIGN_UP,
     ),
     "not coming": (
-        Offer(gettext_noop("Not coming to {group}’s call"), "miss call", "{call}", acts=True),
-        Offer(gettext_noop("Not coming to {group}’s call"), "miss call", "{call}"),
-        Offer(gettext_noop("Not coming to {group}’s call"), "miss call", "{soon}"),
-        *_also(Offer(gettext_noop("Not coming to {meeting}"), "attend", "{meeting} no", acts=True)),
+        Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}", acts=True),
+        Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}"),
+        Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{soon}"),
+        *_also(Offer(gettext_noop("Send apologies for {meeting}"), "attend", "{meeting} no", acts=True)),
         Offer(gettext_noop("Sign up for {meeting}"), "attend", "{meeting}"),
         _CALLS,
     ),
     "session": (
-        Offer(gettext_noop("Change a session"), "change-session"),
+        Offer(gettext_noop("Edit session"), "change-session"),
         *_also(
             Offer(gettext_noop("Add a session"), "add-session"),
             Offer(gettext_noop("Cancel a session"), "cancel-session"),
@@ -282,20 +285,20 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "agenda": (Offer(gettext_noop("Agenda"), "agenda"),),
     "item": (Offer(gettext_noop("Propose an item"), "item"),),
-    "paper": (Offer(gettext_noop("Hand in a paper"), "paper"),),
+    "paper": (Offer(gettext_noop("Submit a paper"), "paper"),),
     "briefing": (_BRIEFING,),
-    "brief": (Offer(gettext_noop("Send the briefing"), "brief"), *_also(_BRIEFING)),
+    "brief": (Offer(gettext_noop("Send briefing"), "brief"), *_also(_BRIEFING)),
     "decisions": (Offer(gettext_noop("Decisions"), "decisions"), *_also(_SEARCH)),
     "decide": (Offer(gettext_noop("Record a decision"), "decide"),),
     "minutes": (_MINUTES,),
     "correct": (
-        Offer(gettext_noop("Correct the minutes"), "edit-minutes"),
+        Offer(gettext_noop("Correct minutes"), "edit-minutes"),
         Offer(gettext_noop("Object"), "object"),
         *_also(_MINUTES),
     ),
     "actions": (_ACTIONS,),
-    "done": (Offer(gettext_noop("An action is done"), "done"), *_also(_ACTIONS)),
-    "action": (Offer(gettext_noop("Give an action"), "action"),),
+    "done": (Offer(gettext_noop("Mark action item as done"), "done"), *_also(_ACTIONS)),
+    "action": (Offer(gettext_noop("Assign action item"), "action"),),
     "calendar": (Offer(gettext_noop("Add to my calendar"), "calendar"),),
     "find": (Offer(gettext_noop("Search"), "find"),),
     # people
@@ -304,35 +307,35 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("People"), "people"),
     ),
     "contact details": (Offer(gettext_noop("People"), "people", action=Action.ADMINISTER),),
-    "organisations": (Offer(gettext_noop("Organisations and their people"), "people"),),
+    "organisations": (Offer(gettext_noop("Organisations and people"), "people"),),
     "organisation": (
         Offer(gettext_noop("I work for {organisation}"), "organisation", "{organisation}", acts=True),
         Offer(gettext_noop("My organisation"), "organisation"),
     ),
     "delegates": (_DELEGATES, _ME),
-    "delegate": (Offer(gettext_noop("Name a delegate"), "delegate"), *_also(_DELEGATES)),
+    "delegate": (Offer(gettext_noop("Appoint delegate"), "delegate"), *_also(_DELEGATES)),
     "alternate": (
         Offer(
-            gettext_noop("Name an alternate: {person}"),
+            gettext_noop("Appoint {person} as alternate"),
             "delegate",
             "{organisation} {person} alternate",
             acts=True,
         ),
-        Offer(gettext_noop("Name an alternate: {person}"), "delegate", "{person} alternate", acts=True),
-        Offer(gettext_noop("Name an alternate"), "delegate", "alternate"),
+        Offer(gettext_noop("Appoint {person} as alternate"), "delegate", "{person} alternate", acts=True),
+        Offer(gettext_noop("Appoint alternate"), "delegate", "alternate"),
     ),
     "invite": (Offer(gettext_noop("Invite a person"), "invite"),),
-    "invitations": (Offer(gettext_noop("Invite them all"), "invitations"),),
-    "handover": (Offer(gettext_noop("Hand-over sheet"), "handover"),),
-    "claims": (Offer(gettext_noop("People to confirm"), "claims"),),
-    "left": (Offer(gettext_noop("I left my job"), "left", "me", acts=True), _FEWER),
+    "invitations": (Offer(gettext_noop("Invite everyone"), "invitations"),),
+    "handover": (Offer(gettext_noop("Handover sheet"), "handover"),),
+    "claims": (Offer(gettext_noop("Review pending requests"), "claims"),),
+    "left": (Offer(gettext_noop("I have left my job"), "left", "me", acts=True), _FEWER),
     "somebody left": (
         Offer(gettext_noop("{person} has left"), "left", "{person}"),
-        Offer(gettext_noop("Somebody has left"), "left"),
+        Offer(gettext_noop("Record a departure"), "left"),
     ),
     "nudge": (Offer(gettext_noop("Send reminders"), "nudge"),),
-    "nudge reports": (Offer(gettext_noop("Remind the leads"), "nudge", "for update"), *_ASK_FOR_NEWS),
-    "nudge sign-ups": (Offer(gettext_noop("Remind to sign up"), "nudge", "for registration"),),
+    "nudge reports": (Offer(gettext_noop("Remind leads"), "nudge", "for update"), *_ASK_FOR_NEWS),
+    "nudge sign-ups": (Offer(gettext_noop("Send sign-up reminder"), "nudge", "for registration"),),
     "desk": (_DESK, Offer(gettext_noop("Reports"), "digest"), *_also(_MEETING)),
     # oneself
     "home": (Offer(gettext_noop("My to-do list"), "home"),),
@@ -340,45 +343,43 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "me": (_ME,),
     "name": (Offer(gettext_noop("Change my name"), "name"),),
     "mail": (
-        Offer(gettext_noop("Send my mail to {person}"), "mail", "{address}", acts=True),
-        Offer(gettext_noop("My mail address"), "mail"),
+        Offer(gettext_noop("Use {person} as my email address"), "mail", "{address}", acts=True),
+        Offer(gettext_noop("My email address"), "mail"),
     ),
     "web": (Offer(gettext_noop("Open on the web"), "web"),),
     "link": (Offer(gettext_noop("Link an account"), "link"),),
     "language": (
         Offer(gettext_noop("Switch to {language}"), "language", "{language}", acts=True),
-        Offer(gettext_noop("Change the language"), "language"),
+        Offer(gettext_noop("Change language"), "language"),
     ),
     "timezone": (
-        Offer(gettext_noop("Use the time of {place}"), "timezone", "{place}", acts=True),
-        Offer(gettext_noop("Change the time zone"), "timezone"),
+        Offer(gettext_noop("Set time zone to {place}"), "timezone", "{place}", acts=True),
+        Offer(gettext_noop("Change time zone"), "timezone"),
     ),
     "away": (
-        Offer(
-            gettext_noop("Away from {since} until {until}"), "away", "from {since} until {until}", acts=True
-        ),
+        Offer(gettext_noop("Away from {since} to {until}"), "away", "from {since} until {until}", acts=True),
         Offer(gettext_noop("Away until {until}"), "away", "until {until}", acts=True),
-        Offer(gettext_noop("Away: {day}"), "away", "from {day} until {day}", acts=True),
-        Offer(gettext_noop("Say when I am away"), "away"),
-        *_also(Offer(gettext_noop("Not coming to {group}’s call"), "miss call", "{call}")),
+        Offer(gettext_noop("Away on {day}"), "away", "from {day} until {day}", acts=True),
+        Offer(gettext_noop("Set away dates"), "away"),
+        *_also(Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}")),
     ),
     "back": (Offer(gettext_noop("I am back"), "back", acts=True),),
-    "snooze": (Offer(gettext_noop("No reminders until {date}"), "snooze", "{date}", acts=True), _FEWER),
+    "snooze": (Offer(gettext_noop("Pause reminders until {date}"), "snooze", "{date}", acts=True), _FEWER),
     "fewer": (_FEWER,),
     "quiet": (
-        Offer(gettext_noop("No messages {hours}"), "quiet", "{hours}", acts=True),
+        Offer(gettext_noop("Set quiet hours to {hours}"), "quiet", "{hours}", acts=True),
         _QUIET,
     ),
     "quiet weekends": (
-        Offer(gettext_noop("No messages {hours}"), "quiet", "{hours} weekends", acts=True),
-        Offer(gettext_noop("Not at weekends"), "quiet", "weekends", acts=True),
-        Offer(gettext_noop("Not at weekends"), "quiet", "weekends"),
+        Offer(gettext_noop("Set quiet hours to {hours}"), "quiet", "{hours} weekends", acts=True),
+        Offer(gettext_noop("No reminders at weekends"), "quiet", "weekends", acts=True),
+        Offer(gettext_noop("No reminders at weekends"), "quiet", "weekends"),
         *_also(_QUIET),
     ),
     "my data": (_MY_DATA,),
     "why": (Offer(gettext_noop("Why?"), "why", "{vote}"), Offer(gettext_noop("Why?"), "why")),
-    "forget": (Offer(gettext_noop("Forget me"), "forget", acts=True), _MY_DATA),
-    "tools": (Offer(gettext_noop("Other tools"), "tools"),),
+    "forget": (Offer(gettext_noop("Erase my data"), "forget", acts=True), _MY_DATA),
+    "tools": (Offer(gettext_noop("Integrations"), "tools"),),
     "tell all": (
         Offer(gettext_noop("Make an announcement"), "announce", "{text}"),
         Offer(gettext_noop("Make an announcement"), "announce"),

@@ -147,7 +147,7 @@ def _describe_vote(
 
 def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state is VoteState.VOID:
-        return l10n.say("This vote is cancelled.")
+        return l10n.say("This vote has been cancelled.")
     if vote.state not in COUNTED_STATES or vote.result is None:
         if vote.rule.kind is Kind.CONSENSUS:
             return consensus.say_call_end(tx, vote, l10n)
@@ -208,5 +208,5 @@ def _describe_call(
     if is_for_everybody(tx, call.group_id):
         group = l10n.words("All members")
     excerpt = _mark_matches(call.topic or calls.name_call(tx, call, l10n), terms)
-    state = l10n.say("This call is cancelled.") if call.cancelled_at else ()
+    state = l10n.say("This call has been cancelled.") if call.cancelled_at else ()
     return Hit(piece, l10n.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)

@@ -78,7 +78,7 @@ def _render_news(tx: Transaction, member: Member, l10n: Localizer, url: str) -> 
         return []
     news, rest = render_list(tx, latest, l10n, url, NEWS_ROOM)
     writing = [Actions((offer_update(tx, member, None, l10n),))] if groups else []
-    older = [Actions((l10n.button("Older news", "updates", *point_at(rest[0])),))] if rest else []
+    older = [Actions((l10n.button("Older updates", "updates", *point_at(rest[0])),))] if rest else []
     return [
         Divider(),
         l10n.text("Latest updates", Style.HEADING),
@@ -101,7 +101,9 @@ def _render_call_for_everybody(tx: Transaction, l10n: Localizer) -> list[Element
 
 
 def _build_office_buttons(l10n: Localizer) -> Actions:
-    return Actions((l10n.button("Open Secretariat", "desk"), l10n.button("Enter a report", "report")))
+    return Actions(
+        (l10n.button("Open secretariat to-do list", "desk"), l10n.button("Enter report", "report"))
+    )
 
 
 def _greet(tx: Transaction, member: Member, localizers: Localizers, l10n: Localizer) -> Card:
@@ -152,7 +154,7 @@ def _render_waiting(
         ]
     elements: list[Element] = [l10n.text("To do", Style.HEADING), *asked]
     if len(waiting) > 1:
-        fill = l10n.button("Vote on all", "fill", style=Style.PRIMARY, form=True)
+        fill = l10n.button("Vote on all questions", "fill", style=Style.PRIMARY, form=True)
         elements.append(Actions((fill,)))
     for vote in waiting[:MOST_VOTES]:
         elements.append(questions.render_vote_line(vote, votes.say_closing(tx, vote, l10n), l10n))
@@ -165,7 +167,7 @@ def _render_waiting(
 
 def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
     pairs: list[tuple[str, Cell]] = [
-        (l10n.words("You"), Strong(member.name)),
+        (l10n.words("Name"), Strong(member.name)),
         *_list_organisation(tx, member, l10n),
         *list_seat_fields(tx, member, l10n),
         (l10n.words("Language"), l10n.name("language", member.language)),
@@ -204,16 +206,16 @@ def _list_organisation(tx: Transaction, member: Member, l10n: Localizer) -> list
         name = name_organisation(tx, member.organisation_id)
     elif claim := find_claim(tx, member):
         claimed = tx.organisations.get(claim.organisation_id)
-        name = l10n.words("{organisation} (to be confirmed)", organisation=claimed.name)
+        name = l10n.words("{organisation} (awaiting confirmation)", organisation=claimed.name)
     else:
-        name = l10n.words("not given yet")
+        name = l10n.words("not provided yet")
     return [(l10n.words("Organisation"), name)] if name else []
 
 
 def _render_groups(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
     mine = tx.memberships.list_group_ids(member.id)
     joinable = joining.list_open_groups(tx, mine)
-    states = l10n.words("open to you"), l10n.words("you are in it")
+    states = l10n.words("open to join"), l10n.words("you are a member")
     lines: list[Element] = [
         l10n.text("Groups", Style.HEADING),
         l10n.fields((g.name_in(l10n.language), states[g.id in mine]) for g in joinable),
@@ -226,7 +228,7 @@ def _render_groups(tx: Transaction, member: Member, l10n: Localizer, url: str) -
 def _render_privacy(tx: Transaction, l10n: Localizer) -> list[Element]:
     return [
         l10n.text(
-            "{command} shows everything that is kept about you.",
+            "Type {command} to see all the data stored about you.",
             Style.MUTED,
             command=l10n.write_command("my data"),
         ),

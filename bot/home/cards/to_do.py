@@ -44,7 +44,7 @@ def build_to_do(
     to_do = l10n.count_words("{count} thing to do", "{count} things to do", len(tasks))
     if desk and not (first and tasks):
         title = l10n.count_words(
-            "{count} thing for the secretariat", "{count} things for the secretariat", len(desk)
+            "{count} task for the secretariat", "{count} tasks for the secretariat", len(desk)
         )
         mine = Button(to_do, "home", ("1",)) if tasks else None
         return l10n.card(title, *_render_secretariat(desk, tx.now, l10n), mine)
@@ -64,7 +64,9 @@ def build_to_do(
     if others := tuple(
         Button(plain(asked.spans[:1]), "home", (number,)) for number, (asked, _) in tasks[fit:]
     ):
-        more = l10n.count_words("{count} more to do", "{count} more to do", len(others))
+        more = l10n.count_words(
+            "{count} more item on your to-do list", "{count} more items on your to-do list", len(others)
+        )
         body.append(Actions(others, more) if len(others) > 1 else Actions((replace(others[0], label=more),)))
     return l10n.card(to_do, *body, *buttons)
 
@@ -94,4 +96,4 @@ def _render_secretariat(desk: Sequence[Task], now: datetime, l10n: Localizer) ->
     yield from render_task(shorten_task(first), now, l10n)
     if others:
         yield l10n.count_text("and {count} more", "and {count} more", len(others))
-    yield l10n.button("Open Secretariat", "desk", style=Style.PRIMARY)
+    yield l10n.button("Open secretariat to-do list", "desk", style=Style.PRIMARY)

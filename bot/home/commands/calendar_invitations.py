@@ -34,7 +34,7 @@ def add_to_calendar(ctx: Context) -> Reply:
     path = f"{folder}/{read_number(number)}"
     coming = [one for one in list_appointments(ctx.tx).values() if path in _list_paths(one)]
     if not coming:
-        raise Refusal("This call or meeting is over or cancelled.").offer("See calendars", "calendar")
+        raise Refusal("This call or meeting has ended or been cancelled.").offer("See calendars", "calendar")
     address = find_calendar_address(ctx.tx, ctx.member) if ctx.mails else None
     if address is None or coming[0].answers.get(ctx.member.id) is False:
         return _offer_file(ctx, f"calendar/{path}.ics")
@@ -46,9 +46,9 @@ def add_to_calendar(ctx: Context) -> Reply:
     to = Strong(address.conversation.id)
     return ctx.done(
         "Calendars",
-        ctx.l10n.text("I am mailing the invitation to {address}.", address=to)
+        ctx.l10n.text("The invitation is being sent to {address}.", address=to)
         if missing
-        else ctx.l10n.text("I have already mailed the invitation to {address}.", address=to),
+        else ctx.l10n.text("The invitation has already been sent to {address}.", address=to),
         _explain_invitations(ctx),
         ctx.button("Details", "calendar"),
         ctx.button("Stop invitations", "calendar-mails", "off"),
@@ -70,7 +70,8 @@ def _offer_file(ctx: Context, file: str) -> Reply:
 
 def _explain_invitations(ctx: Context) -> Text:
     return ctx.l10n.text(
-        "Your groups’ calls and the meetings that you sign up for come by mail, with changes."
+        "You will receive email invitations for your groups’ calls and for meetings that you sign up for, "
+        "and another email if anything changes."
     )
 
 
@@ -83,10 +84,10 @@ def _choose_invitations(ctx: Context, *, is_wanted: bool) -> None:
     "calendar-mails",
     Action.OWN_SETTINGS,
     hidden=True,
-    summary="Start or stop calendar invitations by mail",
+    summary="Turn calendar invitation emails on or off",
     example="calendar-mails off",
     params=(Param("answer", Takes.WORD, "Answer", optional=True, typed_only=True),),
-    submit="Go on",
+    submit="Continue",
 )
 def set_calendar_mails(ctx: Context) -> Reply:
     word = ctx.text("answer")
@@ -94,21 +95,25 @@ def set_calendar_mails(ctx: Context) -> Reply:
         _choose_invitations(ctx, is_wanted=False)
         return ctx.done(
             "Calendars",
-            ctx.l10n.text("You get no more calendar invitations."),
-            ctx.l10n.text("The events in your calendar stay, but I no longer update them."),
+            ctx.l10n.text("You will no longer receive calendar invitations."),
+            ctx.l10n.text("Existing events will stay in your calendar, but they will no longer be updated."),
             ctx.button("Undo", "calendar-mails"),
         )
     if word:
-        raise Refusal("I do not understand “{word}” here.", word=word).offer("See calendars", "calendar")
+        raise Refusal("“{word}” is not a valid option for this command.", word=word).offer(
+            "See calendars", "calendar"
+        )
     if not ctx.mails:
-        raise Refusal("Mail is not set up here.").offer("See calendars", "calendar")
+        raise Refusal("Email is not set up for this community.").offer("See calendars", "calendar")
     address = find_calendar_address(ctx.tx, ctx.member)
     if address is None:
-        raise Refusal("I cannot reach you by mail.").offer("My mail address", "mail")
+        raise Refusal("Plenary cannot reach you by email.").offer("My email address", "mail")
     _choose_invitations(ctx, is_wanted=True)
     return ctx.done(
         "Calendars",
-        ctx.l10n.text("You get calendar invitations at {address}.", address=Strong(address.conversation.id)),
+        ctx.l10n.text(
+            "Calendar invitations will be sent to {address}.", address=Strong(address.conversation.id)
+        ),
         _explain_invitations(ctx),
         ctx.button("Stop invitations", "calendar-mails", "off"),
     )

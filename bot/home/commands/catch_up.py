@@ -24,7 +24,7 @@ LONGEST = 366
 @router.command(
     "catch up",
     Action.SEE,
-    summary="What is new since your last visit",
+    summary="See what is new since your last visit",
     example="catch up",
     params=(
         Param(
@@ -32,10 +32,10 @@ LONGEST = 366
             Takes.WORD,
             "Days",
             optional=True,
-            hint="How many days to look back. Without a number, since your last visit",
+            hint="How many days to look back. Leave empty to see everything since your last visit.",
         ),
     ),
-    submit="Show the news",
+    submit="Show what is new",
     only_shows=True,
 )
 def catch_up(ctx: Context) -> Reply:
@@ -52,8 +52,8 @@ def _read_since(ctx: Context) -> datetime:
     days = read_number(word.rstrip("dDjJ"))
     if not 1 <= days <= LONGEST:
         raise Refusal(
-            "“{word}” is not a number of days.",
+            "“{word}” is not a valid number of days.",
             word=word,
-            remedy=phrase("Write a number from 1 to {limit}.", limit=LONGEST),
+            remedy=phrase("Enter a number from 1 to {limit}.", limit=LONGEST),
         )
     return ctx.now - timedelta(days=days)

@@ -59,7 +59,7 @@ _REMINDERS = (Setting.NOTICE, Setting.REPORTS, Setting.BRIEFING)
 @router.command(
     "settings",
     Action.BASICS,
-    summary="Your settings; for a secretary also the meeting day, reminders and quorum",
+    summary="View your settings. Secretaries can also set the meeting day, reminders and quorum",
     example="settings",
     title="Settings",
     effect=Effect.READS,
@@ -68,7 +68,7 @@ def show_settings(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.ADMINISTER):
         return show_profile(ctx)
     name = choose_name(ctx.tx.community.names, ctx.language)
-    return show_overview(ctx, ctx.l10n.words("Settings of {community}", community=name))
+    return show_overview(ctx, ctx.l10n.words("Settings for {community}", community=name))
 
 
 def show_overview(ctx: Context, title: str) -> Reply:
@@ -78,14 +78,14 @@ def show_overview(ctx: Context, title: str) -> Reply:
         ctx.button("Meetings", "set-meetings", form=True),
         ctx.button("Reminders", "set-reminders", form=True),
         ctx.button("Votes", "set-votes", form=True) if cards.has_club_votes(ctx.tx) else None,
-        ctx.button("My own", "me"),
+        ctx.button("My settings", "me"),
     )
 
 
 def save_settings(ctx: Context, wanted: Settings) -> Settings:
     """Applies the values that differ from today's, and returns them."""
     if ctx.occurrences is None:
-        raise Refusal("This community does not use that.")
+        raise Refusal("This feature is not available in this community.")
     current = describe_settings(ctx.tx.community)
     changes = {setting: value for setting, value in wanted.items() if value != current[setting]}
     if not changes:
@@ -93,7 +93,8 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
     if changes.get(Setting.RULE):
         changes[Setting.FIRST] = wanted[Setting.FIRST]
     refusal = Refusal(
-        "That does not fit the community file.", remedy="Ask the person who runs Plenary to change it there."
+        "This change conflicts with the community’s configuration file.",
+        remedy="Ask the person who runs Plenary to make the change in the configuration file.",
     )
     if changes.keys() & list_read_only(ctx.tx.community):
         raise refusal
@@ -112,7 +113,8 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
 def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
     label = cards.name_setting(setting, ctx.l10n)
     return ctx.l10n.text(
-        "{label}: {value}. Only the community file can change this (usually community.yaml).",
+        "{label}: {value}. This setting can only be changed in the community’s configuration file "
+        "(usually community.yaml).",
         label=label,
         value=value,
     )
@@ -123,8 +125,10 @@ def render_next_invitation(ctx: Context) -> Text | None:
     if at is None:
         return None
     if at <= ctx.now:
-        return ctx.l10n.text("The invitation to the next meeting is due, so it goes out now.")
-    return ctx.l10n.text("The next invitation goes out on {day}.", day=name_day(ctx, at))
+        return ctx.l10n.text(
+            "The invitation to the next meeting will be sent now because its send date has already passed."
+        )
+    return ctx.l10n.text("The next invitation will be sent on {day}.", day=name_day(ctx, at))
 
 
 def name_day(ctx: Context, at: datetime) -> str:
@@ -176,24 +180,24 @@ def _read_days(ctx: Context, setting: Setting) -> timedelta:
     days = int(typed[1]) * (7 if typed[2] == "w" else 1) if typed else 0
     if not 1 <= days <= _MOST_DAYS:
         with name_parameter(setting.key):
-            raise Refusal("Write a number of days, from 1 to {most}.", most=_MOST_DAYS)
+            raise Refusal("Enter a number of days between 1 and {most}.", most=_MOST_DAYS)
     return timedelta(days=days)
 
 
 def _list_switches(ctx: Context) -> list[tuple[str, str]]:
-    return [("yes", ctx.l10n.words("Send it")), ("no", ctx.l10n.words("Do not send it"))]
+    return [("yes", ctx.l10n.words("Send")), ("no", ctx.l10n.words("Do not send"))]
 
 
 _PERIODS = tuple(
-    Param(one.key, Takes.WORD, cards.LABELS[one], optional=True, hint="Days before a meeting")
+    Param(one.key, Takes.WORD, cards.LABELS[one], optional=True, hint="Number of days before the meeting")
     for one in _REMINDERS
 )
 _DAY_BEFORE = Param(
     "day_before",
     Takes.WORD,
-    "Reminder on the day before",
+    "Reminder the day before",
     optional=True,
-    hint="For those who have said that they come",
+    hint="Sent to people who have signed up",
     options=_list_switches,
 )
 
@@ -201,10 +205,10 @@ _DAY_BEFORE = Param(
 @router.command(
     "set-reminders",
     Action.ADMINISTER,
-    summary="Set when people are invited, reports are due and the briefing goes out",
+    summary="Set when invitations are sent, when reports are due and when the briefing is sent",
     example="set-reminders",
     params=(*_PERIODS, _DAY_BEFORE),
-    title="Reminders before a meeting",
+    title="Meeting reminders",
     submit="Preview",
     hidden=True,
     stored=_read_saved,
@@ -219,13 +223,13 @@ def set_reminders(ctx: Context) -> Reply:
     if ctx.text(_DAY_BEFORE.name):
         values[Setting.DAY_BEFORE] = read_option(ctx, _DAY_BEFORE)
     if not save_settings(ctx, values):
-        return show_overview(ctx, ctx.l10n.words("Nothing changed"))
+        return show_overview(ctx, ctx.l10n.words("No changes were made"))
     ctx.confirm(
-        ctx.l10n.words("Change the reminders?"),
-        ctx.l10n.text("From now on: {times}.", times=cards.name_reminders(ctx.tx.community, ctx.l10n)),
+        ctx.l10n.words("Change the reminder schedule?"),
+        ctx.l10n.text("New schedule: {times}.", times=cards.name_reminders(ctx.tx.community, ctx.l10n)),
         render_next_invitation(ctx),
         *_render_deadlines(ctx),
-        yes=ctx.l10n.words("Change the reminders"),
+        yes=ctx.l10n.words("Change reminders"),
     )
     return show_overview(ctx, ctx.l10n.words("Settings saved"))
 
@@ -236,8 +240,10 @@ def _check_order(periods: Mapping[Setting, timedelta]) -> None:
         if periods.get(setting, briefing) < briefing:
             with name_parameter(setting.key):
                 raise Refusal(
-                    "The invitation and the reports must not come after the briefing.",
-                    remedy="Give them at least as many days as the briefing.",
+                    "The invitation date and the report deadline cannot be later than the briefing.",
+                    remedy=(
+                        "Move the invitation and the report deadline to the day of the briefing or earlier."
+                    ),
                 )
 
 
@@ -246,13 +252,17 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
         briefing = find_briefing_time(ctx.tx, meeting)
         if briefing > ctx.now:
             yield ctx.l10n.text(
-                "Meeting on {day}: reports by {reports}, briefing on {briefing}.",
+                "For the meeting on {day}, reports are due by {reports} and the briefing will "
+                "be sent on {briefing}.",
                 day=name_day(ctx, meeting.starts_at),
                 reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
                 briefing=name_day(ctx, find_next_decent(briefing, ctx.member.zone, ctx.member.hours)),
             )
             if has_no_time_for_papers(ctx.tx, meeting):
-                yield ctx.muted("The meeting before it is too close for so many days.")
+                yield ctx.muted(
+                    "These deadlines cannot apply to the meeting above because it is too soon after "
+                    "the previous meeting."
+                )
 
 
 def _name_quorum(ctx: Context, quorum: Quorum, voters: int) -> str:
@@ -260,11 +270,11 @@ def _name_quorum(ctx: Context, quorum: Quorum, voters: int) -> str:
     if quorum.of is QuorumOf.NONE:
         return l10n.words("no quorum")
     if quorum.share is None:
-        return l10n.count_words("always {count} member", "always {count} members", quorum.number)
+        return l10n.count_words("fixed at {count} member", "fixed at {count} members", quorum.number)
     share = plain(l10n.phrase(name_share(quorum.share)))
     needed = count_needed(quorum, voters)
     return (
-        l10n.words("{share} (now {needed} of {all})", share=share, needed=needed, all=voters)
+        l10n.words("{share} (currently {needed} of {all})", share=share, needed=needed, all=voters)
         if voters
         else share
     )
@@ -288,10 +298,12 @@ def _explain_quorum(ctx: Context) -> Text | None:
     if not (voters and needed):
         return None
     if needed > voters:
-        return ctx.l10n.text("You have fewer members than that, so no vote could pass yet.", Style.NOTICE)
+        return ctx.l10n.text(
+            "The community has fewer members than this quorum, so no vote could pass yet.", Style.NOTICE
+        )
     return ctx.l10n.count_text(
-        "A vote in the room can open if {count} member is there.",
-        "A vote in the room can open if {count} members are there.",
+        "A vote in the room can be opened if at least {count} member is present.",
+        "A vote in the room can be opened if at least {count} members are present.",
         needed,
     )
 
@@ -299,7 +311,7 @@ def _explain_quorum(ctx: Context) -> Text | None:
 def _require_club_votes(ctx: Context) -> None:
     ctx.authorise(Action.ADMINISTER)
     if not cards.has_club_votes(ctx.tx):
-        raise Refusal("This community does not use that.")
+        raise Refusal("This feature is not available in this community.")
 
 
 _QUORUM = Param(
@@ -307,25 +319,31 @@ _QUORUM = Param(
     Takes.WORD,
     "Quorum",
     optional=True,
-    hint="For decisions and elections of all members, also secret ones and those in the room.",
+    hint=(
+        "Applies to decisions and elections in which all members vote, including secret votes "
+        "and votes in the room."
+    ),
     options=_list_quorums,
 )
 _OPEN_FOR = Param(
     "open_for",
     Takes.WORD,
-    "Days to vote",
+    "Voting period (days)",
     optional=True,
-    hint="For decisions of all members. A single vote can still have another close.",
+    hint=(
+        "Applies to decisions in which all members vote. "
+        "You can still set a different deadline for an individual vote."
+    ),
 )
 
 
 @router.command(
     "set-votes",
     Action.ADMINISTER,
-    summary="Set the quorum, and how long a vote is open",
+    summary="Set the quorum and how long votes stay open",
     example="set-votes",
     params=(_QUORUM, _OPEN_FOR),
-    title="Votes of all members",
+    title="Community-wide votes",
     submit="Preview",
     hidden=True,
     requires=_require_club_votes,
@@ -341,14 +359,14 @@ def set_votes(ctx: Context) -> Reply:
     if ctx.text(_OPEN_FOR.name):
         wanted[Setting.OPEN_FOR] = write_period(_read_days(ctx, Setting.OPEN_FOR))
     if not save_settings(ctx, wanted):
-        return show_overview(ctx, ctx.l10n.words("Nothing changed"))
+        return show_overview(ctx, ctx.l10n.words("No changes were made"))
     closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window
     ctx.confirm(
-        ctx.l10n.words("Change the rules for votes?"),
+        ctx.l10n.words("Change the voting rules?"),
         ctx.l10n.paragraph(*cards.say_votes(ctx.tx, ctx.l10n)),
         _explain_quorum(ctx),
         ctx.l10n.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
-        ctx.muted("Open votes keep their rules."),
-        yes=ctx.l10n.words("Change the rules"),
+        ctx.muted("Votes that are already open will keep their current rules."),
+        yes=ctx.l10n.words("Change rules"),
     )
     return show_overview(ctx, ctx.l10n.words("Settings saved"))

@@ -41,8 +41,8 @@ def _describe_file(ctx: Context, file: StoredFile) -> str:
 def _find_removable(ctx: Context) -> StoredFile:
     file = ctx.tx.files.lock(ctx.number("file"))
     if file is None or not ctx.tx.files.list_subjects(file.id):
-        remedy = phrase("Its number is at the end of its link.")
-        raise Refusal("I cannot find file {word}.", word=ctx.text("file"), remedy=remedy)
+        remedy = phrase("You can find a file’s number at the end of its link.")
+        raise Refusal("File {word} was not found.", word=ctx.text("file"), remedy=remedy)
     if file.removed_at:
         raise Refusal("File {number} has already been removed.", number=file.id)
     return file
@@ -54,7 +54,10 @@ def _warn_of_removal(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
         ctx.l10n.paragraph(_describe_file(ctx, file)),
         *(ctx.l10n.paragraph(name_place(ctx.tx, subject, ctx.l10n)) for subject in subjects),
         *(warning for subject in subjects for warning in _warn_of_votes(ctx, subject)),
-        ctx.muted("The file and its name will be deleted, and its hash will stay. You cannot undo this."),
+        ctx.muted(
+            "The file and its name will be deleted. Only its hash (a digital fingerprint) will be kept. "
+            "You cannot undo this."
+        ),
     )
 
 
@@ -63,7 +66,7 @@ def _warn_of_votes(ctx: Context, subject: str) -> Iterator[Text]:
         return
     for vote in ctx.tx.votes.about_subject(Subject.parse(subject).unversioned):
         if vote.rule.subject == subject and vote.state is not VoteState.VOID:
-            yield ctx.l10n.text("Vote {number} is about this file.", Style.NOTICE, number=vote.id)
+            yield ctx.l10n.text("This file is the subject of vote {number}.", Style.NOTICE, number=vote.id)
 
 
 def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -78,14 +81,14 @@ def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "remove file",
     Action.ADMINISTER,
-    summary="Remove a member’s file, with a reason",
+    summary="Remove a member’s file and give a reason",
     example="remove file 7 It shows a private person.",
     params=(
         Param("file", Takes.NUMBER, "File", options=_list_removable, key=True),
-        Param("reason", Takes.TEXT, "Reason", hint="Everybody reads it."),
+        Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason."),
     ),
     title="Remove a file",
-    submit="Remove the file",
+    submit="Remove file",
     form=_build_removal_form,
     requires=_find_removable,
 )
@@ -95,8 +98,8 @@ def remove_any_file(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Remove this file?"),
         *_warn_of_removal(ctx, file),
-        ctx.l10n.text("Everybody reads your reason: {reason}", reason=reason),
-        yes=ctx.l10n.words("Remove the file"),
+        ctx.l10n.text("Everyone will be able to see your reason: {reason}", reason=reason),
+        yes=ctx.l10n.words("Remove file"),
         erases=True,
     )
     remove_file(ctx, file, reason)
@@ -124,11 +127,11 @@ def _find_deletable(ctx: Context) -> StoredFile:
     Action.ADMINISTER,
     Action.EDIT_UPDATE,
     hidden=True,
-    summary="Delete a file of your update",
+    summary="Delete a file attached to your update",
     example="delete-file 7",
     params=(Param("file", Takes.NUMBER, "File", key=True),),
     title="Remove a file",
-    submit="Remove the file",
+    submit="Remove file",
     requires=_find_deletable,
 )
 def delete_file(ctx: Context) -> Reply:
@@ -137,7 +140,7 @@ def delete_file(ctx: Context) -> Reply:
         ctx.l10n.words("Remove this file?"),
         ctx.l10n.paragraph(name_file(file, ctx.l10n)),
         ctx.muted("You cannot undo this."),
-        yes=ctx.l10n.words("Remove the file"),
+        yes=ctx.l10n.words("Remove file"),
         erases=True,
     )
     remove_file(ctx, file)

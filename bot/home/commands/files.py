@@ -50,7 +50,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
             ctx.with_values(about=kind, number=number)
         )
         return join_key(about, subject_id), title
-    raise Refusal("You cannot add a file to this.")
+    raise Refusal("You cannot add a file here.")
 
 
 @router.command(
@@ -59,9 +59,9 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     Action.REPORT,
     *backgrounds.ACTIONS,
     hidden=True,
-    summary="Add a file that you have sent",
+    summary="Attach a file that you have uploaded",
     example="add-file update-12",
-    params=(Param("subject", Takes.WORD, "What it is for"),),
+    params=(Param("subject", Takes.WORD, "Add to"),),
     title="Add a file",
     takes_files=True,
     never_asks=True,
@@ -72,7 +72,10 @@ def add_file(ctx: Context) -> Reply:
     """Without a file, it only shows the subject with its files. The upload page begins with that."""
     subject, title = _find_subject(ctx)
     if not ctx.stores_files:
-        raise Refusal("File storage is turned off here.", remedy="To share a file, put its link in the text.")
+        raise Refusal(
+            "File storage is turned off for this community.",
+            remedy="To share a file, include a link to it in your text.",
+        )
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
     kind, number = split_key(subject)
@@ -87,7 +90,7 @@ def add_file(ctx: Context) -> Reply:
     Action.BASICS,
     hidden=True,
     effect=Effect.READS,
-    summary="Choose what to do with a file that you have sent",
+    summary="Choose what to do with a file that you have uploaded",
     example="offer-files",
     takes_files=True,
 )
@@ -96,7 +99,7 @@ def offer_files(ctx: Context) -> Reply:
     files = list_offered_files(ctx)
     if not files:
         raise Refusal("Only confirmed members can share files.")
-    title = ctx.l10n.words("Where should {names} go?", names=join_names(files, ctx.l10n))
+    title = ctx.l10n.words("Where do you want to share {names}?", names=join_names(files, ctx.l10n))
     card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_offer_places(ctx))
     text = TextAnswer("preview-update", "text", tuple(write_file_ids(list_offered_ids(ctx)).items()))
     return Reply(replace(card, asks=Asks(NEVER_MIND, text)), is_question=True)

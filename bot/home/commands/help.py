@@ -65,7 +65,7 @@ def _build_search_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "help",
     Action.HELP,
     effect=Effect.READS,
-    summary="What I can do, or how a command works",
+    summary="See what Plenary can do, or how a command works",
     example="help vote",
     params=(Param("about", Takes.LINE, "Command", optional=True, options=_list_topics),),
     submit="Search",
@@ -97,7 +97,7 @@ def _show_short(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.SEE):
         has_claimed = bool(find_claim(ctx.tx, ctx.member))
         return ctx.done("What you can do", *_advise_newcomer(ctx.l10n)[has_claimed:], mine, everything)
-    for_role = ctx.button("For my role", "help", _MY_ROLE) if _show_role(ctx) else None
+    for_role = ctx.button("Help for my role", "help", _MY_ROLE) if _show_role(ctx) else None
     return ctx.done("What you can do", *render_main_commands(ctx), mine, for_role, everything)
 
 
@@ -108,13 +108,13 @@ def _show_role(ctx: Context) -> Reply | None:
         return None
     if ctx.is_allowed(Action.ADMINISTER):
         see = ctx.button("See what is missing", "desk")
-        return ctx.done("You run the secretariat", *_advise_secretariat(ctx), see, everything)
+        return ctx.done("You are part of the secretariat", *_advise_secretariat(ctx), see, everything)
     if group := next((g for g in list_postable_groups(ctx.tx, ctx.member) if g.id in ctx.actor.leads), None):
         title = ctx.l10n.words("You lead {group}", group=group)
         write = ctx.button("Write an update", "update", group.slug)
         return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
     if voted_for := find_voted_for(ctx.tx, ctx.member):
-        title = ctx.l10n.words("You vote for {organisation}", organisation=voted_for.name)
+        title = ctx.l10n.words("You vote on behalf of {organisation}", organisation=voted_for.name)
         mine = ctx.button("My to-do list", "home")
         return ctx.show(title, *islice(_advise_voter(ctx), AT_MOST), mine, everything)
     return None
@@ -138,11 +138,11 @@ def _name_group(ctx: Context, group: Group) -> str:
 
 def _advise_newcomer(l10n: Localizer) -> list[Text]:
     return [
-        l10n.text("Say who you work for: {command}", command=to_type("organisation")),
-        l10n.text("See the groups: {command}", command=to_type("groups")),
+        l10n.text("Choose your organisation: {command}", command=to_type("organisation")),
+        l10n.text("See all groups: {command}", command=to_type("groups")),
         l10n.text("See the next meeting: {command}", command=to_type("meetings")),
-        l10n.text("Change the language: {command}", command=to_type("language")),
-        l10n.text("See what is kept about you: {command}", command=to_type("my data")),
+        l10n.text("Change your language: {command}", command=to_type("language")),
+        l10n.text("See the data stored about you: {command}", command=to_type("my data")),
     ]
 
 
@@ -153,10 +153,11 @@ def _advise_voter(ctx: Context) -> Iterator[Text]:
     yield l10n.text("See all votes: {command}", command=to_type("votes"))
     until = (l10n.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
     yield l10n.text(
-        "Say that you are away, so that your alternate votes: {command}", command=to_type("away", *until)
+        "Set your away dates so that your alternate can vote in your place: {command}",
+        command=to_type("away", *until),
     )
     yield l10n.text("Confirm colleagues: {command}", command=to_type("claims"))
-    yield l10n.text("See who votes for you: {command}", command=to_type("delegates"))
+    yield l10n.text("See who votes for your organisation: {command}", command=to_type("delegates"))
     yield l10n.text("Read updates: {command}", command=to_type("updates"))
 
 
@@ -172,15 +173,15 @@ def _advise_lead(ctx: Context, group: str) -> list[Text]:
         advice.append(l10n.text("Share a link: {command}", command=to_type("output", group)))
     advice.append(l10n.text("Propose an agenda item: {command}", command=to_type("item")))
     if has_organisations(ctx.tx):
-        advice.append(l10n.text("See who takes part: {command}", command=to_type("standing", group)))
+        advice.append(l10n.text("See participation: {command}", command=to_type("standing", group)))
     return advice
 
 
 def _advise_secretariat(ctx: Context) -> list[Text]:
     l10n = ctx.l10n
     advice = [
-        l10n.text("See what is missing: {command}", command=to_type("desk")),
-        l10n.text("Remind those concerned: {command}", command=to_type("nudge")),
+        l10n.text("See the secretariat’s to-do list: {command}", command=to_type("desk")),
+        l10n.text("Send reminders: {command}", command=to_type("nudge")),
         l10n.text("Invite a person: {command}", command=to_type("invite")),
         l10n.text("See the next meeting: {command}", command=to_type("meetings")),
     ]
@@ -197,8 +198,8 @@ SUBJECTS = {
     "minutes": gettext_noop("Minutes"),
     "people": gettext_noop("People"),
     "prompts": gettext_noop("Secretariat"),
-    "tools": gettext_noop("Other tools"),
-    "home": gettext_noop("You"),
+    "tools": gettext_noop("Integrations"),
+    "home": gettext_noop("Your account"),
 }
 """The folders of the commands, by which the help groups them."""
 
@@ -208,7 +209,7 @@ def _show_all(ctx: Context) -> Reply:
     subjects = (ctx.button(SUBJECTS[subject], "help", "all", subject) for subject in SUBJECTS)
     return ctx.done(
         "All commands",
-        ctx.l10n.text("See how one works: {command}", command=to_type("help", phrase("COMMAND"))),
+        ctx.l10n.text("See how a command works: {command}", command=to_type("help", phrase("COMMAND"))),
         Actions(tuple(subjects), ctx.l10n.words("Choose")),
         ctx.button("Search", "help", "form", form=True),
         ctx.button("My to-do list", "home"),
@@ -241,11 +242,11 @@ def _show_command(ctx: Context, about: str) -> Reply:
     example = Typed(write_example(ctx.l10n, command, ctx.tx.community))
     fields: list[tuple[str, Spans]] = [(ctx.l10n.words("Example"), (example,))]
     if others := _list_verbs(ctx, command)[1:]:
-        fields.append((ctx.l10n.words("Also called"), (", ".join(others),)))
+        fields.append((ctx.l10n.words("Other names for this command"), (", ".join(others),)))
     needs = [
         ctx.muted("{parameter}: optional", parameter=ctx.l10n.words(param.label))
         if param.optional
-        else ctx.muted("{parameter}: needed", parameter=ctx.l10n.words(param.label))
+        else ctx.muted("{parameter}: required", parameter=ctx.l10n.words(param.label))
         for param in list_params(ctx.tx, command)
     ]
     return ctx.done(
@@ -266,9 +267,9 @@ def _search(ctx: Context, about: str) -> Reply:
     wanted = fold_text(about).split()
     commands = [ctx.commands[name] for name, words in texts.items() if all(word in words for word in wanted)]
     if not commands:
-        raise Refusal("I do not know “{word}”.", word=about).offer("All commands", "help", "all")
+        raise Refusal("“{word}” was not recognised.", word=about).offer("All commands", "help", "all")
     title = ctx.l10n.count_words(
-        "{count} found for “{text}”", "{count} found for “{text}”", len(commands), text=about
+        "{count} result for “{text}”", "{count} results for “{text}”", len(commands), text=about
     )
     return ctx.show(title, _explain(ctx, commands), ctx.button("All commands", "help", "all"))
 

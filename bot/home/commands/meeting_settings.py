@@ -56,11 +56,11 @@ _RHYTHMS = {
 _MONTHS = tuple(tuple(range(first, 13, step)) for step in (2, 3, 6, 12) for first in range(1, step + 1))
 """Every second month, every quarter, twice a year, and once."""
 _WEEKS = {
-    1: gettext_noop("The first one in the month"),
-    2: gettext_noop("The second one in the month"),
-    3: gettext_noop("The third one in the month"),
-    4: gettext_noop("The fourth one in the month"),
-    LAST: gettext_noop("The last one in the month"),
+    1: gettext_noop("First week of the month"),
+    2: gettext_noop("Second week of the month"),
+    3: gettext_noop("Third week of the month"),
+    4: gettext_noop("Fourth week of the month"),
+    LAST: gettext_noop("Last week of the month"),
 }
 _LENGTHS = tuple(minutes * MINUTE for minutes in (15, 30, 45, 60, 90, 120, 150, 180, 240, 300, 360, 480))
 _WITHOUT_CALENDAR = {"rhythm": _NEVER, "weekday": "0", "week": "1", "at": "18:00", "lasts": "120 min"}
@@ -82,7 +82,7 @@ def _list_rhythms(ctx: Context) -> list[tuple[str, str]]:
     own = [days.months] if days and days.months else []
     for months in (*own, *_MONTHS):
         options[_write_months(months)] = l10n.words("In {months}", months=cards.name_months(months, l10n))
-    return [*options.items(), (_NEVER, l10n.words("Not regularly"))]
+    return [*options.items(), (_NEVER, l10n.words("No regular schedule"))]
 
 
 def _list_weeks(ctx: Context) -> list[tuple[str, str]]:
@@ -95,20 +95,23 @@ def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
     return [(write_period(length), plain(name_length(length, ctx.l10n))) for length in sorted(lengths)]
 
 
-RHYTHM = Param("rhythm", Takes.WORD, "How often?", optional=True, options=_list_rhythms)
+RHYTHM = Param("rhythm", Takes.WORD, "Frequency", optional=True, options=_list_rhythms)
 WEEK = Param(
     "week",
     Takes.WORD,
-    "Which of these days?",
+    "Week of the month",
     optional=True,
-    hint="Only for meetings that are a month or more apart.",
+    hint=(
+        "Only for meetings that are a month or more apart. "
+        "For example, “Second week of the month” means the second Tuesday if you meet on Tuesdays."
+    ),
     options=_list_weeks,
 )
-HOUR = Param("at", Takes.WORD, "Hour", optional=True)
-LENGTH = Param("lasts", Takes.LINE, "How long", optional=True, options=_list_lengths)
+HOUR = Param("at", Takes.WORD, "Start time", optional=True)
+LENGTH = Param("lasts", Takes.LINE, "Duration", optional=True, options=_list_lengths)
 _DETAILS = (
-    Param("place", Takes.LINE, "Usual place", optional=True, after="place"),
-    Param("link", Takes.WORD, "Usual link", optional=True, after="link"),
+    Param("place", Takes.LINE, "Usual location", optional=True, after="place"),
+    Param("link", Takes.WORD, "Usual meeting link", optional=True, after="link"),
 )
 
 
@@ -137,7 +140,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if calendar and calendar.days > 1:
         intro.append(
             ctx.muted(
-                "The community file gives each meeting {count} days with these hours.", count=calendar.days
+                "Each meeting lasts {count} days, as set in the community’s configuration file. "
+                "These times apply to each day.",
+                count=calendar.days,
             )
         )
     params = (*(replace(param, optional=False) for param in needed), *_DETAILS)
@@ -162,16 +167,16 @@ def set_meetings(ctx: Context) -> Reply:
     before = ctx.tx.meetings.upcoming()
     changes = save_settings(ctx, _read_wanted(ctx))
     if not changes:
-        return show_overview(ctx, ctx.l10n.words("Nothing changed"))
+        return show_overview(ctx, ctx.l10n.words("No changes were made"))
     l10n = ctx.l10n
     calendar = ctx.tx.community.calendar
-    title = l10n.words("Change the regular meetings?")
-    yes = l10n.words("Change the meetings")
+    title = l10n.words("Change the regular meeting schedule?")
+    yes = l10n.words("Update meeting schedule")
     if calendar is None:
-        title = l10n.words("Stop meeting regularly?")
+        title = l10n.words("Stop holding regular meetings?")
     elif Setting.RULE in changes:
-        title = l10n.words("Meet {days}?", days=cards.name_rule(calendar, l10n))
-        yes = l10n.words("Change the day")
+        title = l10n.words("Hold meetings {days}?", days=cards.name_rule(calendar, l10n))
+        yes = l10n.words("Change meeting day")
     ctx.confirm(
         title,
         *_render_details(ctx, changes),
@@ -230,12 +235,14 @@ def _explain_first_day(ctx: Context) -> Text | None:
     today = to_local(ctx.now, community.zone).date()
     if first < today + notice:
         return ctx.l10n.text(
-            "That gives members less than your usual notice of {time}.",
+            "Members will have less than the usual notice of {time}.",
             Style.NOTICE,
             time=cards.name_period(notice, ctx.l10n),
         )
     if expect(_find_days(ctx)).find_first(today + DAY) < first:
-        return ctx.muted("I skip earlier dates, because they are too soon for the invitation.")
+        return ctx.muted(
+            "Earlier dates are skipped because they leave too little time to send the invitation."
+        )
     return None
 
 
@@ -262,12 +269,12 @@ def _render_dates(ctx: Context, before: Sequence[Meeting]) -> Iterator[Text]:
     for number, meeting in (old | new).items():
         day = name_day(ctx, meeting.starts_at)
         if number not in new:
-            yield l10n.text("The meeting on {day} is cancelled.", day=day)
+            yield l10n.text("The meeting on {day} will be cancelled.", day=day)
         elif number not in old:
-            yield l10n.text("I plan a meeting on {day}.", day=day)
+            yield l10n.text("A meeting will be scheduled for {day}.", day=day)
         elif (was := name_day(ctx, old[number].starts_at)) != day:
-            yield l10n.text("The meeting on {was} moves to {day}.", was=was, day=day)
+            yield l10n.text("The meeting on {was} will be moved to {day}.", was=was, day=day)
         elif meeting != old[number]:
-            yield l10n.text("This applies to the meeting on {day}.", day=day)
+            yield l10n.text("This change will apply to the meeting on {day}.", day=day)
         else:
-            yield l10n.text("The meeting on {day} stays as it is.", day=day)
+            yield l10n.text("The meeting on {day} will not change.", day=day)

@@ -37,7 +37,7 @@ def _read_quiet_hours(ctx: Context) -> Saved:
 @router.command(
     "quiet",
     Action.OWN_SETTINGS,
-    summary="The hours without reminders",
+    summary="Set the hours when you do not want reminders",
     example="quiet 19:00-08:00 weekends",
     params=(
         Param(
@@ -49,7 +49,7 @@ def _read_quiet_hours(ctx: Context) -> Saved:
         Param(
             "weekends",
             Takes.FLAG,
-            "Weekends too",
+            "No reminders at weekends",
             optional=True,
             after="weekends",
         ),
@@ -69,11 +69,11 @@ def set_quiet_hours(ctx: Context) -> Reply:
     ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
     ctx.tx.deliveries.hurry(ctx.member.id)
     free = find_weekend(ctx.member.zone)
-    days = ctx.muted(FREE[free]) if weekends else ctx.muted("On every day of the week.")
+    days = ctx.muted(FREE[free]) if weekends else ctx.muted("Reminders can arrive on any day of the week.")
     ctx.propose(
         ctx.l10n.words("Change your quiet hours?"),
         ctx.l10n.text(
-            "I would send reminders between {start} and {end}.",
+            "You will only receive reminders between {start} and {end}.",
             start=f"{wanted.start:%H:%M}",
             end=ctx.l10n.hour(wanted.end, ctx.member.zone),
         ),
@@ -83,23 +83,23 @@ def set_quiet_hours(ctx: Context) -> Reply:
     return ctx.done(
         "Quiet hours",
         ctx.l10n.text(
-            "I send reminders between {start} and {end}, your time ({zone}).",
+            "Reminders are sent between {start} and {end} in your time zone ({zone}).",
             start=f"{wanted.start:%H:%M}",
             end=f"{wanted.end:%H:%M}",
             zone=ctx.member.zone,
         ),
         days,
-        ctx.muted("If something is urgent, I write before your quiet hours, not after."),
+        ctx.muted("Urgent reminders are sent before your quiet hours begin, rather than after they end."),
     )
 
 
 FREE = {
-    (SATURDAY, SUNDAY): gettext_noop("Not on Saturdays and Sundays."),
-    (FRIDAY, SATURDAY): gettext_noop("Not on Fridays and Saturdays."),
-    (THURSDAY, FRIDAY): gettext_noop("Not on Thursdays and Fridays."),
-    (FRIDAY, SUNDAY): gettext_noop("Not on Fridays and Sundays."),
-    (FRIDAY,): gettext_noop("Not on Fridays."),
-    (SATURDAY,): gettext_noop("Not on Saturdays."),
+    (SATURDAY, SUNDAY): gettext_noop("No reminders on Saturdays or Sundays."),
+    (FRIDAY, SATURDAY): gettext_noop("No reminders on Fridays or Saturdays."),
+    (THURSDAY, FRIDAY): gettext_noop("No reminders on Thursdays or Fridays."),
+    (FRIDAY, SUNDAY): gettext_noop("No reminders on Fridays or Sundays."),
+    (FRIDAY,): gettext_noop("No reminders on Fridays."),
+    (SATURDAY,): gettext_noop("No reminders on Saturdays."),
 }
 
 
@@ -112,9 +112,9 @@ def _read_hours(words: str) -> Hours:
         ends = []
     if not ends or ends[0] == ends[1]:
         raise Refusal(
-            "“{hours}” is not a span of hours.",
+            "“{hours}” is not a valid time range.",
             hours=words,
-            remedy="Write it like 19:00-08:00, and leave some time of the day for reminders.",
+            remedy="Enter a range such as 19:00-08:00. Quiet hours cannot cover the whole day.",
         )
     return Hours(start=ends[1], end=ends[0])
 
@@ -128,13 +128,13 @@ def _read_pause(ctx: Context) -> Saved:
 @router.command(
     "snooze",
     Action.OWN_SETTINGS,
-    summary="No reminders for a while",
+    summary="Pause reminders for a while",
     example="snooze 3d",
     params=(
         Param(
             "until",
             Takes.MOMENT,
-            "How long",
+            "Duration",
             day=True,
         ),
     ),
@@ -145,24 +145,26 @@ def _read_pause(ctx: Context) -> Saved:
 def snooze(ctx: Context) -> Reply:
     """Pauses reminders. They still come in the last 24 hours before a deadline."""
     if ctx.means("choice", "back", ctx.text("until")):
-        ctx.propose(ctx.l10n.words("Get reminders again?"), yes=ctx.l10n.words("Resume reminders"))
+        ctx.propose(ctx.l10n.words("Resume reminders?"), yes=ctx.l10n.words("Resume reminders"))
         _set_snooze(ctx, None)
-        return ctx.done("Reminders are on again.")
+        return ctx.done("Reminders are back on.")
     with name_parameter("until"):
         until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
     ctx.exact["until"] = write_last_day(until, ctx.member.zone)
     ctx.propose(
         ctx.l10n.words("Pause your reminders?"),
-        ctx.l10n.text("From now until {at}.", at=until),
+        ctx.l10n.text("This will apply from now until {at}.", at=until),
         yes=ctx.l10n.words("Pause reminders"),
     )
     _set_snooze(ctx, until)
     return ctx.done(
         "Reminders are paused",
         ctx.l10n.text(
-            "No reminders until {at}. Then I send those that are still open in one message.", at=until
+            "Reminders are paused until {at}. "
+            "After that, you will receive one message with everything that is still outstanding.",
+            at=until,
         ),
-        ctx.muted("I still tell you when a vote opens, and what ends within 24 hours."),
+        ctx.muted("You will still be notified when a vote opens or a deadline is less than 24 hours away."),
         ctx.button("Resume reminders", "snooze", "back"),
     )
 

@@ -26,10 +26,12 @@ LONGEST, LONGEST_IN_LINK = 40, 200
     "find",
     Action.SEE,
     effect=Effect.READS,
-    summary="Find a decision, a vote or an update by its words",
+    summary="Search decisions, votes and updates by keyword",
     example="find portfolio",
-    params=(Param("text", Takes.TEXT, "Words", hint="The beginning of a word is enough."),),
-    title="Find",
+    params=(
+        Param("text", Takes.TEXT, "Search for", hint="You can type just the first few letters of a word."),
+    ),
+    title="Search",
     submit="Search",
 )
 def find(ctx: Context) -> Reply:
@@ -44,8 +46,8 @@ def find(ctx: Context) -> Reply:
         short_text = ctx.l10n.excerpt(typed, LONGEST)
     if not count:
         return ctx.show(
-            ctx.l10n.words("Nothing found for “{text}”", text=short_text),
-            ctx.l10n.text("Try fewer words, or only how they begin."),
+            ctx.l10n.words("No results for “{text}”", text=short_text),
+            ctx.l10n.text("Try fewer words, or just the first few letters of a word."),
             ctx.button("Decisions", "decisions"),
         )
     pieces = ctx.tx.archive.find(wanted, BEST)
@@ -59,7 +61,7 @@ def find(ctx: Context) -> Reply:
         f"{ctx.url}/decisions?{urlencode({'q': typed[:LONGEST_IN_LINK]})}",
     )
     title = ctx.l10n.count_words(
-        "{count} found for “{text}”", "{count} found for “{text}”", count, text=short_text
+        "{count} result for “{text}”", "{count} results for “{text}”", count, text=short_text
     )
     return ctx.show(title, *lines, ctx.l10n.paragraph(page_link))
 

@@ -29,17 +29,17 @@ router = Router()
 _LINK_NAMES = {
     "meetings/*/briefing": gettext_noop("Open the briefing"),
     "notes/*": gettext_noop("Open the minutes"),
-    "decisions": gettext_noop("Open the decisions"),
+    "decisions": gettext_noop("Open the list of decisions"),
     "files/add/*": gettext_noop("Add a file"),
     "files/*": gettext_noop("Open the file"),
     "*.ics": gettext_noop("Add to calendar"),
-    "*.xlsx": gettext_noop("Download the list"),
+    "*.xlsx": gettext_noop("Download list"),
     "*": gettext_noop("Open on the web"),
 }
 
 
 @router.command(
-    "me", Action.BASICS, effect=Effect.READS, summary="What I know about you, and your accounts", example="me"
+    "me", Action.BASICS, effect=Effect.READS, summary="View your profile and linked accounts", example="me"
 )
 def show_profile(ctx: Context) -> Reply:
     member = ctx.member
@@ -66,7 +66,7 @@ def show_profile(ctx: Context) -> Reply:
             if own
             else ctx.l10n.words("not confirmed yet"),
         ),
-        (ctx.l10n.words("You vote for"), votes_for or "—"),
+        (ctx.l10n.words("Voting on behalf of"), votes_for or "—"),
     )
     if ctx.tx.community.is_of_people:
         belonging = () if own else belonging[:1]
@@ -111,7 +111,7 @@ def _read_name(ctx: Context) -> Saved:
 @router.command(
     "name",
     Action.BASICS,
-    summary="Your name, as others see it",
+    summary="Change the name that others see",
     example="name Ana Reyes",
     params=(Param("name", Takes.LINE, "Name"),),
     title="Your name",
@@ -123,14 +123,14 @@ def set_name(ctx: Context) -> Reply:
     new_name = check_name(ctx.text("name"))
     ctx.propose(
         ctx.l10n.words("Change your name?"),
-        ctx.l10n.text("Others would see you as {name}.", name=Strong(new_name)),
+        ctx.l10n.text("Your name will be shown to others as {name}.", name=Strong(new_name)),
         yes=ctx.l10n.words("Change my name"),
     )
     ctx.tx.people.correct(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
         "Name",
-        ctx.l10n.text("Others see you as {name}.", name=Strong(new_name)),
+        ctx.l10n.text("Your name is shown to others as {name}.", name=Strong(new_name)),
         ctx.button("About you", "me"),
     )
 
@@ -145,7 +145,7 @@ LANGUAGE = Param("language", Takes.WORD, "Language", options=_list_languages)
 @router.command(
     "language",
     Action.BASICS,
-    summary="The language I speak to you",
+    summary="Choose your language",
     example="language fr",
     params=(LANGUAGE,),
     title="Your language",
@@ -158,18 +158,18 @@ def set_language(ctx: Context) -> Reply:
     ctx.tx.people.correct(ctx.member.id, language=code)
     ctx.l10n = ctx.localizers(code)
     ctx.propose(
-        ctx.l10n.words("Shall I speak {language} to you?", language=ctx.l10n.name("language", code)),
+        ctx.l10n.words("Change your language to {language}?", language=ctx.l10n.name("language", code)),
         yes=ctx.l10n.words("Change my language"),
     )
     return ctx.done(
-        "Language", ctx.l10n.text("I speak English to you now."), ctx.button("My to-do list", "home")
+        "Language", ctx.l10n.text("Your language is now English."), ctx.button("My to-do list", "home")
     )
 
 
 @router.command(
     "timezone",
     Action.OWN_SETTINGS,
-    summary="Your time zone, for all dates and times",
+    summary="Set the time zone in which you see dates and times",
     example="timezone Africa/Nairobi",
     params=(
         Param(
@@ -193,7 +193,7 @@ def set_zone(ctx: Context) -> Reply:
         "Time zone",
         ctx.l10n.text("Your time zone is {zone}.", zone=Strong(zone)),
         ctx.l10n.text(
-            "Reminders come between {start} and {end}, your time.",
+            "Reminders are sent between {start} and {end}, your local time.",
             start=f"{ctx.member.hours.start:%H:%M}",
             end=f"{ctx.member.hours.end:%H:%M}",
         ),
@@ -203,7 +203,7 @@ def set_zone(ctx: Context) -> Reply:
 @router.command(
     "web",
     Action.BASICS,
-    summary="A private link to the web, for ten minutes",
+    summary="Get a private link to the website, valid for 10 minutes",
     example="web",
     params=(Param("page", Takes.WORD, "Page", optional=True),),
     submit="Get my link",
@@ -222,5 +222,5 @@ def give_private_link(ctx: Context, page: str) -> Reply:
     pattern = next(pattern for pattern in _LINK_NAMES if fnmatchcase(page if to else "", pattern))
     name = ctx.l10n.words(_LINK_NAMES[pattern])
     link = ctx.l10n.paragraph(Link(name, f"{ctx.url}/sign-in?code={code}{to}"))
-    card = ctx.l10n.card(name, link, ctx.muted("Only for you, for 10 minutes."))
+    card = ctx.l10n.card(name, link, ctx.muted("This link is private and expires in 10 minutes."))
     return Reply(replace(card, is_headed=False))

@@ -1,4 +1,4 @@
-"""The start page, the start code, greetings, and the answers to “thanks” and “unsubscribe”."""
+"""The start page, the setup code, greetings, and the answers to “thanks” and “unsubscribe”."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ router = Router()
     Action.HELP,
     Action.BASICS,
     effect=Effect.READS,
-    summary="The start: what waits for you, your groups, the next meeting",
+    summary="See your to-do list, your groups and the next meeting",
     example="home",
     params=(Param("task", Takes.NUMBER, "Task", optional=True), EVERYTHING),
 )
@@ -115,11 +115,11 @@ def _needs_first_steps(ctx: Context) -> bool:
     Action.HELP,
     hidden=True,
     never_asks=True,
-    summary="Become the first secretary with the start code",
+    summary="Enter the setup code to become the community’s first secretary",
     example="start-code 7CK5-4CZY-NHCP",
     params=(Param("code", Takes.LINE, "Code"),),
-    title="Your code",
-    submit="Use the code",
+    title="Setup code",
+    submit="Submit code",
 )
 def enter_start_code(ctx: Context) -> Reply:
     """People type it as `start CODE`. The code is the permission, because no workspace is admitted yet."""
@@ -136,7 +136,7 @@ def enter_start_code(ctx: Context) -> Reply:
     Action.BASICS,
     effect=Effect.REPEATS,
     hidden=True,
-    summary="The first message in a conversation",
+    summary="Show the welcome message",
     example="welcome",
 )
 def welcome(ctx: Context) -> Reply:
@@ -174,8 +174,10 @@ def _render_greeting(ctx: Context, l10n: Localizer) -> Card:
         l10n.button("Help", "help"),
         *(replace(other, style=Style.MUTED) for other in others[1:]),
     )
-    example = l10n.text("Ask this channel something: {command}", command=l10n.write_command("poll", question))
-    return l10n.card(l10n.words("Plenary is here."), example, *buttons)
+    example = l10n.text(
+        "Start a poll in this channel: {command}", command=l10n.write_command("poll", question)
+    )
+    return l10n.card(l10n.words("Welcome to Plenary"), example, *buttons)
 
 
 def _build_language_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -190,11 +192,11 @@ def _build_language_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.BASICS,
     effect=Effect.REPEATS,
     hidden=True,
-    summary="Choose the language of this channel",
+    summary="Choose the language for this channel",
     example="speak fr",
     params=(LANGUAGE,),
     title="Language",
-    submit="Save the language",
+    submit="Save language",
     form=_build_language_form,
 )
 def speak(ctx: Context) -> Reply:
@@ -213,9 +215,9 @@ def speak(ctx: Context) -> Reply:
     Action.BASICS,
     effect=Effect.READS,
     hidden=True,
-    summary="A short answer to thanks or a greeting",
+    summary="Say thanks or hello to Plenary",
     example="thanks",
-    title="Thanks",
+    title="Say thanks",
 )
 def answer_thanks(ctx: Context) -> Reply:
     """One line for people who only say thanks or hello. Newcomers get their first step."""
@@ -230,11 +232,11 @@ def answer_thanks(ctx: Context) -> Reply:
     Action.HELP,
     effect=Effect.READS,
     hidden=True,
-    summary="Leave everything as it is",
+    summary="Cancel without changing anything",
     example="never mind",
 )
 def drop_question(ctx: Context) -> Reply:
-    return replace(ctx.done("All right. Nothing changed."), replaces=True)
+    return replace(ctx.done("OK. Nothing has been changed."), replaces=True)
 
 
 @router.command(
@@ -242,41 +244,52 @@ def drop_question(ctx: Context) -> Reply:
     Action.BASICS,
     effect=Effect.READS,
     hidden=True,
-    summary="Get fewer messages, or leave",
+    summary="Receive fewer messages, or leave a group or the community",
     example="unsubscribe",
     title="Fewer messages",
-    labels=("Stop all mails",),
+    labels=("Stop all emails",),
 )
 def unsubscribe(ctx: Context) -> Reply:
     """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""
     groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.memberships.of_member(ctx.member.id)]
     led = [group.name_in(ctx.language) for group, role in groups if role in LEADING]
-    lost = ctx.l10n.text("You lead {groups}. If you leave, somebody else has to lead.", groups=", ".join(led))
+    lost = ctx.l10n.text(
+        "You lead {groups}. If you leave, someone else will need to take over.", groups=", ".join(led)
+    )
     buttons: list[Button | None] = [offer_confirmation(ctx.tx, ctx.member, ctx.l10n)]
     if ctx.is_allowed(Action.OWN_SETTINGS):
-        buttons = [ctx.button("Pause 3 days", "snooze", "3d"), ctx.button("Pause 4 weeks", "snooze", "28d")]
+        buttons = [
+            ctx.button("Pause for 3 days", "snooze", "3d"),
+            ctx.button("Pause for 4 weeks", "snooze", "28d"),
+        ]
         buttons += [ctx.button("Fewer messages", "fewer"), offer_stopping(ctx)]
     else:
-        buttons.append(ctx.button("What is kept", "my data"))
+        buttons.append(ctx.button("View my data", "my data"))
     for group in dict.fromkeys(group for group, _ in groups):
         label = ctx.l10n.words("Leave {group}", group=group)
         buttons.append(Button(label, "leave", (group.slug,), Style.MUTED))
     if can_report_leaving(ctx.tx, ctx.actor, ctx.member):
-        buttons.append(ctx.button("I left my job", "left", "me", style=Style.MUTED))
-    return ctx.done("Fewer messages, or do you want to leave?", lost if led else None, *buttons)
+        buttons.append(ctx.button("I have left my job", "left", "me", style=Style.MUTED))
+    return ctx.done(
+        "Do you want to receive fewer messages or stop taking part?", lost if led else None, *buttons
+    )
 
 
 def explain_admission(ctx: Context, button: Button) -> Reply:
     ctx.authorise(Action.HELP)
     if not ctx.tx.people.list_with_role("secretary"):
-        how = ctx.l10n.text("If you have set Plenary up, type the line with the start code here.")
+        how = ctx.l10n.text(
+            "If you installed Plenary, send the command that contains your setup code in this chat."
+        )
         return ctx.done("There is no secretary yet", how, button)
     return ctx.done(
-        "Not admitted yet",
+        "Workspace not connected yet",
         ctx.l10n.text(
-            "Your workspace is not admitted to {community} yet.",
+            "Your workspace is not connected to {community} yet.",
             community=choose_name(ctx.tx.community.names, ctx.language),
         ),
-        ctx.l10n.text("The secretariat admits it. Until then you can only read the help."),
+        ctx.l10n.text(
+            "The secretariat needs to connect your workspace. Until then, you can only view the help."
+        ),
         button,
     )

@@ -25,17 +25,17 @@ def is_pressed(tx: Transaction, code: str) -> bool:
 @router.command(
     "pong",
     Action.ADMINISTER,
-    summary="Answer a test message",
+    summary="Reply to a test message",
     example="pong 7f3a9c01",
     params=(Param("code", Takes.WORD, "Code"),),
     title="Test message",
-    submit="It has arrived",
+    submit="Confirm receipt",
     effect=Effect.REPEATS,
     hidden=True,
 )
 def answer_trial(ctx: Context) -> Reply:
     ctx.tx.codes.issue(join_key(TRIAL, ctx.text("code")), TRIAL, {}, ctx.now + KEPT_FOR)
     return ctx.show(
-        ctx.l10n.words("Your answer has arrived"),
-        ctx.l10n.text("Messages get through in both directions."),
+        ctx.l10n.words("Reply received"),
+        ctx.l10n.text("Plenary can send and receive messages."),
     )

@@ -48,8 +48,8 @@ LOOKED_AT = 20
 STAGES: Mapping[Stage, str] = {
     Stage.DELIVERED: gettext_noop("Sent {at}"),
     Stage.UNDER_WAY: gettext_noop("On its way"),
-    Stage.WAITS: gettext_noop("Will arrive {at}, within your hours"),
-    Stage.UNREACHED: gettext_noop("Due {at}, and I could not send it"),
+    Stage.WAITS: gettext_noop("Will be sent on {at}, outside your quiet hours"),
+    Stage.UNREACHED: gettext_noop("Was due {at}, but could not be sent"),
 }
 
 
@@ -58,7 +58,7 @@ STAGES: Mapping[Stage, str] = {
     Action.SEE,
     Action.HELP,
     effect=Effect.READS,
-    summary="Why you may or may not do something, who may, and why a message came to you",
+    summary="Find out why you can or cannot do something, who can do it, or why you received a message",
     example="why 12",
     params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING),
     title="Why?",
@@ -76,7 +76,7 @@ def explain_why(ctx: Context) -> Reply:
             reason = build_refusal(command.actions[0], ANYTHING, ctx.actor, ctx.tx, ctx.language).phrase
             titles.setdefault(plain(ctx.l10n.phrase(reason)), []).append(name_form(command, ctx.l10n))
     if not titles:
-        return ctx.done("You can do everything here.")
+        return ctx.done("You have permission to use every command.")
     reasons = REASONS if ctx.is_brief else len(titles)
     names = NAMES if ctx.is_brief else len(ctx.commands)
     lines = [
@@ -84,7 +84,7 @@ def explain_why(ctx: Context) -> Reply:
         for reason, called in sorted(titles.items(), key=lambda pair: -len(pair[1]))[:reasons]
     ]
     more = ctx.button("Details", "why", "everything") if ctx.is_brief else None
-    return ctx.done("What you cannot do here, and who can", *lines, more)
+    return ctx.done("Commands you cannot use, and who can use them", *lines, more)
 
 
 def _explain_messages(ctx: Context) -> Reply:
@@ -106,8 +106,8 @@ def _explain_messages(ctx: Context) -> Reply:
     if ctx.is_brief:
         body = [*explained][:NAMED]
     return ctx.done(
-        "Why these messages came",
-        *(body or [ctx.l10n.text("I have not written to you yet.")]),
+        "Why you received these messages",
+        *(body or [ctx.l10n.text("You have not received any messages yet.")]),
         ctx.button("Details", "why", "message", "everything") if ctx.is_brief and body else None,
         ctx.button("Quiet hours", "quiet"),
         ctx.button("Pause reminders", "snooze"),
@@ -120,11 +120,15 @@ def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     notification = (kind or KINDS[prompt.kind]).from_prompt(prompt)
     reason = notification.explain(RenderContext.of(ctx.tx, prompt, ctx.member, ctx.l10n))
     if reason is None:
-        return [ctx.l10n.text("It tells you what somebody did. It is not a reminder.")]
+        return [ctx.l10n.text("This message was a notification about someone’s activity, not a reminder.")]
     if rule is None:
         return [reason]
-    asks = ctx.l10n.say("I remind those who still have something to do:")
-    fewer = (" ", *ctx.l10n.say("If you do not answer, I leave some out.")) if rule.stops_after else ()
+    asks = ctx.l10n.say("People who still have something to do are reminded at these times:")
+    fewer = (
+        (" ", *ctx.l10n.say("If you do not respond, you will receive fewer reminders."))
+        if rule.stops_after
+        else ()
+    )
     return [
         reason,
         ctx.l10n.paragraph(*asks, " ", _name_times(rule, ctx.l10n), ".", *fewer, style=Style.MUTED),
@@ -133,7 +137,8 @@ def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
 
 def _name_times(rule: PromptRule, l10n: Localizer) -> str:
     lines: list[str] = [
-        l10n.words("at the opening") if at is Milestone.OPENING else l10n.words("half-way") for at in rule.at
+        l10n.words("at the start") if at is Milestone.OPENING else l10n.words("halfway through")
+        for at in rule.at
     ]
     return ", ".join([*lines, *(plain(_say_before(before, l10n)) for before in rule.before)])
 
@@ -141,12 +146,20 @@ def _name_times(rule: PromptRule, l10n: Localizer) -> str:
 def _say_before(before: timedelta, l10n: Localizer) -> Spans:
     week, day, hour, minute = (timedelta(**{unit: 1}) for unit in ("weeks", "days", "hours", "minutes"))
     if not before % week:
-        return l10n.count("{count} week before the end", "{count} weeks before the end", before // week)
+        return l10n.count(
+            "{count} week before the deadline", "{count} weeks before the deadline", before // week
+        )
     if not before % day and before > day:
-        return l10n.count("{count} day before the end", "{count} days before the end", before // day)
+        return l10n.count(
+            "{count} day before the deadline", "{count} days before the deadline", before // day
+        )
     if not before % hour:
-        return l10n.count("{count} hour before the end", "{count} hours before the end", before // hour)
-    return l10n.count("{count} minute before the end", "{count} minutes before the end", before // minute)
+        return l10n.count(
+            "{count} hour before the deadline", "{count} hours before the deadline", before // hour
+        )
+    return l10n.count(
+        "{count} minute before the deadline", "{count} minutes before the deadline", before // minute
+    )
 
 
 def _can_use(ctx: Context, command: Command) -> bool:
@@ -177,16 +190,18 @@ def _explain_vote(ctx: Context) -> Reply:
         body += _explain_no_vote(ctx, vote)
     if vote.opened_at:
         body.append(
-            ctx.muted("The list of voters closed when the vote opened. Joining later does not change it.")
+            ctx.muted(
+                "The voter list was fixed when the vote opened. People who join later are not added to it."
+            )
         )
-    return ctx.done("Why", *body, ctx.button("Details", "vote", str(vote.id)))
+    return ctx.done("Your voting rights", *body, ctx.button("Details", "vote", str(vote.id)))
 
 
 def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:
     if vote.rule.personal:
         return ctx.l10n.paragraph(*say_voting_for(vote.rule, unit, ctx.l10n))
     return ctx.l10n.text(
-        "You vote for {organisation} ({rank}).",
+        "You vote on behalf of {organisation} ({rank}).",
         organisation=unit.name,
         rank=ctx.l10n.name("rank", rank.value),
     )
@@ -200,20 +215,26 @@ def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     if ctx.member.organisation_id is None:
         return [_render_refusal(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
     if ctx.tx.voters.is_barred(vote, ctx.member.id):
-        return [ctx.l10n.text("Observers and guests do not vote in their group.")]
+        return [ctx.l10n.text("Observers and guests cannot vote in their group.")]
     unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
     if unit.id not in vote.rule.units and (
         refusal := find_class_refusal(ctx.tx, vote, ctx.own_organisation())
     ):
         return [_render_refusal(ctx, refusal)]
     if vote.rule.personal:
-        return [ctx.l10n.text("You are not in vote {number}.", number=vote.id)]
+        return [ctx.l10n.text("You are not eligible to take part in vote {number}.", number=vote.id)]
     if unit.id not in vote.rule.units:
         return [
-            ctx.l10n.text("{organisation} is not in vote {number}.", organisation=unit.name, number=vote.id)
+            ctx.l10n.text(
+                "{organisation} is not eligible to take part in vote {number}.",
+                organisation=unit.name,
+                number=vote.id,
+            )
         ]
     voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
     return [
-        ctx.l10n.text("{organisation} is in this vote.", organisation=unit.name),
-        ctx.l10n.text("Who votes for it: {names}.", names=", ".join(voters) or "—"),
+        ctx.l10n.text("{organisation} is eligible to take part in this vote.", organisation=unit.name),
+        ctx.l10n.text(
+            "People who can vote on behalf of this organisation: {names}.", names=", ".join(voters) or "—"
+        ),
     ]

@@ -130,18 +130,10 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[Label]]) -> Iterato
 
 def _find_latest(ctx: Context, labels: Sequence[Label]) -> Button | None:
     """The one button of the latest message with this label, unless it says “yes” to a question."""
-    names = {ctx.l10n.catalogue.gettext(text) for label in labels for text in _list_wordings(ctx, label)}
-    buttons = {b for b in ctx.question.buttons if b.label in names and {SURE, "yes"}.isdisjoint(b.args)}
+    names = {name for label in labels for name in (label.text, ctx.l10n.catalogue.gettext(label.text))}
+    named = (b for b in ctx.question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label)))
+    buttons = {b for b in named if {SURE, "yes"}.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None
-
-
-def _list_wordings(ctx: Context, label: Label) -> list[str]:
-    """The label's text. If it is no longer in use, also today's labels that have the same effect."""
-    current = ctx.l10n.list_labels()
-    if label in current:
-        return [label.text]
-    successors = (other for other in current if replace(other, text=label.text) == label)
-    return [label.text, *(other.text for other in successors)]
 
 
 def _choose(line: Line, labels: Sequence[Label]) -> Understood:
@@ -150,7 +142,7 @@ def _choose(line: Line, labels: Sequence[Label]) -> Understood:
     buttons = {button.label: button for button in (_build_button(ctx, label) for label in reversed(labels))}
     first, *others = reversed(buttons.values())
     if others:
-        return Reply(ctx.l10n.card(ctx.l10n.words("Which do you mean?"), first, *others), refused=True)
+        return Reply(ctx.l10n.card(ctx.l10n.words("Which one do you mean?"), first, *others), refused=True)
     if ctx.commands[first.command].only_shows and labels[0].values:  # it would run without a proposal
         act = line.text.strip(" ?")
         return Reply(ctx.l10n.card(ctx.l10n.words("{act}?", act=act), replace(first, label=act)))
@@ -200,8 +192,10 @@ def _explain_missing(line: Line, thing: Param) -> Reply:
     if source and source.is_open_to(ctx.actor):
         step = Button(name_form(source, l10n), source.name, form=not source.reads)
     if not thing.options:
-        title = l10n.words("Press “{label}” on the message that it is about", label=label)
+        title = l10n.words(
+            "To use “{label}”, press the button with that name in the message where it appears", label=label
+        )
         return Reply(l10n.card(title, step), refused=True)
-    title = l10n.words("There is nothing to choose for “{label}” right now", label=label)
-    advice = l10n.text("The first step is “{step}”.", step=step.label) if step.form else None
+    title = l10n.words("No options are available for “{label}” right now", label=label)
+    advice = l10n.text("Select “{step}” first.", step=step.label) if step.form else None
     return Reply(l10n.card(title, advice, step), refused=True)

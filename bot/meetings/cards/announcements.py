@@ -35,11 +35,11 @@ MOST_OUTCOMES = 5
 """How many results and decisions to name. The others are behind the button."""
 
 _BEGINS = {
-    0: gettext_noop("{meeting} begins today at {hour}"),
-    1: gettext_noop("{meeting} begins tomorrow at {hour}"),
+    0: gettext_noop("{meeting} starts today at {hour}"),
+    1: gettext_noop("{meeting} starts tomorrow at {hour}"),
 }
 """By the number of days until then."""
-_BEGINS_LATER = gettext_noop("{meeting} begins on {day} at {hour}")
+_BEGINS_LATER = gettext_noop("{meeting} starts on {day} at {hour}")
 _TAKES_PLACE = {0: gettext_noop("{meeting} is today"), 1: gettext_noop("{meeting} is tomorrow")}
 _TAKES_PLACE_LATER = gettext_noop("{meeting} is on {day}")
 _COMING = (Attendance.IN, Attendance.ONLINE)
@@ -55,8 +55,8 @@ def _find_day(at: datetime, zone: str) -> date:
 
 def describe_start(meeting: Meeting, name: str, sent_at: datetime, l10n: Localizer) -> Text:
     if sent_at < meeting.starts_at:
-        return l10n.text("{meeting} begins {at}.", meeting=name, at=meeting.starts_at)
-    return l10n.text("{meeting} began {at}.", meeting=name, at=meeting.starts_at)
+        return l10n.text("{meeting} starts on {at}.", meeting=name, at=meeting.starts_at)
+    return l10n.text("{meeting} started on {at}.", meeting=name, at=meeting.starts_at)
 
 
 def render_eve(tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer) -> Card:
@@ -139,8 +139,8 @@ def render_session(
         if can_join_online(tx, meeting):
             ways["online"] = l10n.words("Online")
     card = l10n.card(
-        l10n.words("{session} begins at {hour}", session=name, hour=hour),
-        l10n.text("First: {items}", items=titles) if titles else None,
+        l10n.words("{session} starts at {hour}", session=name, hour=hour),
+        l10n.text("First on the agenda: {items}", items=titles) if titles else None,
         link_button(l10n.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
         *(
             Button(label, "attend", (str(meeting.id), how, "session", str(number)))
@@ -172,7 +172,7 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
     if not lines:
         return None
     return l10n.card(
-        l10n.words("What {meeting} decided", meeting=tx.groups.plenary),
+        l10n.words("Decisions made at {meeting}", meeting=tx.groups.plenary),
         *lines[:MOST_OUTCOMES],
         *l10n.count_more(len(lines) - MOST_OUTCOMES),
         *_list_own_actions(tx, meeting, member, l10n),
@@ -181,7 +181,7 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
 
 
 def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
-    pending = () if is_final(vote) else l10n.say("Not final yet.")
+    pending = () if is_final(vote) else l10n.say("The result is not final yet.")
     result = join_sentences(say_outcome(tx, vote, l10n), pending)
     question = questions.name_question(vote.rule, l10n)
     return l10n.paragraph(*(endorsements.say_endorsed(tx, vote, l10n) or (question, " ", *result)))
@@ -197,4 +197,4 @@ def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, l10n: L
     for action in tx.actions.of_meeting(meeting.id):
         if action.member_id == member.id and action.done_at is None:
             day = _find_day(action.due_at, member.zone)
-            yield l10n.text("Your action: {text}, by {day}.", text=action.text.rstrip("."), day=day)
+            yield l10n.text("Your action item: {text} (due {day}).", text=action.text.rstrip("."), day=day)

@@ -146,7 +146,7 @@ def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic
         notes += endorsements.render_cautions(tx, vote, l10n)
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
-        notes.append(l10n.text("To choose from: {options}", options=options))
+        notes.append(l10n.text("Options: {options}", options=options))
     return Topic(
         f"vote-{vote.id}",
         plain(say_question(rule, l10n)),
@@ -179,8 +179,8 @@ def _describe_stage(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state is VoteState.SCHEDULED:
         return l10n.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
     if will_plenary_take(tx, Routine.OPEN, vote.id):
-        return l10n.say("Voting opens at its item")
-    return l10n.say("The chair or the secretariat opens this vote")
+        return l10n.say("Voting opens when the meeting reaches this item")
+    return l10n.say("The chair or the secretariat will open this vote")
 
 
 def _build_election(tx: Transaction, election: Election, l10n: Localizer) -> Topic:
@@ -214,7 +214,7 @@ def build_report(
     author = name_in_document(member, l10n)
     done = describe_facts(tx, collect_facts(tx, group, meeting), l10n, url) if report.is_report else ()
     if report.kind is UpdateKind.ENTERED and member.has_name:
-        author = l10n.words("Entered by {person} of the secretariat", person=author)
+        author = l10n.words("Entered by {person} from the secretariat", person=author)
     label = name_state(report.state, l10n) if report.state else ""
     files = tx.files.list_attached(Key.UPDATE.of(report.id))
     return Topic(
@@ -231,7 +231,9 @@ def build_report(
 
 def _build_missing(group: Group, updates: int, l10n: Localizer, url: str) -> Topic:
     path = f"/groups/{group.slug}"
-    posted = l10n.count_words("{count} update by its members", "{count} updates by its members", updates)
+    posted = l10n.count_words(
+        "{count} update from group members", "{count} updates from group members", updates
+    )
     byline = (Link(posted, url + path),) if updates else ()
     return Topic(
         f"group-{group.id}", group.name_in(l10n.language), path, l10n.words("No report"), byline=byline
@@ -251,10 +253,10 @@ def render_document(
     body: list[Element] = [
         l10n.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
         *render_background(briefing.words, l10n, url),
-        l10n.text("In short", Style.HEADING),
+        l10n.text("Summary", Style.HEADING),
         *summarise(tx, meeting, l10n),
-        *_render_topics(l10n.words("To decide"), briefing.votes, l10n, url),
-        *_render_topics(l10n.words("Reports of the groups"), briefing.reports, l10n, url),
+        *_render_topics(l10n.words("For decision"), briefing.votes, l10n, url),
+        *_render_topics(l10n.words("Group reports"), briefing.reports, l10n, url),
         *(endorsements.render_shared(tx, l10n) if briefing.reports else ()),
         *_render_topics(l10n.words("Background and papers"), briefing.items, l10n, url),
     ]
@@ -279,11 +281,11 @@ def _render_updates(
         yield l10n.paragraph(report.title, style=Style.SUBHEADING)
         if len(printed) < len(report.updates):
             yield l10n.text(
-                "This file has room for {shown} of {all} updates, newest first. {link}",
+                "This file includes {shown} of {all} updates, newest first. {link}",
                 Style.MUTED,
                 shown=len(printed),
                 all=len(report.updates),
-                link=Link(l10n.words("Read all"), url + report.path),
+                link=Link(l10n.words("Read more"), url + report.path),
             )
         yield from render_attached(tx, printed, l10n, url)
 
@@ -298,7 +300,7 @@ def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer, url: 
             yield l10n.paragraph(*label, *topic.byline, style=Style.MUTED)
         yield from render_background(topic.background, l10n, url)
         if topic.request:
-            yield l10n.paragraph(Strong(l10n.words("Asks the meeting for:")), " ", topic.request)
+            yield l10n.paragraph(Strong(l10n.words("Request to the meeting:")), " ", topic.request)
         yield from topic.notes
 
 

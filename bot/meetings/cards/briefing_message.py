@@ -50,8 +50,8 @@ MOST_GROUPS, MOST_UPDATES, ROOM = 10, 2, 2400
 OPENING_LINES, OPENING = 6, 400
 """Lines and characters of each report that a mail shows."""
 _JOINS_AND_VOTES = {
-    Attendance.IN: gettext_noop("You join in the room, and vote for {organisation}."),
-    Attendance.ONLINE: gettext_noop("You join online, and vote for {organisation}."),
+    Attendance.IN: gettext_noop("You are attending in person and will vote for {organisation}."),
+    Attendance.ONLINE: gettext_noop("You are attending online and will vote for {organisation}."),
 }
 
 
@@ -81,7 +81,7 @@ def render_room_ends(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list
             titles.setdefault(minutes, []).append(l10n.excerpt(name_item(tx, item, l10n), LONGEST_TITLE))
     return [
         l10n.text(
-            "The meeting can end the voting after {minutes} minutes on: {titles}",
+            "During the meeting, voting on these items can be closed after {minutes} minutes: {titles}",
             Style.MUTED,
             minutes=minutes,
             titles=" · ".join(names),
@@ -95,7 +95,7 @@ def describe_tasks(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
     for name in _list_voted_for(tx, meeting, member):
-        yield l10n.text("You vote for {organisation}.", organisation=Strong(name))
+        yield l10n.text("You vote on behalf of {organisation}.", organisation=Strong(name))
     yield from _describe_presentations(tx, meeting, member, l10n)
 
 
@@ -115,9 +115,9 @@ def _describe_presentations(
 ) -> Iterator[Text]:
     for group, at in list_presentations(tx, meeting, member):
         if at:
-            yield l10n.text("You present the report of {group}: {at}.", group=group, at=at)
+            yield l10n.text("You are presenting the {group} report on {at}.", group=group, at=at)
         else:
-            yield l10n.text("You present the report of {group}.", group=group)
+            yield l10n.text("You are presenting the {group} report.", group=group)
 
 
 def render_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Card:
@@ -137,7 +137,7 @@ def render_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) 
     for group in groups:
         body += _render_group(tx, group, shared[group], l10n, url, most, room)
     if more := [group.name_in(l10n.language) for group in shared if group not in groups]:
-        body.append(l10n.text("Also in the briefing: {groups}", groups=_join_groups(more, l10n)))
+        body.append(l10n.text("The briefing also has updates from {groups}", groups=_join_groups(more, l10n)))
     if silent := [group.name_in(l10n.language) for group in without if group not in shared]:
         body.append(l10n.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, l10n)))
     title = l10n.words("Updates for {meeting}", meeting=meeting)
@@ -179,7 +179,7 @@ def render_invited_notice(tx: Transaction, meeting: Meeting, l10n: Localizer, in
     return l10n.card(
         _write_title(tx, meeting, l10n),
         describe_when_and_where(tx, meeting, l10n),
-        link_button(l10n.words("Accept and read it"), link, Style.PRIMARY),
+        link_button(l10n.words("Accept invitation to read more"), link, Style.PRIMARY),
     )
 
 
@@ -220,7 +220,7 @@ def _render_openings(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iter
     """The beginning of each report, in the shape that its author gave it."""
     reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
     if reports:
-        yield l10n.text("Reports of the groups", Style.HEADING)
+        yield l10n.text("Group reports", Style.HEADING)
     for report in reports[:MOST_GROUPS]:
         group = Strong(tx.groups.get(report.group_id).name_in(l10n.language))
         state = f" · {name_state(report.state, l10n)}" if report.state else ""

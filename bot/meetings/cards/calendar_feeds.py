@@ -103,7 +103,7 @@ def _list_actions(tx: Transaction, member: Member, l10n: Localizer, url: str) ->
             f"action-{action.id}-{action.given_at:%Y%m%dT%H%M%SZ}",
             0,
             action.given_at,
-            l10n.words("Action due: {text}", text=action.text),
+            l10n.words("Action item due: {text}", text=action.text),
             action.due_at,
             url=f"{url}/chat",
         )

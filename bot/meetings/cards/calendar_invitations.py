@@ -76,7 +76,9 @@ def add_way_to_answer(
 ) -> Card:
     """The mail of an invitation, which says that nobody reads the answers of calendar programs."""
     note = l10n.text(
-        "If your calendar does not show it, accept the invitation. “Decline” reaches nobody.", Style.MUTED
+        "If the event does not appear in your calendar, accept the invitation. "
+        "Choosing “Decline” in your calendar does not notify anyone.",
+        Style.MUTED,
     )
     excuse = _offer_excuse(tx, subject, member, l10n)
     if excuse is None or any(button.command == excuse.command for button in card.buttons):
@@ -87,7 +89,9 @@ def add_way_to_answer(
 def _explain_excuse(tx: Transaction, subject: Call | Session, l10n: Localizer) -> list[Text]:
     if isinstance(subject, Call) or len(tx.sessions.of_meeting(subject.meeting_id)) == 1:
         return []
-    return [l10n.text("“I can’t come” is your answer for the whole meeting.", Style.MUTED)]
+    return [
+        l10n.text("If you select “I can’t come”, your response applies to the whole meeting.", Style.MUTED)
+    ]
 
 
 def _offer_excuse(tx: Transaction, subject: Call | Session, member: Member, l10n: Localizer) -> Button | None:
@@ -104,13 +108,15 @@ def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
     if before is None or not entry.digest or before.digest == MAILED_AS_FILE:
         return None
     if before.starts_at != entry.starts_at:
-        return l10n.text("Before, it was {was}.", was=before.starts_at)
+        return l10n.text("Previously scheduled for {was}.", was=before.starts_at)
     if before.ends_at != entry.ends_at:
-        return l10n.text("Before, it ended {was}.", was=before.ends_at)
+        return l10n.text("Previous end time: {was}.", was=before.ends_at)
     if isinstance(difference.subject, Call) and not difference.subject.place:
-        has_link = l10n.text("The link to join is new.")
-        return has_link if difference.subject.link else l10n.text("It has no place and no link now.")
-    return l10n.text("The place or the link has changed.")
+        has_link = l10n.text("The link to join has changed.")
+        return (
+            has_link if difference.subject.link else l10n.text("The call no longer has a location or a link.")
+        )
+    return l10n.text("The location or the link has changed.")
 
 
 def _is_replaced(tx: Transaction, entry: CalendarEntry) -> bool:
@@ -127,7 +133,7 @@ def _write_title(tx: Transaction, difference: Difference, name: str, l10n: Local
     if not difference.entry.digest:
         return l10n.words("Removed from your calendar: {event}", event=name)
     if difference.before is None:
-        return l10n.words("For your calendar: {event}", event=name)
+        return l10n.words("Invitation: {event}", event=name)
     if difference.before.starts_at != difference.entry.starts_at:
-        return l10n.words("Moved in your calendar: {event}", event=name)
+        return l10n.words("Rescheduled: {event}", event=name)
     return l10n.words("Updated in your calendar: {event}", event=name)

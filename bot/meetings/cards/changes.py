@@ -50,7 +50,7 @@ def render_change(
     ]
     if not news:
         return None
-    title = l10n.words("New date and place for the meeting") if start and sites else news[0][0]
+    title = l10n.words("New date and location for the meeting") if start and sites else news[0][0]
     body: list[Element] = [sentence for _, sentence in news]
     body += l10n.count_more(len(sessions) - MOST_SESSIONS)
     if reader and affects_travel(changed):
@@ -83,7 +83,7 @@ def render_invited_change(
     if card is None:
         return None
     sentences = (part for part in card.body if isinstance(part, Text))
-    button = link_button(l10n.words("See the meeting"), f"{invitation}/meetings/{meeting.id}")
+    button = link_button(l10n.words("View meeting"), f"{invitation}/meetings/{meeting.id}")
     return l10n.card(card.title, *sentences, button)
 
 
@@ -100,16 +100,18 @@ def _render_cancellation(
 ) -> Card:
     was = datetime.fromisoformat(heard[Fact.START]) if Fact.START in heard else meeting.starts_at
     name = Strong(l10n.title(meeting))
-    body: list[Element] = [l10n.text("{meeting} is cancelled. It was to begin {at}.", meeting=name, at=was)]
+    body: list[Element] = [
+        l10n.text("{meeting} has been cancelled. It was due to start on {at}.", meeting=name, at=was)
+    ]
     may_read_reason = reader is not None and reader.is_in_community
     if may_read_reason and (reason := tx.log.find_reason("meeting-dropped", Key.MEETING.of(meeting.id))):
         body.append(l10n.text("Reason: {reason}", reason=reason))
-    title = l10n.words("The meeting is cancelled")
+    title = l10n.words("The meeting has been cancelled")
     following = _find_following(tx, meeting)
     if following is None:
         return l10n.card(title, *body)
-    body += [l10n.text("The next one:"), render_line(following, l10n)]
-    return l10n.card(title, *body, l10n.button("See the next meeting", "meeting", str(following.id)))
+    body += [l10n.text("Next meeting:"), render_line(following, l10n)]
+    return l10n.card(title, *body, l10n.button("View next meeting", "meeting", str(following.id)))
 
 
 def _find_following(tx: Transaction, cancelled: Meeting) -> Meeting | None:
@@ -120,7 +122,7 @@ def _find_following(tx: Transaction, cancelled: Meeting) -> Meeting | None:
 
 
 def _build_button(meeting: Meeting, l10n: Localizer) -> Button:
-    return l10n.button("See the meeting", "meeting", str(meeting.id))
+    return l10n.button("View meeting", "meeting", str(meeting.id))
 
 
 def _describe_start(meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
@@ -132,8 +134,8 @@ def _describe_start(meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterat
 
 def _describe_end(meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
     if Fact.LAST_DAY in changed and Fact.START not in changed:
-        ends = l10n.text("{meeting} now ends {at}.", meeting=meeting, at=meeting.ends_at)
-        yield l10n.words("The meeting ends on another day"), ends
+        ends = l10n.text("{meeting} now ends on {at}.", meeting=meeting, at=meeting.ends_at)
+        yield l10n.words("The meeting’s end date has changed"), ends
 
 
 def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
@@ -143,23 +145,29 @@ def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, l10n: Loc
     earlier = dict(Fact.SITE.select(changed))
     left = dict.fromkeys((changed.get(Fact.PLACE, ""), *earlier))
     gone = [name for name in left if name and name not in zones and not is_named_in(name, meeting.place)]
-    title = l10n.words("The place of the meeting has changed")
+    title = l10n.words("The meeting location has changed")
     has_new_place = Fact.PLACE in changed and bool(meeting.place)
     if has_new_place or "" in earlier.values():
         sites = Strong(", ".join(places))
         if not (gone or changed.get(Fact.PLACE)) and has_new_place:
-            title = l10n.words("The meeting has a place")
+            title = l10n.words("The meeting location has been set")
         yield (
-            title if gone or has_new_place else l10n.words("The meeting has a new site"),
-            l10n.text("{meeting} now takes place in {sites}.", meeting=meeting, sites=sites),
+            title if gone or has_new_place else l10n.words("A venue has been added to the meeting"),
+            l10n.text("{meeting} will now take place in {sites}.", meeting=meeting, sites=sites),
         )
     if gone:
         sites = Strong(", ".join(gone))
-        yield title, l10n.text("{meeting} no longer takes place in {sites}.", meeting=meeting, sites=sites)
+        yield (
+            title,
+            l10n.text("{meeting} will no longer take place in {sites}.", meeting=meeting, sites=sites),
+        )
     for name, was in earlier.items():
         if was and name in zones:
             moved = l10n.text(
-                "The time zone of {site} is {zone}, not {was}.", site=Strong(name), zone=zones[name], was=was
+                "The time zone for {site} has changed from {was} to {zone}.",
+                site=Strong(name),
+                zone=zones[name],
+                was=was,
             )
             yield title, moved
 
@@ -172,14 +180,14 @@ def _describe_sessions(tx: Transaction, meeting: Meeting, changed: Facts, l10n: 
             continue
         if heard == "":
             name = Strong(name_with_meeting(tx, session, l10n))
-            added = l10n.text("{name} is new and begins {at}.", name=name, at=session.starts_at)
-            yield l10n.words("The meeting has a new session"), added
+            added = l10n.text("New session: {name}, starting on {at}.", name=name, at=session.starts_at)
+            yield l10n.words("A session has been added to the meeting"), added
         elif heard and session.dropped_at:
             loss = describe_cancelled(name_with_meeting(tx, session, l10n), was, l10n)
-            yield l10n.words("A session is cancelled"), loss
+            yield l10n.words("A session has been cancelled"), loss
         elif heard and not _has_moved_along(session, was, meeting, changed):
             moved = describe_moved(name_with_meeting(tx, session, l10n), was, session.starts_at, l10n)
-            yield l10n.words("A session has a new time"), moved
+            yield l10n.words("A session has been rescheduled"), moved
         if Fact.SESSION_SITES.of(session.id) in changed and not session.dropped_at:
             yield from _describe_session_sites(tx, session, l10n)
 
@@ -196,8 +204,8 @@ def _describe_session_sites(tx: Transaction, session: Session, l10n: Localizer) 
     sites = [site.name for site in tx.sites.of_meeting(session.meeting_id) if session.takes_place_at(site)]
     if sites:
         name = Strong(name_with_meeting(tx, session, l10n))
-        moved = l10n.text("{meeting} now takes place in {sites}.", meeting=name, sites=", ".join(sites))
-        yield l10n.words("A session has a new place"), moved
+        moved = l10n.text("{meeting} will now take place in {sites}.", meeting=name, sites=", ".join(sites))
+        yield l10n.words("The venue for a session has changed"), moved
 
 
 def _describe_link(
@@ -207,11 +215,11 @@ def _describe_link(
         return
     title = l10n.words("New link for {meeting}", meeting=meeting)
     if not meeting.link:
-        yield l10n.title(meeting), l10n.text("The link is no longer valid.")
+        yield l10n.title(meeting), l10n.text("The link to join the meeting online is no longer valid.")
     elif reader:
         yield title, l10n.text("Join online: {link}", link=Link(meeting.link, meeting.link))
     else:
-        yield title, l10n.text("The link has changed. Members find it with the meeting.")
+        yield title, l10n.text("The link has changed. Members can find the new link in the meeting details.")
 
 
 def _render_own_part(
@@ -221,9 +229,10 @@ def _render_own_part(
     drafts = [str(vote.id) for vote in list_unopened_votes(tx, meeting) if vote.mover_id == reader.id]
     if drafts and Fact.START in changed:
         yield l10n.text(
-            "Your drafts for it: {numbers}. What opens with the meeting opens on the new date.",
+            "Your draft votes for this meeting: {numbers}. "
+            "Votes that are set to open with the meeting will open on the new date.",
             numbers=", ".join(drafts),
         )
     yield from render_registration(tx, reader, meeting, l10n)
     if find_own_answer(tx, meeting, reader):
-        yield l10n.text("Your answer stays valid until you change it.", Style.MUTED)
+        yield l10n.text("Your response still applies unless you change it.", Style.MUTED)

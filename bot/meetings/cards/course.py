@@ -32,13 +32,13 @@ def name_arrival(tx: Transaction, item: Item, l10n: Localizer) -> str:
     """The words after “Next:” or an arrow."""
     title = l10n.excerpt(name_item(tx, item, l10n), LONGEST_NAME)
     if _will_hold_election(tx, item):  # somebody without a rival needs no vote
-        return l10n.words("hold “{title}”", title=title)
+        return l10n.words("hold the election “{title}”", title=title)
     return l10n.words("open the vote on “{title}”", title=title) if opens_with_item(tx, item) else title
 
 
 def build_start_button(tx: Transaction, item: Item, l10n: Localizer) -> Button:
     if opens_with_item(tx, item):
-        return l10n.button("Start and open vote", "item-step", str(item.id), "start")
+        return l10n.button("Start item and open voting", "item-step", str(item.id), "start")
     return l10n.button("Start this item", "item-step", str(item.id), "start")
 
 
@@ -50,7 +50,7 @@ def build_next_buttons(
         return ()
     item = read_progress(tx, meeting).next
     if item is None:
-        return (l10n.button("End the meeting", "end-meeting", str(meeting.id)),)
+        return (l10n.button("End meeting", "end-meeting", str(meeting.id)),)
     if names_item or opens_with_item(tx, item) or _will_hold_election(tx, item):
         label = l10n.words("Next: {title}", title=name_arrival(tx, item, l10n))
         return (Button(label, "item-step", (str(item.id), "next"), Style.PRIMARY),)

@@ -17,15 +17,15 @@ def say_meeting_fate(meeting: Meeting, planned_start: datetime, now: datetime, l
     if not meeting.is_ahead(now):
         return say_meeting_end(meeting, now, l10n)
     if meeting.has_begun(now):
-        return l10n.say("This meeting has begun.")
-    return l10n.say("This meeting has moved.") if meeting.starts_at != planned_start else ()
+        return l10n.say("This meeting has started.")
+    return l10n.say("This meeting has been rescheduled.") if meeting.starts_at != planned_start else ()
 
 
 def say_meeting_end(meeting: Meeting, now: datetime, l10n: Localizer) -> Spans:
     """Empty until the meeting is over or cancelled."""
     if meeting.dropped_at:
-        return l10n.say("This meeting is cancelled.")
-    return () if meeting.is_ahead(now) else l10n.say("This meeting is over.")
+        return l10n.say("This meeting has been cancelled.")
+    return () if meeting.is_ahead(now) else l10n.say("This meeting has ended.")
 
 
 def say_session_fate(
@@ -35,10 +35,10 @@ def say_session_fate(
     if meeting.dropped_at:
         return say_meeting_end(meeting, tx.now, l10n)
     if session.dropped_at:
-        return l10n.say("This session is cancelled.")
+        return l10n.say("This session has been cancelled.")
     if not uses_sessions(tx):
-        moved = l10n.say("This meeting has moved.") if has_moved else ()
+        moved = l10n.say("This meeting has been rescheduled.") if has_moved else ()
         return say_meeting_end(meeting, tx.now, l10n) or moved
     if session.ends_at <= tx.now:
-        return l10n.say("This session is over.")
-    return l10n.say("This session has moved. It begins {at}.", at=session.starts_at) if has_moved else ()
+        return l10n.say("This session has ended.")
+    return l10n.say("This session has been rescheduled to {at}.", at=session.starts_at) if has_moved else ()

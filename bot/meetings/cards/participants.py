@@ -20,15 +20,15 @@ FEW = 30
 _IN_ROOM = gettext_noop("In the room")
 _ONLINE = gettext_noop("Online")
 _LEFT = gettext_noop("left early")
-_EXPECTED_IN_ROOM = gettext_noop("Expected in the room")
+_EXPECTED_IN_ROOM = gettext_noop("Expected in person")
 _EXPECTED_ONLINE = gettext_noop("Expected online")
 _UNMARKED = gettext_noop("signed up, but not marked as present")
-_UNATTENDED = gettext_noop("with nobody expected")
+_UNATTENDED = gettext_noop("with no attendees expected")
 _APOLOGIES = gettext_noop("Apologies")
 _ABSENT = gettext_noop("Absent")
 _GUESTS = gettext_noop("Guests")
 _EXPECTED_GUESTS = gettext_noop("Expected guests")
-_ABSENT_GUESTS = gettext_noop("Guests who did not come")
+_ABSENT_GUESTS = gettext_noop("Guests who did not attend")
 _ORDER = (
     _IN_ROOM,
     _ONLINE,
@@ -125,9 +125,9 @@ def build_list_buttons(meeting: Meeting, l10n: Localizer) -> list[Button]:
     """What a secretary can do with the list. The commands' preconditions hide what does not apply."""
     number = str(meeting.id)
     return [
-        l10n.button("Enter a sign-up", "enter-sign-up", number, form=True),
-        l10n.button("Enter an apology", "enter-apology", number, form=True),
+        l10n.button("Sign someone up", "enter-sign-up", number, form=True),
+        l10n.button("Record apologies", "enter-apology", number, form=True),
         l10n.button("Add guests", "add-guests", number, form=True),
-        l10n.button("Erase a guest", "erase-guests", number, form=True),
-        l10n.button("Download the list", "web", f"meetings/{number}/participants.xlsx"),
+        l10n.button("Erase guest names", "erase-guests", number, form=True),
+        l10n.button("Download list", "web", f"meetings/{number}/participants.xlsx"),
     ]

@@ -23,17 +23,17 @@ from bot.votes.cards import questions
 
 def describe_move(name: str, was: datetime, at: datetime, l10n: Localizer) -> Text:
     """A move that is not confirmed yet."""
-    return l10n.text("{name} would begin {at} instead of {was}.", name=Strong(name), was=was, at=at)
+    return l10n.text("{name} will start on {at} instead of {was}.", name=Strong(name), was=was, at=at)
 
 
 def describe_moved(name: str, was: datetime, at: datetime, l10n: Localizer) -> Text:
     return l10n.text(
-        "{meeting} was to begin {was}; now it begins {at}.", meeting=Strong(name), was=was, at=at
+        "{meeting} has been rescheduled from {was} to {at}.", meeting=Strong(name), was=was, at=at
     )
 
 
 def describe_cancelled(name: str, was: datetime, l10n: Localizer) -> Text:
-    return l10n.text("{name}: the session of {at} does not take place.", name=Strong(name), at=was)
+    return l10n.text("{name}: the session on {at} has been cancelled.", name=Strong(name), at=was)
 
 
 def name_with_meeting(tx: Transaction, session: Session, l10n: Localizer) -> str:
@@ -57,19 +57,23 @@ def render_open_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
 
 def _render_kept_close(vote: Vote, meeting: Meeting, l10n: Localizer) -> list[Element]:
     if not ends_too_early(vote, meeting):
-        return [l10n.text("Vote {number} is open and still closes {at}.", number=vote.id, at=vote.closes_at)]
+        return [
+            l10n.text(
+                "Vote {number} is open and will still close on {at}.", number=vote.id, at=vote.closes_at
+            )
+        ]
     label = l10n.words("Cancel vote {number}", number=vote.id)
     return [
         l10n.text(
-            "Vote {number} is open and still closes {at}, before the meeting begins. If that is too "
-            "early, extend it.",
+            "Vote {number} is open and will still close on {at}, before the meeting starts. "
+            "If that is too early, extend the vote.",
             Style.NOTICE,
             number=vote.id,
             at=vote.closes_at,
         ),
         Actions(
             (
-                l10n.button("Extend the vote", "extend", str(vote.id), style=Style.PRIMARY),
+                l10n.button("Extend vote", "extend", str(vote.id), style=Style.PRIMARY),
                 Button(label, "void", (str(vote.id),), Style.DANGER),
             )
         ),
@@ -88,5 +92,5 @@ class MeetingMovedWithOpenVotes(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = read_meeting(ctx.tx, ctx.tx.meetings.get_move(self.move_id).meeting_id)
         open_votes = render_open_votes(ctx.tx, meeting, ctx.l10n)
-        title = ctx.l10n.words("The meeting has moved while votes are open")
+        title = ctx.l10n.words("The meeting was rescheduled while votes were open")
         return ctx.l10n.card(title, render_line(meeting, ctx.l10n), *open_votes) if open_votes else None

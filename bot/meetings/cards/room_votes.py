@@ -18,7 +18,7 @@ def render_latecomers(tx: Transaction, vote: Vote, present: Iterable[int], l10n:
     units = build_members_roll(present, tx.organisations.by_id()) if vote.rule.body == Body.PLENARY else ()
     if names := [unit.name for unit in units if unit.id not in vote.rule.units]:
         yield l10n.text(
-            "Not in vote {number}, which has already opened: {names}.",
+            "Vote {number} has already opened, so the following cannot take part: {names}.",
             Style.NOTICE,
             number=vote.id,
             names=l10n.join_some(names[:MOST_NAMED], len(names)),

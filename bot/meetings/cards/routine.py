@@ -26,16 +26,18 @@ MOST_RESULTS = 8
 
 def _build_result_buttons(votes: list[Vote], l10n: Localizer) -> Actions | Button:
     if len(votes) == 1:
-        return l10n.button("See result", "result", str(votes[0].id))
+        return l10n.button("View result", "result", str(votes[0].id))
     buttons = (
         Button(l10n.words("Vote {number}", number=vote.id), "result", (str(vote.id),)) for vote in votes
     )
-    return Actions(tuple(buttons), l10n.words("See the results"))
+    return Actions(tuple(buttons), l10n.words("View results"))
 
 
 def _render_result(vote: Vote, l10n: Localizer) -> Text:
     if vote.rule.endorses and not vote.rule.withdraws and vote.result is Result.PASSED:
-        return render_vote_line(vote, l10n.say("It is then endorsed."), l10n)
+        return render_vote_line(
+            vote, l10n.say("The proposal will be endorsed once the result is final."), l10n
+        )
     return l10n.paragraph(*say_numbered_question(vote, l10n))
 
 
@@ -57,11 +59,13 @@ class FinalResultsNotice(Notification):
         numbers = ",".join(str(vote.id) for vote in votes)
         return l10n.card(
             l10n.count_words(
-                "Tomorrow I make {count} result final", "Tomorrow I make {count} results final", count
+                "{count} result will become final tomorrow",
+                "{count} results will become final tomorrow",
+                count,
             ),
-            l10n.text("There has been no challenge."),
+            l10n.text("No challenges have been raised."),
             *(_render_result(vote, l10n) for vote in votes),
-            l10n.button("Wait for me", "hold-step", Routine.FINAL.value, numbers),
+            l10n.button("Do this manually", "hold-step", Routine.FINAL.value, numbers),
             _build_result_buttons(votes, l10n),
         )
 
@@ -71,8 +75,8 @@ class FinalResultsNotice(Notification):
         votes = [vote for vote in self._list_votes(tx) if vote.state in COUNTED_STATES]
         if not votes:
             return None
-        settled = l10n.say("Nothing is left to do.")
-        left = l10n.say("The secretariat makes the result final.")
+        settled = l10n.say("No further action is needed.")
+        left = l10n.say("The secretariat will make the result final.")
         lines = (render_vote_line(vote, settled if is_final(vote) else left, l10n) for vote in votes)
         return l10n.card(l10n.words("Results"), *lines, _build_result_buttons(votes, l10n))
 
@@ -103,11 +107,12 @@ class PublishMinutesNotice(Notification):
         number = str(self.meeting_id)
         return l10n.card(
             l10n.words(
-                "Tomorrow I publish the minutes: {meeting}", meeting=read_meeting(tx, self.meeting_id)
+                "The minutes of {meeting} will be published tomorrow",
+                meeting=read_meeting(tx, self.meeting_id),
             ),
-            l10n.text("They are agreed. Once published, they can no longer change."),
+            l10n.text("The minutes have been agreed. Once published, they cannot be changed."),
             link_public_edition(self.meeting_id, l10n, ctx.url),
-            l10n.button("Wait for me", "hold-step", Routine.PUBLISH.value, number),
+            l10n.button("Do this manually", "hold-step", Routine.PUBLISH.value, number),
             l10n.button("Read the minutes", "note", number),
         )
 

@@ -40,9 +40,9 @@ def render_participation(
 
 def _render_presence(name: str, presence: Presence | None, l10n: Localizer) -> Text:
     if presence is None:
-        return l10n.text("{session} is on: check in.", session=Strong(name))
+        return l10n.text("{session} is in progress. Check in now.", session=Strong(name))
     how = l10n.name("presence", presence.value)
-    return l10n.text("{session}: you are checked in, {how}.", session=Strong(name), how=how)
+    return l10n.text("You are checked in to {session} ({how}).", session=Strong(name), how=how)
 
 
 def _build_check_in_buttons(
@@ -78,7 +78,7 @@ def render_registration(
     registration = tx.sign_ups.registration(meeting.id, organisation.id)
     if registration and not organisation.is_person:
         how = l10n.name("attendance", registration.attendance.value)
-        said = l10n.text("Your organisation said: {how}.", Style.MUTED, how=how)
+        said = l10n.text("Your organisation’s response: {how}.", Style.MUTED, how=how)
         lines.append(_describe_unattended(tx, registration, l10n) or said)
     elif registration is None and organisation.votes and tx.community.needs_sign_up:
         lines.append(l10n.text("Only organisations that sign up can vote.", Style.MUTED))
@@ -88,7 +88,7 @@ def render_registration(
 
 def name_not_coming(tx: Transaction, l10n: Localizer) -> str:
     """The label in a message that is also about other things: “Not coming to the global meeting”."""
-    return l10n.words("Not coming to {meeting}", meeting=tx.groups.plenary)
+    return l10n.words("Send apologies for {meeting}", meeting=tx.groups.plenary)
 
 
 def build_registration_buttons(
@@ -115,7 +115,7 @@ def render_answers(tx: Transaction, member: Member, meeting: Meeting, l10n: Loca
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)
         how = Strong(l10n.name("attendance", registration.attendance.value))
-        said = l10n.text("{organisation} has answered: {how}.", organisation=organisation.name, how=how)
+        said = l10n.text("Response from {organisation}: {how}.", organisation=organisation.name, how=how)
         answers.append(_describe_unattended(tx, registration, l10n) or said)
     return answers
 
@@ -124,7 +124,9 @@ def _describe_unattended(tx: Transaction, registration: Registration, l10n: Loca
     if not meeting_facts.is_unattended(tx, registration):
         return None
     name = tx.organisations.get(registration.organisation_id).name
-    return l10n.text("{organisation} is signed up, but none of its people is expected.", organisation=name)
+    return l10n.text(
+        "{organisation} is signed up, but no one is expected to attend on its behalf.", organisation=name
+    )
 
 
 def ask_whether_coming(tx: Transaction, l10n: Localizer) -> str:
@@ -134,8 +136,8 @@ def ask_whether_coming(tx: Transaction, l10n: Localizer) -> str:
 def describe_own_answer(how: Attendance, l10n: Localizer) -> Text:
     match how:
         case Attendance.IN:
-            return l10n.text("You join in the room.")
+            return l10n.text("You are attending in person.")
         case Attendance.ONLINE:
-            return l10n.text("You join online.")
+            return l10n.text("You are attending online.")
         case Attendance.NO:
-            return l10n.text("You are not coming.")
+            return l10n.text("You are not attending.")

@@ -82,11 +82,11 @@ def _list_proposals(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Itera
         yield _build_proposal_task(tx, item, member_id, until, l10n)
     if others := [item for item in proposed if (item, item.member_id) not in single]:
         title = l10n.count_words(
-            "{count} agenda item to accept or drop", "{count} agenda items to accept or drop", len(others)
+            "{count} proposed agenda item to review", "{count} proposed agenda items to review", len(others)
         )
         titles = [name_item(tx, item, l10n) for item in others]
         # The button names the items, so that it accepts nothing that was proposed after it was shown.
-        label = l10n.words("Accept all") if len(others) > 1 else l10n.words("Add it")
+        label = l10n.words("Accept all") if len(others) > 1 else l10n.words("Add to agenda")
         accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
         see = l10n.button("Agenda", "agenda", str(meeting.id))
         yield Task(Need.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept, see))
@@ -97,8 +97,8 @@ def _build_proposal_task(
 ) -> Task:
     member = tx.people.member(member_id)
     who = name_own_organisation(tx, member, l10n) if member.organisation_id else member.name
-    title = l10n.words("{who} proposes “{title}”", who=who, title=name_item(tx, item, l10n))
-    add = l10n.button("Add it", "item", str(item.id), "accept")
+    title = l10n.words("{who} has proposed “{title}”", who=who, title=name_item(tx, item, l10n))
+    add = l10n.button("Add to agenda", "item", str(item.id), "accept")
     decline = l10n.button("Decline", "item", str(item.id), "drop")
     return Task(Need.PROPOSALS, title, until=until, buttons=(add, decline))
 
@@ -110,7 +110,7 @@ def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Loc
         "{count} group has no report yet", "{count} groups have no report yet", len(missing.updates)
     )
     names = join_names([group.name_in(l10n.language) for group in missing.updates], l10n)
-    remind = l10n.button("Remind them", "nudge", "for", "update")
+    remind = l10n.button("Send reminder", "nudge", "for", "update")
     yield Task(Need.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
 
 
@@ -118,12 +118,12 @@ def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Lo
     if not (missing.registrations and _is_time_for(tx, meeting, "registration")):
         return
     title = l10n.count_words(
-        "{count} organisation has not said if it comes",
-        "{count} organisations have not said if they come",
+        "{count} organisation has not said whether it will attend",
+        "{count} organisations have not said whether they will attend",
         len(missing.registrations),
     )
     names = join_names([organisation.name for organisation in missing.registrations], l10n)
-    remind = l10n.button("Remind them", "nudge", "for", "registration")
+    remind = l10n.button("Send reminder", "nudge", "for", "registration")
     yield Task(Need.MEETING, title, names, meeting.starts_at, (remind,))
 
 
@@ -133,7 +133,7 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: L
         title = l10n.count_words(
             "{count} organisation has no delegate", "{count} organisations have no delegate", len(units)
         )
-        name = l10n.button("Name a delegate", "delegate")
+        name = l10n.button("Appoint delegate", "delegate")
         until = _find_next_deadline(meeting, tx.now)
         yield Task(Need.MEETING, title, join_names(units, l10n), until, (name,))
     groups = [group for group, vacant in missing.roles.items() if Role.FOCAL_POINT in vacant]
@@ -143,7 +143,7 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: L
         )
         names = join_names([group.name_in(l10n.language) for group in groups], l10n)
         name = l10n.button(
-            "Name a focal point", "role", groups[0].slug, "as", Role.FOCAL_POINT.value, form=True
+            "Appoint focal point", "role", groups[0].slug, "as", Role.FOCAL_POINT.value, form=True
         )
         yield Task(Need.ROLES, title, names, buttons=(name,))
 
@@ -157,7 +157,7 @@ def _list_votes_to_open(
         return
     title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due))
     questions = join_names([plain(say_numbered_question(vote, l10n)) for vote in due], l10n, 2)
-    see = l10n.button("See the draft", *find_draft_command(tx, due[0]))
+    see = l10n.button("View draft", *find_draft_command(tx, due[0]))
     yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 
 
@@ -180,9 +180,11 @@ def _list_ending_mandates(
     ]
     if names:
         title = l10n.count_words(
-            "{count} mandate ends before the meeting", "{count} mandates end before the meeting", len(names)
+            "{count} mandate expires before the meeting",
+            "{count} mandates expire before the meeting",
+            len(names),
         )
-        see = l10n.button("Show the mandate", "mandate")
+        see = l10n.button("View mandate", "mandate")
         yield Task(Need.MEETING, title, join_names(names, l10n), _find_next_deadline(meeting, tx.now), (see,))
 
 
@@ -190,18 +192,21 @@ def _list_arrangements(tx: Transaction, meeting: Meeting, l10n: Localizer) -> It
     number = str(meeting.id)
     closes_at = find_phases(tx, meeting)[Phase.FREEZE]
     if _lacks_link(tx, meeting):
-        title = l10n.words("There is no link to take part online")
-        add = l10n.button("Add the link", "meeting", number, "link")
+        title = l10n.words("The meeting has no link for joining online")
+        add = l10n.button("Add link", "meeting", number, "link")
         yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
     chair = find_named_chair(tx, meeting) if meeting.starts_at - NEAR <= tx.now else None
     if chair and chair.is_in_community and not chair.community_roles:
-        title = l10n.words("{person} chairs the meeting, but cannot lead it here yet", person=chair.name)
-        appoint = l10n.button("Give the office", "office", f"#{chair.id}", "as", "chair")
+        title = l10n.words(
+            "{person} is chairing the meeting but does not have the chair role in Plenary yet",
+            person=chair.name,
+        )
+        appoint = l10n.button("Appoint", "office", f"#{chair.id}", "as", "chair")
         yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(appoint,))
     if closes_at - AGENDA_CHECK < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
-        preview = l10n.button("Preview the briefing", "web", f"meetings/{number}/briefing")
-        close = l10n.button("Close the agenda", "freeze", number)
-        about = l10n.say("When it closes, I send the briefing.")
+        preview = l10n.button("Preview briefing", "web", f"meetings/{number}/briefing")
+        close = l10n.button("Close agenda", "freeze", number)
+        about = l10n.say("The briefing will be sent when the agenda closes.")
         yield Task(Need.ARRANGEMENTS, l10n.words("Check the agenda"), about, closes_at, (preview, close))
 
 
@@ -214,9 +219,9 @@ def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
 
 def _build_leading_task(meeting: Meeting, l10n: Localizer) -> Task:
     """It leads to the meeting's page, so that page does not show it."""
-    page = l10n.button("See the meeting", "web", f"meetings/{meeting.id}")
+    page = l10n.button("View meeting", "web", f"meetings/{meeting.id}")
     see = l10n.button("Agenda", "agenda", str(meeting.id))
-    return Task(Need.LEADING, l10n.words("Lead the meeting"), buttons=(page, see))
+    return Task(Need.LEADING, l10n.words("Run the meeting"), buttons=(page, see))
 
 
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
@@ -227,7 +232,7 @@ def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> I
     about = (l10n.title(meeting), ". ", *step.text)
     read = l10n.button("Read the minutes", "web", f"notes/{meeting.id}")
     if step.fails_at:
-        correct = l10n.button("Correct it", "edit-minutes", str(meeting.id))
+        correct = l10n.button("Correct minutes", "edit-minutes", str(meeting.id))
         yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
     elif step.button and step.button.command != "certify":
         buttons = (step.button, read, *step.others) if tx.minutes.get(meeting.id) else (step.button,)

@@ -33,7 +33,9 @@ def _require_editable_agenda(ctx: Context) -> None:
     meeting = find_meeting(ctx)
     ctx.authorise(choose_editing_right(meeting, ctx.now))
     if not can_be_edited(meeting, ctx.now):
-        raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
+        raise Refusal(
+            "{meeting} has ended or been cancelled.", meeting=meeting, remedy="Choose an upcoming meeting."
+        )
 
 
 @router.command(
@@ -41,7 +43,7 @@ def _require_editable_agenda(ctx: Context) -> None:
     Action.ADMINISTER,
     Action.DECIDE,
     hidden=True,
-    summary="Save the agenda",
+    summary="Save agenda",
     example="save-agenda 1",
     params=(replace(MEETING, key=True),),
     requires=_require_editable_agenda,
@@ -75,10 +77,10 @@ def save_agenda(ctx: Context) -> Reply:
     if step in ("up", "down"):
         _take_step(ctx, meeting, rows, read_number(number), -1 if step == "up" else 1)
     if list_agenda_items(ctx.tx, meeting) == before and ctx.tx.agenda.list_series() == series_before:
-        return ctx.done("Nothing changed")
+        return ctx.done("No changes were made")
     wake_routine(ctx.tx)
     ctx.log("agenda-saved", Key.MEETING.of(meeting.id))
-    return ctx.done("The agenda is saved")
+    return ctx.done("Agenda saved")
 
 
 def _drop_repeated(new: Sequence[NewItem], items: Sequence[Item], rows: Sequence[Row]) -> list[NewItem]:
@@ -96,7 +98,7 @@ def _drop_repeated(new: Sequence[NewItem], items: Sequence[Item], rows: Sequence
 
 def _add_items(ctx: Context, meeting: Meeting, new: Sequence[NewItem]) -> None:
     if new and len(list_agenda_items(ctx.tx, meeting)) + len(new) > MOST_ITEMS:
-        raise Refusal("An agenda has at most {count} items.", count=MOST_ITEMS)
+        raise Refusal("An agenda can have at most {count} items.", count=MOST_ITEMS)
     sessions = {session.id for session in ctx.tx.sessions.of_meeting(meeting.id)}
     for row in new:
         item = ctx.tx.agenda.propose(
@@ -117,7 +119,7 @@ def _take_step(ctx: Context, meeting: Meeting, rows: Sequence[Row], item_id: int
     stored = {item.id: item for item in items}
     row = next((row for row in rows if row.id == item_id), None)
     if row is None or row.id not in stored or row.session_id not in sessions:
-        raise Refusal("Somebody has changed this since you opened it.")
+        raise Refusal("Someone else has made changes since you opened this form.")
     mates = [other.id for other in rows if other.session_id == row.session_id and other.id in stored]
     place = mates.index(item_id) + step
     session = sessions.index(row.session_id) + step
@@ -137,7 +139,7 @@ def _move_item(ctx: Context, meeting: Meeting, item_id: int, session_id: int, *,
     items = list_agenda_items(ctx.tx, meeting)
     sessions = {session.id for session in ctx.tx.sessions.of_meeting(meeting.id)}
     if session_id not in sessions or item_id not in {item.id for item in items}:
-        raise Refusal("Somebody has changed this since you opened it.")
+        raise Refusal("Someone else has made changes since you opened this form.")
     order = [(item.id, item.session_id) for item in items if item.id != item_id]
     anchor = (after, session_id)
     order.insert(order.index(anchor) + 1 if anchor in order else 0, (item_id, session_id))

@@ -39,7 +39,7 @@ STEPS = ("accept", "order", "drop", "now")
 _MOVES = ("start", "next")
 """Steps that only buttons send. “Start this item” goes anywhere; “Next” only works while its item is next."""
 _NUMBER = r"#?\d{1,9}"
-AT = replace(MEETING, optional=True, after="at", hint="The next one, if left out")
+AT = replace(MEETING, optional=True, after="at", hint="Leave empty for the next meeting")
 
 router.meanings += (
     Meaning("item", "show-item", {"item": _NUMBER}),
@@ -66,7 +66,7 @@ def refuse_closed(ctx: Context, meeting: Meeting) -> None:
     if closed is None:
         return
     raise Refusal(
-        "Too late: the agenda of {meeting} is closed. It closed {at}.",
+        "It is too late to change the agenda for {meeting}. The agenda closed on {at}.",
         meeting=meeting,
         at=closed.at,
         remedy="Ask the secretariat, or choose a later meeting.",
@@ -87,7 +87,7 @@ ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_
     Action.SEE,
     effect=Effect.READS,
     hidden=True,
-    summary="See an item",
+    summary="View agenda item",
     example="show-item 1",
     params=(ITEM, AT),
 )
@@ -103,10 +103,10 @@ def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") ->
 
 
 _ACTS = {
-    "": gettext_noop("Save the item"),
-    "accept": gettext_noop("Accept the item"),
-    "order": gettext_noop("Move the item"),
-    "drop": gettext_noop("Take the item off"),
+    "": gettext_noop("Save item"),
+    "accept": gettext_noop("Accept item"),
+    "order": gettext_noop("Move item"),
+    "drop": gettext_noop("Remove item"),
 }
 
 
@@ -114,7 +114,9 @@ def _read_step(ctx: Context) -> str:
     step = ctx.text("step")
     if step in _MOVES:
         return step
-    return ctx.choose("item step", STEPS, step, gettext_noop("I do not understand “{word}” here."))
+    return ctx.choose(
+        "item step", STEPS, step, gettext_noop("“{word}” is not a valid option for this command.")
+    )
 
 
 def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:
@@ -122,9 +124,9 @@ def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:
     ctx.authorise(Action.DECIDE)
     if not rules.is_under_way(meeting, ctx.now):
         raise Refusal(
-            "{meeting} is not under way.",
+            "{meeting} is not in progress.",
             meeting=meeting,
-            remedy="Its items begin with its first session.",
+            remedy="You can start agenda items once the first session has started.",
         ).offer("Agenda", "agenda", str(meeting.id))
     return item, meeting
 
@@ -148,7 +150,7 @@ def _require_possible_step(ctx: Context) -> None:
     Action.RUN_GROUP,
     Action.DECIDE,
     hidden=True,
-    summary="Change the agenda",
+    summary="Edit agenda",
     example="item-step 1 accept",
     params=(
         Param("item", Takes.WORD, "Item", key=True, comes_from="agenda"),
@@ -156,7 +158,7 @@ def _require_possible_step(ctx: Context) -> None:
         Param("place", Takes.NUMBER, "Number", optional=True, key=True),
         replace(AT, key=True),
     ),
-    submit="Change the agenda",
+    submit="Edit agenda",
     requires=_require_possible_step,
 )
 def take_step(ctx: Context) -> Reply:
@@ -176,12 +178,12 @@ def take_step(ctx: Context) -> Reply:
         repeats = find_series(ctx.tx, item) is not None
         can_stop = repeats and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
         return ctx.done(
-            "Taken off the agenda",
+            "Removed from the agenda",
             ctx.l10n.text(
-                "It is not on the agenda any more: {title}", title=name_item(ctx.tx, item, ctx.l10n)
+                "This item is no longer on the agenda: {title}", title=name_item(ctx.tx, item, ctx.l10n)
             ),
-            ctx.muted("It still repeats at the other meetings.") if repeats else None,
-            ctx.button("Put it back", "item", str(item.id), "accept"),
+            ctx.muted("This item will still repeat at other meetings.") if repeats else None,
+            ctx.button("Restore item", "item", str(item.id), "accept"),
             ctx.button("Stop repeating", "stop-repeating", str(item.id)) if can_stop else None,
             ctx.button("Agenda", "agenda", str(meeting.id)),
         )
@@ -231,7 +233,7 @@ def _comes_again(ctx: Context, meeting: Meeting, left: rules.Item, begun: rules.
 def confirm_change(ctx: Context, item: rules.Item) -> Reply:
     """The answer to a form on the meeting's page, which shows the agenda itself."""
     see = ctx.button("Agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
-    return ctx.show(ctx.l10n.words("The agenda is changed"), see)
+    return ctx.show(ctx.l10n.words("Agenda updated"), see)
 
 
 def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
@@ -264,16 +266,16 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
     items = list_agenda_items(ctx.tx, meeting)
     if item.id not in {other.id for other in items}:
         raise Refusal(
-            "It is not on the agenda: {title}",
+            "This item is not on the agenda: {title}",
             title=name_item(ctx.tx, item, ctx.l10n),
-            remedy="Accept it first.",
-        ).offer("Add it", "item", str(item.id), "accept")
+            remedy="Accept the item first.",
+        ).offer("Add to agenda", "item", str(item.id), "accept")
     with name_parameter("place"):
         if not ctx.text("place"):
             raise Refusal(
-                "Say which place it should have: {title}",
+                "Enter the new position for this item: {title}",
                 title=name_item(ctx.tx, item, ctx.l10n),
-                remedy="Write the place after the word, counted from 1.",
+                remedy="Add the position number at the end of the command. The first item is number 1.",
             )
         order = rules.place_item(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):

@@ -60,7 +60,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         values = {**values, "meeting": str(running.id)}
     if not values.get("meeting"):
         choice = build_form(ctx, replace(ctx.command, params=(ANY_MEETING,)), values)
-        return replace(choice, submit=ctx.l10n.words("Go on"))
+        return replace(choice, submit=ctx.l10n.words("Continue"))
     typed = ctx.with_values(**resolve_values(ctx, values))
     typed.authorise(Action.ADMINISTER)
     meeting = find_meeting(typed)
@@ -79,11 +79,11 @@ def _require_begun_meeting(ctx: Context) -> None:
 @router.command(
     "attendance",
     Action.ADMINISTER,
-    summary="Mark who is there at a session",
+    summary="Take attendance at a session",
     example="attendance 1 Blue Ridge Relief, Harbour Aid in",
-    params=(ANY_MEETING, _CALLED, Param(HOW, Takes.WORD, "How", optional=True, after="as"), SESSION),
-    title="Mark who is there",
-    submit="Mark them",
+    params=(ANY_MEETING, _CALLED, Param(HOW, Takes.WORD, "Attending", optional=True, after="as"), SESSION),
+    title="Take attendance",
+    submit="Save attendance",
     form=_build_form,
     requires=_require_begun_meeting,
 )
@@ -137,11 +137,18 @@ def _explain_leaving(
     ctx: Context, meeting: Meeting, session: Session, leavers: Sequence[Entry]
 ) -> Iterator[Text | Button]:
     """Offers to remove the leavers altogether, except those whose vote shows that they were there."""
-    yield ctx.l10n.text("Those who have left do not count for the quorum. The minutes list them as present.")
+    yield ctx.l10n.text(
+        "Anyone who has left no longer counts towards the quorum. "
+        "The minutes will still list them as present."
+    )
     entered = find_entered_votes(ctx.tx, meeting, session)
     mistaken = [entry for entry in leavers if not (entry.has_voted or entry.organisation.id in entered)]
     if 0 < len(mistaken) <= MOST_IN_FORM:
-        label = ctx.l10n.words("Were never here") if mistaken[1:] else ctx.l10n.words("Was never here")
+        label = (
+            ctx.l10n.words("Remove these attendance records")
+            if mistaken[1:]
+            else ctx.l10n.words("Remove from attendance")
+        )
         values = {**write_ticks(mistaken), HOW: Presence.ABSENT.value, _NEVER: "yes"}
         yield _open_form(ctx, meeting, session).build_button(label, read_part(ctx), **values)
 
@@ -160,7 +167,7 @@ def _ask_for_marks(
     how: str = AS_SIGNED_UP,
 ) -> Form:
     name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
-    title = ctx.l10n.words("Who is there: {session}", session=name)
+    title = ctx.l10n.words("Attendance: {session}", session=name)
     return _open_form(ctx, meeting, session).build(title, [f"#{one.id}" for one in named], how)
 
 
@@ -169,11 +176,11 @@ def list_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
     begun = [s for s in ctx.tx.sessions.of_meeting(meeting.id) if s.has_begun(ctx.now)]
     if not begun:
         raise Refusal(
-            "{meeting} has not begun. You can mark who is there from {at}.",
+            "{meeting} has not started yet. You can take attendance from {at}.",
             meeting=meeting,
             at=meeting.starts_at,
-            remedy="Until then organisations can sign up.",
-        ).offer("See the meeting", "meeting", str(meeting.id))
+            remedy="Organisations can sign up until the meeting starts.",
+        ).offer("View meeting", "meeting", str(meeting.id))
     return begun
 
 
@@ -194,18 +201,21 @@ def _show_roll(
 ) -> Reply:
     """The roll under its news. A page shows only the title, so that has all new `marks`."""
     number = find_session_number(ctx.tx, session)
-    more = _open_form(ctx, meeting, session).build_button(ctx.l10n.words("Mark who is there"), read_part(ctx))
+    more = _open_form(ctx, meeting, session).build_button(ctx.l10n.words("Take attendance"), read_part(ctx))
     heading = ctx.l10n.text(
-        "Who is there: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.l10n)
+        "Attendance: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.l10n)
     )
     return ctx.show(
         " ".join(plain(line.spans) for line in marks or [heading]).removesuffix("."),
         *notes,
         heading if marks else None,
         *render_roll(ctx.tx, meeting, session, ctx.l10n),
-        ctx.muted("Typed, several at once: {example}", example=f"attendance {meeting.id} A, B, C in"),
+        ctx.muted(
+            "To mark several attendees at once, type: {example}",
+            example=f"attendance {meeting.id} A, B, C in",
+        ),
         replace(more, style=Style.PRIMARY),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     ).as_step()
 
 
@@ -221,9 +231,9 @@ def _read_marks(ctx: Context) -> tuple[str, Presence | None]:
         if how := ctx.find_spelled("presence", Presence, ctx.text("how") or " ".join(words[-last:])):
             return ctx.text("called") if ctx.text("how") else " ".join(words[:-last]), how
     raise Refusal(
-        "“{word}” does not say how they are there.",
+        "“{word}” is not an attendance status.",
         word=ctx.text("how") or words[-1],
-        remedy="End with “in”, “online” or “absent”.",
+        remedy="End the command with “in”, “online” or “absent”.",
     )
 
 
@@ -248,9 +258,9 @@ def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
 def _refuse_unknown(ctx: Context, words: str) -> Refusal:
     close = ", ".join(similar.name for similar in list_similar_organisations(ctx.tx, words))
     return Refusal(
-        "No organisation called “{words}” is on the list; nobody has been marked.",
+        "No organisation called “{words}” is on the list. Attendance was not saved.",
         words=words,
         remedy=phrase("Did you mean: {names}?", names=close)
         if close
-        else phrase("Separate several by commas, and end with “in”, “online” or “absent”."),
+        else phrase("Separate names with commas, and end the command with “in”, “online” or “absent”."),
     )

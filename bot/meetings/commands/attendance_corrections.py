@@ -40,7 +40,7 @@ from bot.views import Form, Strong, Style, Text
 
 router = Router()
 
-_UNKNOWN_PLACE = gettext_noop("“{word}” does not say how they are there.")
+_UNKNOWN_PLACE = gettext_noop("“{word}” is not an attendance status.")
 
 
 def _require_ended_meeting(ctx: Context) -> None:
@@ -48,20 +48,21 @@ def _require_ended_meeting(ctx: Context) -> None:
     require_editable(ctx)
     meeting = find_minuted_meeting(ctx)
     if is_under_way(meeting, ctx.now):
-        refusal = Refusal("You can correct this once the meeting has ended.")
-        raise refusal.offer("Mark who is there", "attendance", str(meeting.id))
+        refusal = Refusal("You can correct the attendance once the meeting has ended.")
+        raise refusal.offer("Take attendance", "attendance", str(meeting.id))
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("meeting"):
         choice = build_form(ctx, replace(ctx.command, params=ctx.command.params[:1]), values)
-        return replace(choice, submit=ctx.l10n.words("Go on"))
+        return replace(choice, submit=ctx.l10n.words("Continue"))
     ctx.authorise_command()
     editing = open_editing(ctx)
     intro = editing.render_round()
     if not ctx.tx.attendance.of_meeting(editing.meeting.id):
         warning = ctx.l10n.text(
-            "Nobody is marked as present yet. Once you save this, a sign-up no longer counts as taking part.",
+            "No one is marked as present yet. "
+            "Once you save this form, people will no longer count as present just because they signed up.",
             Style.NOTICE,
         )
         intro = [warning, *intro]
@@ -88,7 +89,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         Param("person", Takes.PERSON, "Person", optional=True),
         Param("where", Takes.LINE, "Where", optional=True, options=offer_names("presence", Presence)),
     ),
-    submit="Save the correction",
+    submit="Save correction",
     form=_build_form,
     requires=_require_ended_meeting,
 )
@@ -96,7 +97,7 @@ def correct_attendance(ctx: Context) -> Reply:
     editing = open_editing(ctx)
     if is_submitted(ctx) and "person" not in ctx.values:
         lines = _save_ticks(ctx, editing.meeting)
-        return editing.finish("", *lines) if lines else ctx.done("Nothing changed")
+        return editing.finish("", *lines) if lines else ctx.done("No changes were made")
     if not ("person" in ctx.values and ctx.text("where")):
         return Reply(_build_form(ctx, ctx.words))
     meeting = editing.meeting
@@ -152,7 +153,7 @@ class _Correction:
         listed_for = [organisation for organisation, people in self._places.items() if person_id in people]
         ballots = (ballot for one in listed_for for ballot in self._parties[one].ballots)
         if place is Presence.ABSENT and any(ballot.member_id == person_id for ballot in ballots):
-            raise Refusal("{person} voted during the meeting, which counts as taking part.", person=name)
+            raise Refusal("{person} voted during the meeting, so they count as present.", person=name)
         if not listed_for:
             home = self._homes.get(person_id)
             if home is None:

@@ -54,7 +54,9 @@ REMOVE = "remove"
 
 _NUMBER = Param("number", Takes.NUMBER, "Number", key=True)
 _TEXT = Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND)
-_PAPERS = Param("papers", Takes.TEXT, "Papers", optional=True, hint="One per line: the title, then the link")
+_PAPERS = Param(
+    "papers", Takes.TEXT, "Papers", optional=True, hint="One per line, with the title followed by the link"
+)
 
 
 def _read_saved(ctx: Context) -> Saved:
@@ -69,7 +71,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return _ask_for_subject(ctx, values)
     about, subject_id, title = find_background_subject(ctx)
     keys = (param for param in ctx.command.params if param.key)
-    text = replace(_TEXT, label=gettext_noop("A few words")) if about is About.MEETING else _TEXT
+    text = replace(_TEXT, label=gettext_noop("Introduction")) if about is About.MEETING else _TEXT
     shown = {**values, "about": about.value, "number": str(subject_id)}
     command = replace(ctx.command, params=(*keys, text, _PAPERS))
     form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title), *_link_upload(ctx, about, subject_id)))
@@ -109,16 +111,16 @@ def _require_changeable(ctx: Context) -> None:
 @router.command(
     "background",
     *ACTIONS,
-    summary="Give an agenda item or a vote some background, and links to papers",
+    summary="Add background information and links to papers for an agenda item or a vote",
     example="background item 2 Customs now takes nine days.",
     params=(
-        Param("about", Takes.WORD, "What it is for", key=True, options=offer_names("verb", About)),
+        Param("about", Takes.WORD, "Add to", key=True, options=offer_names("verb", About)),
         _NUMBER,
         _TEXT,
         _PAPERS,
     ),
     title="Background and papers",
-    submit="Save the background",
+    submit="Save background",
     stored=_read_saved,
     form=_build_form,
     takes_files=True,
@@ -137,18 +139,22 @@ def background(ctx: Context) -> Reply:
     ctx.exact.update(about=about.value, number=str(subject_id))
     name = ctx.l10n.paragraph(Strong(title))
     if not ctx.text("text"):
-        ctx.propose(ctx.l10n.words("Save this background?"), name, yes=name_act(ctx.command, ctx.l10n))
+        ctx.propose(
+            ctx.l10n.words("Save this background information?"), name, yes=name_act(ctx.command, ctx.l10n)
+        )
         return _save(ctx, about, subject_id, title, stored)
     text = ctx.l10n.prose(ctx.text("text"))
-    ctx.propose(ctx.l10n.words("Save this background?"), name, text, yes=name_act(ctx.command, ctx.l10n))
+    ctx.propose(
+        ctx.l10n.words("Save this background information?"), name, text, yes=name_act(ctx.command, ctx.l10n)
+    )
     if stored.text not in ("", ctx.text("text")):
         ctx.confirm(
-            ctx.l10n.words("Replace the background?"),
+            ctx.l10n.words("Replace the background information?"),
             name,
             text,
-            ctx.muted("This text would be lost:"),
+            ctx.muted("The following text will be lost:"),
             ctx.l10n.prose(stored.text),
-            yes=ctx.l10n.words("Replace the text"),
+            yes=ctx.l10n.words("Replace text"),
         )
     return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
@@ -169,7 +175,9 @@ def _remove_files(ctx: Context, about: About, subject_id: int) -> None:
 
 def find_background_subject(ctx: Context) -> tuple[About, int, str]:
     """What the reader may give a background, with its title."""
-    about = ctx.choose("verb", About, ctx.text("about"), gettext_noop("“{word}” cannot have a background."))
+    about = ctx.choose(
+        "verb", About, ctx.text("about"), gettext_noop("You cannot add background information to “{word}”.")
+    )
     number = ctx.text("number")
     match about:
         case About.MEETING:
@@ -187,9 +195,12 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
     authorise_vote(ctx, allowed, vote)
     if lock_vote(ctx.tx, vote.id).state not in UNOPENED_STATES:
         raise Refusal(
-            "The background of vote {number} can no longer change.",
+            "The background information for vote {number} can no longer be edited.",
             number=vote.id,
-            remedy="It is fixed when the vote opens, so that everybody votes on the same.",
+            remedy=(
+                "Background information cannot be changed once voting opens, so that all "
+                "voters see the same text."
+            ),
         ).offer("Details", "vote", str(vote.id))
     return About.VOTE, vote.id, plain(say_question(vote.rule, ctx.l10n))
 
@@ -233,7 +244,7 @@ def _warn_of_links(ctx: Context, saved: Background) -> Text | None:
         return None
     if saved.files:
         return ctx.muted("Check that members can open the links to other sites.")
-    return ctx.muted("I keep only the links. Check that members can open them.")
+    return ctx.muted("Only the links are stored, not the papers. Check that members can open them.")
 
 
 def _offer_way_back(ctx: Context, about: About, subject_id: int) -> Button:
@@ -254,7 +265,7 @@ def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _list_places_for_paper(ctx: Context) -> list[tuple[str, str]]:
-    return [("0", ctx.l10n.words("A new item")), *_list_own_items(ctx)]
+    return [("0", ctx.l10n.words("New agenda item")), *_list_own_items(ctx)]
 
 
 _PLACE = Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_places_for_paper)
@@ -269,7 +280,7 @@ def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.stores_files:
         params = (_PLACE, replace(_LINK, optional=False), replace(_TITLE, optional=False))
     else:
-        hint = gettext_noop("Leave it empty if your paper is a file.")
+        hint = gettext_noop("Leave empty if you want to upload a file instead.")
         params = (_PLACE, replace(_LINK, hint=hint), _TITLE)
     return build_form(ctx, replace(ctx.command, params=params), shown)
 
@@ -282,11 +293,11 @@ def _require_next_meeting(ctx: Context) -> None:
 @router.command(
     "paper",
     *ACTIONS,
-    summary="Hand in a paper for the next meeting",
+    summary="Submit a paper for the next meeting",
     example="paper https://files.example.org/customs.pdf “Customs delays”",
     params=(_PLACE, _LINK, _TITLE),
-    title="Hand in a paper",
-    submit="Hand in the paper",
+    title="Submit a paper",
+    submit="Submit paper",
     form=_build_paper_form,
     takes_files=True,
     requires=_require_next_meeting,
@@ -307,19 +318,21 @@ def paper(ctx: Context) -> Reply:
     stored = ctx.tx.backgrounds.get(about, subject_id)
     papers = rules.check_papers((*stored.papers, linked)) if linked.url else stored.papers
     ctx.propose(
-        ctx.l10n.words("Hand in this paper for {meeting}?", meeting=meeting),
+        ctx.l10n.words("Submit this paper for {meeting}?", meeting=meeting),
         ctx.l10n.paragraph(Strong(linked.name), " ", Link(linked.url, linked.url)) if linked.url else None,
         ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
         yes=name_act(ctx.command, ctx.l10n),
     )
     is_title_unused = bool(linked.title and ctx.number("item") and not linked.url)
     note = (
-        ctx.muted("A file is shown with its own name, so I left out the title.") if is_title_unused else None
+        ctx.muted("The title was not saved, because files are listed under their file names.")
+        if is_title_unused
+        else None
     )
     if linked.url or files:
         return _save(ctx, about, subject_id, title, replace(stored, papers=papers), note)
     upload = replace(offer_upload(about.of(subject_id), ctx.l10n), style=Style.PRIMARY)
-    return ctx.show(ctx.l10n.words("Now add your file"), ctx.l10n.paragraph(title), note, upload)
+    return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(title), note, upload)
 
 
 def _is_paper_complete(ctx: Context, linked: Paper) -> bool:

@@ -18,14 +18,14 @@ from bot.views import Actions
 
 router = Router()
 
-DUE = Param("due", Takes.FLAG, "When reports are due", optional=True, after="due", typed_only=True)
+DUE = Param("due", Takes.FLAG, "Report deadline", optional=True, after="due", typed_only=True)
 
 
 @router.command(
     "digest",
     Action.SEE,
     effect=Effect.READS,
-    summary="All groups’ updates for the next meeting, or for another",
+    summary="View all groups’ updates for the next meeting or another meeting",
     example="digest 1",
     params=(replace(ANY_MEETING, optional=True), DUE),
 )
@@ -40,7 +40,7 @@ def digest(ctx: Context) -> Reply:
     "briefing",
     Action.SEE,
     effect=Effect.READS,
-    summary="What to read before the next meeting",
+    summary="Read the briefing for the next meeting",
     example="briefing 1",
     params=(replace(ANY_MEETING, optional=True),),
 )
@@ -55,8 +55,8 @@ def briefing(ctx: Context) -> Reply:
         *(part for part in summary.body if not isinstance(part, Actions)),
         *summary.buttons,
         ctx.button("Reports", "digest", number),
-        ctx.button("Add a few words", "background", "meeting", number, form=True) if can_add else None,
-        ctx.button("Send the briefing", "brief", number) if can_send else None,
+        ctx.button("Add an introduction", "background", "meeting", number, form=True) if can_add else None,
+        ctx.button("Send briefing", "brief", number) if can_send else None,
     )
 
 

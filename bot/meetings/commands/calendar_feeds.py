@@ -24,11 +24,11 @@ router = Router()
 @router.command(
     "calendar",
     Action.OWN_SETTINGS,
-    summary="Calendars to subscribe to: the meetings, and your own dates",
+    summary="Subscribe to the meetings calendar or your personal calendar",
     example="calendar new",
     params=(Param("answer", Takes.WORD, "Answer", optional=True, key=True), I_AM_SURE),
     title="Calendars",
-    submit="Go on",
+    submit="Continue",
     only_shows=True,
     labels=("Add to calendar",),
 )
@@ -41,12 +41,14 @@ def calendar(ctx: Context) -> Reply:
     if ctx.means("choice", "stop", word):
         return _switch_off(ctx)
     if fold_text(word):
-        raise Refusal("I do not understand “{word}” here.", word=word).offer("See calendars", "calendar")
+        raise Refusal("“{word}” is not a valid option for this command.", word=word).offer(
+            "See calendars", "calendar"
+        )
     return _show_calendars(ctx)
 
 
 def _show_calendars(ctx: Context) -> Reply:
-    public = ctx.l10n.text("The meetings, for everybody:"), _render_address(ctx, "/calendar/meetings.ics")
+    public = ctx.l10n.text("Shared calendar of meetings:"), _render_address(ctx, "/calendar/meetings.ics")
     return ctx.done("Calendars", *public, *_render_own(ctx), _offer_invitations(ctx)).as_step()
 
 
@@ -55,7 +57,7 @@ def _offer_invitations(ctx: Context) -> Button | None:
         return None
     if gets_invitations(ctx.tx, ctx.member):
         return ctx.button("Stop invitations", "calendar-mails", "off")
-    return ctx.button("Invitations by mail", "calendar-mails")
+    return ctx.button("Invitations by email", "calendar-mails")
 
 
 def _render_address(ctx: Context, path: str) -> Text:
@@ -63,56 +65,62 @@ def _render_address(ctx: Context, path: str) -> Text:
 
 
 def _render_own(ctx: Context) -> list[Element | Button]:
-    new = ctx.button("New private address", "calendar", "new", style=Style.PRIMARY)
+    new = ctx.button("New private link", "calendar", "new", style=Style.PRIMARY)
     if since := ctx.tx.feeds.created_at(ctx.member.id):
         return [
             ctx.l10n.text(
-                "Your own calendar has had its private address since {at}. It is shown only once; a new one "
-                "ends it.",
+                "The private link to your personal calendar was created on {at} and cannot be shown again. "
+                "If you create a new link, the old one will stop working.",
                 at=since,
             ),
             replace(new, args=(*new.args, "yes")),
-            ctx.button("Switch it off", "calendar", "stop"),
+            ctx.button("Turn off calendar", "calendar", "stop"),
         ]
-    return [ctx.l10n.text("Your own calendar, with your votes and actions, has no address yet."), new]
+    return [
+        ctx.l10n.text(
+            "You have not created a link to your personal calendar yet. "
+            "It will include your votes and action items."
+        ),
+        new,
+    ]
 
 
 def _confirm_ending(ctx: Context, title: str, yes: str) -> None:
     if ctx.tx.feeds.created_at(ctx.member.id):
-        loss = ctx.l10n.text("Calendars that use the present address get no more dates.")
+        loss = ctx.l10n.text("Calendars that use the current link will no longer be updated.")
         ctx.confirm(title, loss, yes=yes, erases=True)
 
 
 def _give_address(ctx: Context) -> Reply:
-    _confirm_ending(
-        ctx, ctx.l10n.words("Replace your calendar’s address?"), ctx.l10n.words("New private address")
-    )
+    _confirm_ending(ctx, ctx.l10n.words("Replace your calendar link?"), ctx.l10n.words("New private link"))
     ctx.secret = True
     token = secrets.token_urlsafe(32)
     ctx.tx.feeds.set_token(ctx.member.id, token)
     ctx.log("calendar-given", Key.MEMBER.of(ctx.member.id))
     return ctx.done(
-        "Your own calendar",
+        "Your personal calendar",
         ctx.l10n.text(
-            "Subscribe to this address in your calendar. It shows the meetings, the closes of your votes and "
-            "your actions:"
+            "Use this link to subscribe in your calendar app. "
+            "It shows meetings, your voting deadlines and your action items:"
         ),
         _render_address(ctx, f"/calendar/own/{token}.ics"),
         ctx.l10n.text(
-            "Anybody with this address can read your calendar: keep it to yourself. I show it "
-            "only once. Earlier ones no longer work.",
+            "Anyone with this link can see your calendar, so keep it private. The link is shown only once. "
+            "Previous links no longer work.",
             Style.NOTICE,
         ),
-        ctx.button("Switch it off", "calendar", "stop"),
+        ctx.button("Turn off calendar", "calendar", "stop"),
     )
 
 
 def _switch_off(ctx: Context) -> Reply:
-    _confirm_ending(ctx, ctx.l10n.words("Switch your own calendar off?"), ctx.l10n.words("Switch it off"))
+    _confirm_ending(
+        ctx, ctx.l10n.words("Turn off your personal calendar?"), ctx.l10n.words("Turn off calendar")
+    )
     if ctx.tx.feeds.delete(ctx.member.id):
         ctx.log("calendar-ended", Key.MEMBER.of(ctx.member.id))
     return ctx.done(
         "Calendars",
-        ctx.l10n.text("Your own calendar is off: nobody reads it at its address any more."),
-        ctx.button("New private address", "calendar", "new"),
+        ctx.l10n.text("Your personal calendar is turned off, and its link no longer works."),
+        ctx.button("New private link", "calendar", "new"),
     )

@@ -47,15 +47,17 @@ def leave_meeting(ctx: Context, meeting: Meeting) -> Reply | None:
 def _confirm_leaving(ctx: Context, meeting: Meeting, session: Session) -> Reply:
     organisation = ctx.own_organisation()
     if organisation.is_person:
-        effect = ctx.l10n.text("You no longer count for the quorum. The minutes list you as present.")
+        effect = ctx.l10n.text(
+            "You no longer count towards the quorum. The minutes will still list you as present."
+        )
     elif organisation.id in list_early_leavers(ctx.tx, meeting):
         effect = ctx.l10n.text(
-            "{organisation} no longer counts for the quorum. The minutes list you as present.",
+            "{organisation} no longer counts towards the quorum. The minutes will still list you as present.",
             organisation=organisation.name,
         )
     else:
         effect = ctx.l10n.text(
-            "{organisation} still counts as present. The minutes list you too.",
+            "{organisation} still counts as present. The minutes will also list you as present.",
             organisation=organisation.name,
         )
     number = str(meeting.id)
@@ -68,8 +70,8 @@ def _confirm_leaving(ctx: Context, meeting: Meeting, session: Session) -> Reply:
         ctx.l10n.words("You have left {meeting}", meeting=meeting),
         effect,
         ctx.button("Check in again", "attend", *again) if session.admits(ctx.now) else None,
-        ctx.button("I was never here", "cancel-check-in", number) if can_cancel else None,
-        ctx.button("See the meeting", "meeting", number),
+        ctx.button("I did not attend", "cancel-check-in", number) if can_cancel else None,
+        ctx.button("View meeting", "meeting", number),
     ).as_step()
 
 
@@ -89,16 +91,14 @@ def _is_own_word(party: Party, session: Session, member_id: int) -> bool:
 
 def _require_own_check_in(ctx: Context) -> None:
     if not _list_own_check_ins(ctx, find_meeting(ctx)):
-        raise Refusal(
-            "You have no check-in that you can cancel.", remedy="A secretary can correct the attendance."
-        )
+        raise Refusal("You have no check-in to cancel.", remedy="A secretary can correct the attendance.")
 
 
 @router.command(
     "cancel-check-in",
     Action.TAKE_PART,
     hidden=True,
-    summary="Cancel a check-in",
+    summary="Cancel check-in",
     example="cancel-check-in 1",
     params=(replace(MEETING, key=True),),
     requires=_require_own_check_in,
@@ -113,6 +113,6 @@ def cancel_check_in(ctx: Context) -> Reply:
         ctx.log("checked-in", Key.MEETING.of(meeting.id), how=absent.value, **facts)
     follow_changed_entry(ctx.tx, meeting.id)
     return ctx.show(
-        ctx.l10n.words("Your check-in is cancelled"),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.l10n.words("Check-in cancelled"),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )

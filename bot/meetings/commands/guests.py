@@ -30,7 +30,9 @@ from bot.views import Form
 router = Router()
 
 _MEETING = replace(ANY_MEETING, key=True)
-_HOW = Param("how", Takes.LINE, "How", optional=True, after="as", options=offer_names("presence", Presence))
+_HOW = Param(
+    "how", Takes.LINE, "Attending", optional=True, after="as", options=offer_names("presence", Presence)
+)
 
 
 def _has_begun(ctx: Context, meeting: Meeting) -> bool:
@@ -57,7 +59,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             "names",
             Takes.TEXT,
             "Names",
-            hint="One per line, such as Jane Doe (City Bank). A comma starts a new name.",
+            hint="One per line or separated by commas. For example: Jane Doe (City Bank)",
         ),
         _HOW,
     ),
@@ -87,22 +89,22 @@ def add_guests(ctx: Context) -> Reply:
         "{count} guest: {names}", "{count} guests: {names}", len(names), names=_join_names(ctx, names)
     )
     if presence:
-        state = l10n.text("Marked as {how}.", how=l10n.name("presence", presence.value))
+        state = l10n.text("Attendance recorded: {how}.", how=l10n.name("presence", presence.value))
     else:
-        state = l10n.text("The minutes list a guest once you mark them as present.")
+        state = l10n.text("Guests will be listed in the minutes once you mark them as present.")
     return show_changed_list(
-        ctx, meeting, title, state, ctx.muted("Guests do not vote or count for the quorum.")
+        ctx, meeting, title, state, ctx.muted("Guests do not vote or count towards the quorum.")
     )
 
 
 def _read_presence(ctx: Context, meeting: Meeting) -> Presence | None:
     if _has_begun(ctx, meeting):
-        unknown = gettext_noop("“{word}” does not say how they are there.")
+        unknown = gettext_noop("“{word}” is not an attendance status.")
         return ctx.choose("presence", Presence, ctx.text("how") or Presence.IN, unknown)
     if ctx.text("how"):
         raise Refusal(
-            "You can mark guests as present once the meeting has begun.",
-            remedy="Until then, enter only their names.",
+            "You can mark guests as present once the meeting has started.",
+            remedy="Until the meeting starts, enter only the guests’ names.",
         )
     return None
 
@@ -113,9 +115,11 @@ def _refuse_members(ctx: Context, names: Sequence[str]) -> None:
     for name in names:
         if fold_text(name) in members:
             raise Refusal(
-                "{person} is a member, so no guest was added.",
+                "{person} is a member and cannot be added as a guest. No guests were added.",
                 person=name,
-                remedy="If a guest has the same name, add something in brackets.",
+                remedy=(
+                    "If a guest has the same name as a member, add a detail in brackets to tell them apart."
+                ),
             )
 
 
@@ -133,17 +137,17 @@ def _list_guests(ctx: Context) -> list[tuple[str, str]]:
 def _require_guests(ctx: Context) -> None:
     meeting = find_meeting(ctx)
     if not _list_named(ctx, meeting):
-        raise Refusal("No guest’s name is stored for {meeting}.", meeting=meeting)
+        raise Refusal("No guest names are stored for {meeting}.", meeting=meeting)
 
 
 @router.command(
     "erase-guests",
     Action.ADMINISTER,
-    summary="Erase the names of guests",
+    summary="Erase guests’ names from a meeting",
     example="erase-guests 1 Omar Said",
     params=(_MEETING, Param("names", Takes.TEXT, "Guests", options=_list_guests, several=True)),
-    title="Erase a guest",
-    submit="Erase the names",
+    title="Erase guest names",
+    submit="Erase names",
     requires=_require_guests,
 )
 def erase_guests(ctx: Context) -> Reply:
@@ -160,13 +164,16 @@ def erase_guests(ctx: Context) -> Reply:
     ctx.confirm(
         l10n.words("Erase these names?"),
         l10n.paragraph(_join_names(ctx, [guest.name for guest in guests])),
-        l10n.text("The minutes will still count guests who came.") if is_counted else None,
-        l10n.text("The notes of this meeting also have a name. It will read “{label}”.", label=label)
+        l10n.text("Guests who attended will still be counted in the minutes.") if is_counted else None,
+        l10n.text(
+            "A guest’s name also appears in the meeting notes. It will be replaced with “{label}”.",
+            label=label,
+        )
         if mention_count
         else None,
-        yes=l10n.words("Erase the names"),
+        yes=l10n.words("Erase names"),
         erases=True,
-        variant=l10n.words("Erase, did not come") if can_uncount else "",
+        variant=l10n.words("Erase and mark as absent") if can_uncount else "",
     )
     if ctx.has_chosen_variant:
         require_open_list(ctx)
@@ -174,7 +181,7 @@ def erase_guests(ctx: Context) -> Reply:
             ctx.tx.guests.mark(guest.id, Presence.ABSENT)
     plan_indexing(ctx.tx)
     ctx.log("guests-erased", Key.MEETING.of(meeting.id), count=len(guests))
-    title = l10n.count_words("{count} name is erased", "{count} names are erased", len(guests))
+    title = l10n.count_words("{count} name erased", "{count} names erased", len(guests))
     return show_changed_list(ctx, meeting, title)
 
 
@@ -185,7 +192,9 @@ def _find_guests(ctx: Context, meeting: Meeting) -> list[Guest]:
     for words in split_names(ctx.text("names")):
         guest = known.get(words) or known.get(fold_text(words))
         if guest is None:
-            refusal = Refusal("{meeting} has no guest called “{words}”.", meeting=meeting, words=words)
+            refusal = Refusal(
+                "No guest called “{words}” was found for {meeting}.", meeting=meeting, words=words
+            )
             raise refusal.offer("Participants", "participants", str(meeting.id))
         found.append(guest)
     return list(dict.fromkeys(found))

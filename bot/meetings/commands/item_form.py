@@ -72,17 +72,17 @@ def _require_changeable_item(ctx: Context) -> None:
     Action.ADMINISTER,
     Action.DECIDE,
     hidden=True,
-    summary="Change an item",
+    summary="Edit agenda item",
     example="time-item 1 lasts 20",
     params=(
         ITEM,
         Param("name", Takes.LINE, "Title", optional=True, after="titled"),
-        Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
+        Param("minutes", Takes.WORD, "Duration (minutes)", optional=True, after="lasts"),
         SESSION,
         REPEAT,
         replace(AT, key=True),
     ),
-    submit="Save the item",
+    submit="Save item",
     stored=_read_saved,
     form=_build_form,
     requires=_require_changeable_item,
@@ -139,7 +139,10 @@ def stop_repeating(ctx: Context) -> Reply:
     )
     return ctx.show(
         ctx.l10n.words("This item does not repeat: {title}", title=title),
-        ctx.muted("A later agenda keeps it only if that agenda is closed or somebody has edited the item."),
+        ctx.muted(
+            "The item will be removed from future agendas. "
+            "It will stay on any agenda that is already closed or where someone has edited it."
+        ),
         ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 

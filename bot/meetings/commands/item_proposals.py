@@ -59,12 +59,12 @@ def _require_open_agenda(ctx: Context) -> None:
     "item",
     Action.TAKE_PART,
     Action.ADMINISTER,
-    summary="Propose an item for the next meeting",
+    summary="Propose an agenda item for the next meeting",
     example="item “Sharing warehouses” of {group} lasts 20 for discussion",
     params=(
         Param("title", Takes.LINE, "Title"),
         Param("group", Takes.GROUP, "Group", optional=True, after="of", is_preposition=True),
-        Param("minutes", Takes.WORD, "Minutes needed", optional=True, after="lasts"),
+        Param("minutes", Takes.WORD, "Duration (minutes)", optional=True, after="lasts"),
         Param(
             "kind",
             Takes.WORD,
@@ -79,23 +79,25 @@ def _require_open_agenda(ctx: Context) -> None:
     ),
     form=_build_proposal_form,
     title="Propose an item",
-    submit="Propose the item",
+    submit="Propose item",
     requires=_require_open_agenda,
 )
 def item(ctx: Context) -> Reply:
     meeting = _find_meeting(ctx)
     title = rules.check_item_title(ctx.text("title"))
     if read_number(title) and not ctx.request.args.fields:
-        raise Refusal("A new item needs a title, not a number.").offer("Agenda", "agenda", str(meeting.id))
+        raise Refusal("A new agenda item needs a title, not a number.").offer(
+            "Agenda", "agenda", str(meeting.id)
+        )
     minutes = rules.check_minutes(ctx.text("minutes"))
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
     if ctx.text(REPEAT.name):
         proposed = start_series(ctx, proposed)
     ctx.exact["meeting"] = str(meeting.id)
     ctx.propose(
-        ctx.l10n.words("Propose this for {meeting}?", meeting=meeting),
+        ctx.l10n.words("Propose this item for {meeting}?", meeting=meeting),
         cards.summarise_item(ctx.tx, proposed, ctx.l10n),
-        yes=ctx.l10n.words("Propose the item"),
+        yes=ctx.l10n.words("Propose item"),
     )
     item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
     return ctx.done(
@@ -135,16 +137,24 @@ def _say_who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
     if proposed.state is rules.ItemState.ACCEPTED:
         return ()
     if proposed.group_id is None:
-        return (ctx.muted("The secretariat accepts it and sets its place."),)
+        return (ctx.muted("The secretariat still needs to accept this item and place it on the agenda."),)
     group = ctx.tx.groups.get(proposed.group_id).name_in(ctx.language)
-    return (ctx.muted("The lead of {group} or the secretariat accepts it and sets its place.", group=group),)
+    return (
+        ctx.muted(
+            "The lead of {group} or the secretariat still needs to accept this item and "
+            "place it on the agenda.",
+            group=group,
+        ),
+    )
 
 
 def _find_meeting(ctx: Context) -> Meeting:
     """The coming meeting for which an item is proposed. Refuses if its agenda is closed."""
     meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.next())
     if not meeting.is_ahead(ctx.now):
-        raise Refusal("{meeting} is over or cancelled.", meeting=meeting, remedy="Choose a coming meeting.")
+        raise Refusal(
+            "{meeting} has ended or been cancelled.", meeting=meeting, remedy="Choose an upcoming meeting."
+        )
     if not can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         refuse_closed(ctx, meeting)
     return meeting
@@ -153,5 +163,5 @@ def _find_meeting(ctx: Context) -> Meeting:
 def _read_kind(ctx: Context) -> rules.ItemKind:
     if not ctx.text("kind"):
         return rules.ItemKind.DISCUSSION
-    unknown = gettext_noop("“{word}” is not a purpose of an item.")
+    unknown = gettext_noop("“{word}” is not a valid purpose for an agenda item.")
     return ctx.choose("item kind", rules.ItemKind, ctx.text("kind"), unknown)

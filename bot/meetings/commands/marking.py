@@ -59,9 +59,11 @@ def mark_entries(
     changed = follow_marks(ctx, meeting, organisations, how)
     names = _join_names(ctx, [organisation.name for organisation in changed])
     if changed and how is Presence.ABSENT:
-        lines.append(ctx.l10n.text("I have also taken back the sign-up of {names}.", names=names))
+        lines.append(ctx.l10n.text("The sign-up for {names} has also been cancelled.", names=names))
     elif changed:
-        lines.append(ctx.l10n.text("I have also signed up {names}.", names=names))
+        lines.append(
+            ctx.l10n.text("The following have also been signed up for the meeting: {names}.", names=names)
+        )
     present = [organisation.id for organisation in organisations if how is not Presence.ABSENT]
     for vote in list_open_votes(ctx.tx):
         lines += render_latecomers(ctx.tx, vote, present, ctx.l10n)
@@ -79,7 +81,7 @@ def refuse_entered(
                 "A ballot was entered for {person} in vote {number}, so they count as present.",
                 person=ctx.tx.organisations.get(organisation_id).name,
                 number=votes[organisation_id],
-                remedy="If that was a mistake, cancel the vote first.",
+                remedy="If the ballot was entered by mistake, cancel the vote first.",
             )
 
 
@@ -97,7 +99,7 @@ def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequ
                 mark_person_as_left(ctx.tx, party, session.id, entry.person_id, ctx.member.id)
         ctx.log("checked-out", Key.MEETING.of(meeting.id), organisation=organisation_id, session=session.id)
     names = _join_names(ctx, [entry.full_name for entry in leavers])
-    return ctx.l10n.text("Marked as absent from now on: {names}.", names=names)
+    return ctx.l10n.text("Marked as having left: {names}.", names=names)
 
 
 def mark_guests(ctx: Context, meeting: Meeting, guests: Mapping[Guest, bool], place: Presence) -> list[Text]:

@@ -72,14 +72,14 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _require_room_in_calendar(ctx: Context) -> None:
     if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
-        raise Refusal("You can plan at most {count} meetings ahead.", count=MOST_AHEAD)
+        raise Refusal("You can schedule up to {count} meetings in advance.", count=MOST_AHEAD)
 
 
 @router.command(
     "plan-meeting",
     Action.ADMINISTER,
     hidden=True,
-    summary="Plan a meeting",
+    summary="Schedule a meeting",
     example="plan-meeting Rome date 2027-05-14 09:00",
     params=(
         Param("title", Takes.LINE, "Title"),
@@ -90,14 +90,14 @@ def _require_room_in_calendar(ctx: Context) -> None:
             "Number of days",
             optional=True,
             after="for",
-            hint="Each has these hours",
+            hint="The same times apply to each day",
             is_common_word=True,
         ),
         ZONE,
-        Param("lasts", Takes.LINE, "How long", optional=True, after="lasts", typed_only=True),
+        Param("lasts", Takes.LINE, "Duration", optional=True, after="lasts", typed_only=True),
         *DETAILS,
     ),
-    submit="Plan the meeting",
+    submit="Schedule meeting",
     form=_build_plan_form,
     requires=_require_room_in_calendar,
 )
@@ -115,24 +115,24 @@ def add_meeting(ctx: Context) -> Reply:
     plan_meeting(ctx.tx, added)
     ctx.log("meeting-planned", Key.MEETING.of(added.id), title=ctx.quote(title), at=starts_at.isoformat())
     ctx.propose(
-        ctx.l10n.words("Plan “{name}”?", name=title),
+        ctx.l10n.words("Schedule “{name}”?", name=title),
         *(describe_sitting(planned, ctx.l10n) for planned in sittings),
         *cards.render_details(ctx.tx, added, ctx.l10n),
-        yes=ctx.l10n.words("Plan the meeting"),
+        yes=ctx.l10n.words("Schedule meeting"),
     )
     return ctx.done(
-        "Meeting planned",
+        "Meeting scheduled",
         ctx.l10n.text(
-            "{meeting} begins {at}. It is number {number}.",
+            "{meeting} starts on {at}. Its meeting number is {number}.",
             meeting=Strong(ctx.l10n.title(added)),
             at=added.starts_at,
             number=added.id,
         ),
         *cards.render_details(ctx.tx, added, ctx.l10n),
-        ctx.muted("You can add sites and more sessions now.") if uses_sessions(ctx.tx) else None,
-        ctx.button("See the meeting", "meeting", str(added.id)),
+        ctx.muted("You can now add venues and more sessions.") if uses_sessions(ctx.tx) else None,
+        ctx.button("View meeting", "meeting", str(added.id)),
         ctx.button("Add a session", "session", str(added.id)),
-        ctx.button("Add a site", "site", str(added.id)),
+        ctx.button("Add venue", "site", str(added.id)),
     )
 
 
@@ -146,14 +146,14 @@ def _read_saved_date(ctx: Context) -> Saved:
     "move-meeting",
     Action.ADMINISTER,
     hidden=True,
-    summary="Change the date",
+    summary="Change date",
     example="move-meeting 1 date 2027-05-14 09:00",
     params=(
         _MEETING,
         Param("date", Takes.MOMENT, "Date", after="date", day=True, moves=True),
         replace(_WHEN, typed_only=True),
     ),
-    submit="Move the meeting",
+    submit="Reschedule meeting",
     stored=_read_saved_date,
     form=_build_meeting_form,
     requires=find_coming_meeting,
@@ -168,21 +168,23 @@ def change_date(ctx: Context) -> Reply:
         starts_at = shift(date, before.starts_at, ctx.now, before.zone, hour)
     ctx.exact.update(date=write_moment(starts_at, before.zone), when="")
     if starts_at == before.starts_at:
-        raise Refusal("{meeting} already has this date. It begins {at}.", meeting=before, at=starts_at)
+        raise Refusal(
+            "{meeting} is already scheduled for that date. It starts on {at}.", meeting=before, at=starts_at
+        )
     with announce_changes(ctx, before):
         moved = move_meeting(ctx, before.id, starts_at)
-    question = ctx.l10n.words("Move {meeting}?", meeting=moved)
-    yes = ctx.l10n.words("Move the meeting")
+    question = ctx.l10n.words("Reschedule {meeting}?", meeting=moved)
+    yes = ctx.l10n.words("Reschedule meeting")
     confirm_move(ctx, moved, question, ctx.l10n.title(moved), before.starts_at, starts_at, yes)
     return ctx.done(
-        "Moved",
+        "Meeting rescheduled",
         describe_moved(ctx.l10n.title(moved), before.starts_at, moved.starts_at, ctx.l10n),
         ctx.l10n.text(
-            "Its sessions, phases, reminders and the votes that open with it move too. Everybody who "
-            "knows of it gets a message."
+            "The meeting’s sessions, deadlines and reminders have also been moved, along with any votes "
+            "that open with it. Everyone who was told about the meeting will be notified."
         ),
         *render_open_votes(ctx.tx, moved, ctx.l10n),
-        ctx.button("See the meeting", "meeting", str(moved.id)),
+        ctx.button("View meeting", "meeting", str(moved.id)),
     )
 
 
@@ -208,14 +210,14 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "set-phase",
     Action.ADMINISTER,
     hidden=True,
-    summary="Set a phase",
+    summary="Set a deadline",
     example="set-phase 1 phase papers by 2027-05-14",
     params=(
         replace(ANY_MEETING, key=True),
         Param("phase", Takes.LINE, "Phase", after="phase", key=True, options=offer_names("phase", Phase)),
         _WHEN,
     ),
-    submit="Save the deadline",
+    submit="Save deadline",
     stored=_read_saved_phase,
     form=_build_phase_form,
     requires=find_held_meeting,
@@ -232,27 +234,31 @@ def change_phase(ctx: Context) -> Reply:
     ctx.exact.update(phase=phase.value, when=write_moment(at, meeting.zone))
     if not can_be_at(phase, at, meeting):
         raise Refusal(
-            "This time does not fit {meeting}. It begins {begins} and ends {ends}, and I read {at}.",
+            "That deadline does not fit the schedule for {meeting}. "
+            "You entered {at}, and the meeting runs from {begins} to {ends}.",
             at=at,
             meeting=meeting,
             begins=meeting.starts_at,
             ends=meeting.ends_at,
-            remedy="Before it begins: papers, agenda. After: end of voting, then the minutes.",
+            remedy=(
+                "The deadlines for papers and the agenda cannot be later than the start of the meeting. "
+                "Voting must close after the meeting starts, and the minutes must be due after it ends."
+            ),
         )
     ctx.tx.phases.set(meeting.id, phase, at)
     plan_meeting(ctx.tx, meeting)
     ctx.log("phase-set", Key.MEETING.of(meeting.id), phase=phase.value, at=at.isoformat())
     ctx.propose(
-        ctx.l10n.words("Change a deadline of {meeting}?", meeting=meeting),
+        ctx.l10n.words("Change a deadline for {meeting}?", meeting=meeting),
         ctx.l10n.fields([(ctx.l10n.name("phase", phase.value).capitalize(), ctx.l10n.say("{at}", at=at))]),
-        yes=ctx.l10n.words("Save the deadline"),
+        yes=ctx.l10n.words("Save deadline"),
     )
     return ctx.done(
-        "Noted",
-        ctx.l10n.text("The phases of {meeting} are now:", meeting=Strong(ctx.l10n.title(meeting))),
+        "Saved",
+        ctx.l10n.text("The schedule for {meeting} is now:", meeting=Strong(ctx.l10n.title(meeting))),
         cards.render_deadlines(ctx.tx, meeting, ctx.l10n),
-        ctx.muted("Before, it was {was}.", was=planned[phase]),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.muted("Previously scheduled for {was}.", was=planned[phase]),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
@@ -262,7 +268,7 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
     for length_of_name in range(min(len(words), 4), 0, -1):
         if phase := ctx.find_spelled("phase", Phase, " ".join(words[:length_of_name])):
             return phase, ctx.text("when") or " ".join(words[length_of_name:])
-    unknown = gettext_noop("“{word}” names no phase of a meeting.")
+    unknown = gettext_noop("“{word}” is not one of the meeting phases.")
     return ctx.choose("phase", Phase, " ".join(words), unknown), ctx.text("when")
 
 
@@ -271,16 +277,16 @@ def _require_cancellable(ctx: Context) -> None:
     votes = [str(vote.id) for vote in list_dependent_votes(ctx.tx, meeting)]
     if votes:
         raise Refusal(
-            "These votes depend on {meeting}: {numbers}.",
+            "{meeting} cannot be cancelled because these votes depend on it: {numbers}.",
             meeting=meeting,
             numbers=", ".join(votes),
-            remedy="Give the meeting another date instead, or cancel them first.",
+            remedy="Reschedule the meeting instead, or cancel the votes first.",
         )
     if has_dependent_election(ctx.tx, meeting):
         raise Refusal(
-            "An election depends on {meeting}.",
+            "An election depends on {meeting} taking place.",
             meeting=meeting,
-            remedy="Give the meeting another date instead, or cancel the election first.",
+            remedy="Reschedule the meeting instead, or cancel the election first.",
         )
 
 
@@ -288,10 +294,10 @@ def _require_cancellable(ctx: Context) -> None:
     "cancel-meeting",
     Action.ADMINISTER,
     hidden=True,
-    summary="Cancel the meeting",
+    summary="Cancel meeting",
     example="cancel-meeting 1 drop Storm",
     params=(_MEETING, Param("drop", Takes.LINE, "Reason", after="drop")),
-    submit="Cancel the meeting",
+    submit="Cancel meeting",
     form=_build_meeting_form,
     requires=_require_cancellable,
 )
@@ -303,15 +309,18 @@ def cancel_meeting(ctx: Context) -> Reply:
     drop_meeting(ctx.tx, meeting, ctx.quote(reason), ctx.member.id)
     ctx.confirm(
         ctx.l10n.words("Cancel {meeting}?", meeting=meeting),
-        ctx.l10n.text("Its agenda and sign-ups will be lost. You cannot undo this.") if loses else None,
-        ctx.l10n.text("Members will read your reason: {reason}", reason=reason),
-        yes=ctx.l10n.words("Cancel the meeting"),
+        ctx.l10n.text("The meeting’s agenda and sign-ups will be lost. You cannot undo this.")
+        if loses
+        else None,
+        ctx.l10n.text("Members will see your reason: {reason}", reason=reason),
+        yes=ctx.l10n.words("Cancel meeting"),
         erases=True,
     )
     return ctx.done(
-        "The meeting is cancelled",
+        "The meeting has been cancelled",
         ctx.l10n.text(
-            "{meeting} is cancelled. Everybody who knows of it gets a message, and calendars show it.",
+            "{meeting} has been cancelled. "
+            "Everyone who was told about it will be notified, and calendars will be updated.",
             meeting=Strong(ctx.l10n.title(meeting)),
         ),
         ctx.button("Meetings", "meetings"),

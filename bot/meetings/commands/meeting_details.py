@@ -31,12 +31,12 @@ DETAILS = (
     Param(
         "place",
         Takes.LINE,
-        "Place",
+        "Location",
         optional=True,
         after="place",
-        hint="Leave it empty if you meet only online.",
+        hint="Leave this blank if you are only meeting online.",
     ),
-    Param("link", Takes.WORD, "Link to take part online", optional=True, after="link"),
+    Param("link", Takes.WORD, "Meeting link", optional=True, after="link"),
     Param("chair", Takes.LINE, "Chaired by", optional=True, after="chair"),
 )
 _CHECKS: Mapping[str, Callable[[str], str]] = {
@@ -101,10 +101,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "change-meeting",
     Action.ADMINISTER,
     hidden=True,
-    summary="Change the details",
+    summary="Edit meeting details",
     example="change-meeting 1 link https://meet.example.org/global",
     params=(replace(ANY_MEETING, key=True), *DETAILS),
-    submit="Save the meeting",
+    submit="Save meeting",
     stored=_read_saved,
     form=_build_form,
     requires=find_held_meeting,
@@ -119,11 +119,11 @@ def change_details(ctx: Context) -> Reply:
         before = find_coming_meeting(ctx)
     meeting = save_details(ctx, before, details)
     facts = render_details(ctx.tx, meeting, ctx.l10n)
-    question = ctx.l10n.words("Change “{name}”?", name=ctx.l10n.title(meeting))
-    ctx.propose(question, *facts, yes=ctx.l10n.words("Save the meeting"))
+    question = ctx.l10n.words("Save changes to “{name}”?", name=ctx.l10n.title(meeting))
+    ctx.propose(question, *facts, yes=ctx.l10n.words("Save meeting"))
     return ctx.done(
-        "Noted",
-        ctx.l10n.text("I have saved {meeting}.", meeting=Strong(ctx.l10n.title(meeting))),
+        "Saved",
+        ctx.l10n.text("Your changes to {meeting} have been saved.", meeting=Strong(ctx.l10n.title(meeting))),
         *facts,
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )

@@ -33,10 +33,10 @@ router = Router()
     "minute-action",
     Action.ADMINISTER,
     hidden=True,
-    summary="Give an action",
+    summary="Assign action item",
     example="minute-action 1 “Share the list of warehouses” “Ana Reyes” 2027-05-14",
     params=(replace(MEETING, key=True), *PARAMS),
-    submit="Give the action",
+    submit="Assign",
     requires=require_editable,
 )
 def minute_action(ctx: Context) -> Reply:
@@ -72,15 +72,15 @@ def discard_corrections(ctx: Context) -> Reply:
     wake_routine(ctx.tx)
     ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
     ctx.confirm(
-        ctx.l10n.words("Discard the corrections?"),
+        ctx.l10n.words("Discard corrections?"),
         ctx.l10n.paragraph(*say_corrections(corrections, ctx.l10n)) if corrections else None,
-        ctx.l10n.text("This undoes them everywhere, also in the lists of decisions and actions."),
+        ctx.l10n.text(
+            "The corrections will be undone everywhere, including in the lists of decisions and action items."
+        ),
         yes=ctx.l10n.words("Discard corrections"),
         erases=True,
     )
-    return ctx.done(
-        "The corrections are discarded", ctx.button("Read the minutes", "note", str(minutes.meeting_id))
-    )
+    return ctx.done("Corrections discarded", ctx.button("Read the minutes", "note", str(minutes.meeting_id)))
 
 
 def _restore(ctx: Context, meeting_id: int, difference: Difference) -> None:

@@ -51,7 +51,7 @@ _WAYS = (Attendance.IN, Attendance.ONLINE)
 @router.command(
     "participants",
     Action.SEE,
-    summary="See who comes to a meeting, or who came",
+    summary="See who is attending a meeting, or who attended",
     example="participants 1",
     params=(replace(ANY_MEETING, optional=True),),
     effect=Effect.READS,
@@ -63,7 +63,7 @@ def show_participants(ctx: Context) -> Reply:
         render_line(meeting, ctx.l10n),
         *render_participants(ctx.tx, meeting, ctx.l10n, names=True),
         *(build_list_buttons(meeting, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else ()),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
@@ -112,27 +112,27 @@ def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
         Param(
             "how",
             Takes.LINE,
-            "How",
+            "Attending",
             optional=True,
             after="as",
-            hint="If you leave it out, they come in person.",
+            hint="Leave empty if they are attending in person.",
             options=offer_names("attendance", _WAYS),
         ),
     ),
-    title="Enter a sign-up",
-    submit="Sign them up",
+    title="Sign someone up",
+    submit="Save sign-up",
     form=_build_sign_up_form,
     requires=find_coming_meeting,
 )
 def enter_sign_up(ctx: Context) -> Reply:
     ctx = split_off_way(ctx, "people", "attendance", Attendance)
     meeting = find_coming_meeting(ctx)
-    unknown = gettext_noop("“{word}” is not a way to attend.")
+    unknown = gettext_noop("“{word}” is not one of the attendance options.")
     how = ctx.choose("attendance", _WAYS, ctx.text("how") or Attendance.IN, unknown)
     people = _read_people(ctx)
     _enter_answers(ctx, meeting, people, how)
     way = ctx.l10n.name("attendance", how.value)
-    title = ctx.l10n.words("Signed up, {how}: {names}", how=way, names=_join_names(ctx, people))
+    title = ctx.l10n.words("Signed up ({how}): {names}", how=way, names=_join_names(ctx, people))
     return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people))
 
 
@@ -159,11 +159,11 @@ def require_open_list(ctx: Context) -> None:
 @router.command(
     "enter-apology",
     Action.ADMINISTER,
-    summary="Enter the apologies of people who cannot come",
+    summary="Record apologies for people who cannot attend",
     example="enter-apology 1 Ana Reyes",
     params=(replace(ANY_MEETING, key=True), replace(_PEOPLE, options=_list_missing_people)),
-    title="Enter an apology",
-    submit="Save the apology",
+    title="Record apologies",
+    submit="Save apologies",
     requires=require_open_list,
 )
 def enter_apology(ctx: Context) -> Reply:
@@ -172,14 +172,14 @@ def enter_apology(ctx: Context) -> Reply:
     present = _list_present_ids(ctx, meeting)
     if attending := [person for person in people if person.id in present]:
         raise Refusal(
-            "Marked as present: {names}.",
+            "Already marked as present: {names}.",
             names=_join_names(ctx, attending),
-            remedy="Correct the attendance first. No apology was saved.",
+            remedy="No apologies were recorded. Correct the attendance record first.",
         )
     title = ctx.l10n.words("Apologies: {names}", names=_join_names(ctx, people))
     if meeting.is_ahead(ctx.now):
         _enter_answers(ctx, meeting, people, Attendance.NO)
-        unchanged = ctx.muted("An apology does not cancel the sign-up of an organisation.")
+        unchanged = ctx.muted("Sending apologies does not cancel an organisation’s sign-up.")
         note = None if ctx.tx.community.is_of_people else unchanged
         return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people), note)
     added = _enter_late_apologies(ctx, meeting, people)
@@ -192,10 +192,10 @@ def enter_apology(ctx: Context) -> Reply:
     "withdraw-apology",
     Action.ADMINISTER,
     hidden=True,
-    summary="Withdraw an apology that was entered after the meeting",
+    summary="Remove a member’s apologies for absence from a past meeting",
     example="withdraw-apology 1 Ana Reyes",
     params=(replace(ANY_MEETING, key=True), _PEOPLE),
-    title="Withdraw an apology",
+    title="Withdraw apologies",
     requires=require_open_list,
 )
 def withdraw_apology(ctx: Context) -> Reply:
@@ -205,11 +205,15 @@ def withdraw_apology(ctx: Context) -> Reply:
     for person in people:
         own = [number for number, apology in late.items() if apology.member_id == person.id]
         if not own:
-            raise Refusal("No apology was entered for {person} after the meeting.", person=person.name)
+            raise Refusal(
+                "There are no apologies to withdraw for {person}. "
+                "Only apologies that were recorded after the meeting can be withdrawn.",
+                person=person.name,
+            )
         for number in own:
             ctx.tx.sign_ups.drop_late_apology(number)
         ctx.log("apology-withdrawn", Key.MEETING.of(meeting.id), member=person.id)
-    title = ctx.l10n.words("Apology withdrawn: {names}", names=_join_names(ctx, people))
+    title = ctx.l10n.words("Apologies withdrawn: {names}", names=_join_names(ctx, people))
     return show_changed_list(ctx, meeting, title)
 
 
@@ -261,7 +265,9 @@ def _join_names(ctx: Context, people: Sequence[Member]) -> str:
 def _say_who_is_told(ctx: Context, people: Sequence[Member]) -> Element | None:
     if [person.id for person in people] == [ctx.member.id]:
         return None
-    return ctx.muted("People who use Plenary get a message about a new answer, and can change it.")
+    return ctx.muted(
+        "If you enter a new response for someone who uses Plenary, they will be notified and can change it."
+    )
 
 
 def show_changed_list(ctx: Context, meeting: Meeting, title: str, *body: Element | Button | None) -> Reply:

@@ -59,7 +59,7 @@ def _find_item(ctx: Context) -> Item:
     meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.last()
     item = decisions.find_item_meant(ctx, ctx.text("item"), meeting)
     if item is None:
-        raise Refusal("No item has begun.").offer("Agenda", "agenda")
+        raise Refusal("No agenda item has been started yet.").offer("Agenda", "agenda")
     ctx.exact["item"] = str(item.id)
     return item
 
@@ -75,7 +75,7 @@ def _build_item_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def _refuse_published(ctx: Context) -> None:
     minutes = ctx.tx.minutes.get(_find_item(ctx).meeting_id)
     if minutes and minutes.number is not None:
-        raise Refusal("The minutes are published, so their notes can no longer change.")
+        raise Refusal("The minutes have been published, so the notes can no longer be edited.")
 
 
 @router.command(
@@ -83,7 +83,7 @@ def _refuse_published(ctx: Context) -> None:
     Action.DECIDE,
     effect=Effect.REPEATS,
     hidden=True,
-    summary="Save the notes",
+    summary="Save notes",
     example="save-notes 1 Costs differ.",
     params=(ITEM, NOTES, replace(NOTES, name="base", after="base", key=True)),
     form=_build_item_form,
@@ -97,7 +97,7 @@ def save_notes(ctx: Context) -> Reply:
     text = merge_notes(stored, ctx.text("base"), ctx.text("text"))
     if text != stored:
         _store_notes(ctx, item, notes, check_text(text, LONGEST_NOTES) if text else "")
-    return ctx.done("The notes are saved")
+    return ctx.done("Notes saved")
 
 
 def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) -> None:
@@ -121,7 +121,7 @@ def _build_decision_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Record a decision",
     example="item-decision 1 The next meeting is in Nairobi.",
     params=(ITEM, decisions.PROPOSAL, *HANDS),
-    submit="Record the decision",
+    submit="Record decision",
     form=_build_decision_form,
     requires=_find_item,
 )
@@ -131,17 +131,17 @@ def record_item_decision(ctx: Context) -> Reply:
     if ctx.in_chat:
         return decisions.show_entry(ctx, decision)
     # The page shows its text and its outcome.
-    return ctx.done("The decision is recorded", *offer_cancelling(ctx, decision))
+    return ctx.done("Decision recorded", *offer_cancelling(ctx, decision))
 
 
 @router.command(
     "item-action",
     Action.DECIDE,
     hidden=True,
-    summary="Give an action",
+    summary="Assign action item",
     example="item-action 1 “Share the list of warehouses” “Ana Reyes” 2027-05-14",
     params=(ITEM, *actions.PARAMS),
-    submit="Give the action",
+    submit="Assign",
     form=_build_item_form,
     requires=_find_item,
 )
@@ -177,7 +177,7 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def _require_room(ctx: Context) -> None:
     item = _find_item(ctx)
     if not list_room_profiles(ctx.tx):
-        raise Refusal("This community does not use that.")
+        raise Refusal("This feature is not available in this community.")
     _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
 
 
@@ -190,10 +190,10 @@ def _require_room(ctx: Context) -> None:
     example="ask the room 1 “Shall we take a break?”",
     params=(
         replace(ITEM, optional=True),
-        replace(QUESTION, hint="People answer on their phones."),
+        replace(QUESTION, hint="Participants answer on their phones."),
         OPTIONS,
         SECRET,
-        Param("closes", Takes.LINE, "Time to vote", optional=True, after="closes", options=_list_lengths),
+        Param("closes", Takes.LINE, "Voting period", optional=True, after="closes", options=_list_lengths),
         TWO_THIRDS,
     ),
     submit="Preview",
@@ -235,7 +235,7 @@ def _list_values(ctx: Context, item: Item, rule: Rule) -> dict[str, str]:
 
 def _require_under_way(ctx: Context, meeting: Meeting) -> None:
     if not is_under_way(meeting, ctx.now):
-        raise Refusal("{meeting} is not under way.", meeting=meeting)
+        raise Refusal("{meeting} is not in progress.", meeting=meeting)
 
 
 def _find_meeting_to_end(ctx: Context) -> Meeting:
@@ -250,7 +250,7 @@ def _find_meeting_to_end(ctx: Context) -> Meeting:
     "end-meeting",
     Action.DECIDE,
     hidden=True,
-    summary="End the meeting",
+    summary="End meeting",
     example="end the meeting 1",
     params=(replace(ANY_MEETING, key=True, optional=True),),
     requires=_find_meeting_to_end,
@@ -266,7 +266,7 @@ def end_meeting(ctx: Context) -> Reply:
 
 def _adjourn(ctx: Context, meeting: Meeting) -> None:
     if ctx.now <= meeting.starts_at:
-        raise Refusal("{meeting} has not begun yet.", meeting=meeting)
+        raise Refusal("{meeting} has not started yet.", meeting=meeting)
     items = list_agenda_items(ctx.tx, meeting)
     _note_early_start(ctx, meeting)
     sessions = ctx.tx.sessions.of_meeting(meeting.id)
@@ -284,10 +284,10 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
     names = (Strong(name_session(ctx.tx, session, number, ctx.l10n)) for number, session in later)
     ctx.confirm(
         ctx.l10n.words("End {meeting} now?", meeting=meeting),
-        *(ctx.l10n.text("{name} would be cancelled.", name=name) for name in names),
+        *(ctx.l10n.text("{name} will be cancelled.", name=name) for name in names),
         *render_open_votes(ctx.tx, meeting, ctx.l10n),
         ctx.l10n.text("You cannot undo this."),
-        yes=ctx.l10n.words("End the meeting"),
+        yes=ctx.l10n.words("End meeting"),
     )
 
 

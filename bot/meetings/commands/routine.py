@@ -22,19 +22,19 @@ router = Router()
     Action.CERTIFY,
     Action.CERTIFY_AS_CHAIR,
     hidden=True,
-    summary="Wait for me",
+    summary="Do this manually",
     example="hold-step final 12",
     params=(Param("step", Takes.WORD, "Step", key=True), Param("numbers", Takes.WORD, "Number", key=True)),
-    submit="Wait for me",
+    submit="Do this manually",
 )
 def hold_step(ctx: Context) -> Reply:
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
     if ctx.text("step") not in (Routine.FINAL, Routine.PUBLISH):
-        raise Refusal("I do not understand “{word}” here.", word=ctx.text("step"))
+        raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text("step"))
     routine = Routine(ctx.text("step"))
     numbers = [n for n in map(read_number, ctx.text("numbers").split(",")) if _is_pending(ctx, routine, n)]
     if not numbers:
-        raise Refusal("Nothing is left to do.").offer("Meetings", "meetings")
+        raise Refusal("No further action is needed.").offer("Meetings", "meetings")
     for number in numbers:
         if ctx.tx.routine.find_hold(routine, number) is None:
             ctx.tx.routine.hold(routine, number)
@@ -42,8 +42,11 @@ def hold_step(ctx: Context) -> Reply:
             ctx.log("routine-held", subject.of(number), step=routine.value)
     wake_routine(ctx.tx)
     return ctx.show(
-        ctx.l10n.words("I wait for you"),
-        ctx.l10n.text("This step is now the secretariat’s. It is on your list when it is due."),
+        ctx.l10n.words("This step will not run automatically"),
+        ctx.l10n.text(
+            "The secretariat will now complete this step manually. "
+            "It will appear on your to-do list when it is due."
+        ),
     )
 
 

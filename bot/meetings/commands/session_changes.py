@@ -54,10 +54,10 @@ _TITLE = Param("title", Takes.LINE, "Title", optional=True, after="titled")
 _SITES = Param(
     "sites",
     Takes.LINE,
-    "Sites",
+    "Venues",
     optional=True,
     after="at",
-    hint="If you choose none, it is at all of them",
+    hint="Leave empty to hold the session at all venues",
     several=True,
     rare=True,
 )
@@ -82,7 +82,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
         usual = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
         shown["date"] = write_period(usual.starts_at, usual.ends_at, meeting.zone)
     note = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.l10n))
-    change = ctx.button("Change a session", "change-session", str(meeting.id), form=True)
+    change = ctx.button("Edit session", "change-session", str(meeting.id), form=True)
     return replace(_build_fields(ctx, meeting, shown, note), others=(change,))
 
 
@@ -93,7 +93,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Add a session",
     example="add-session 1 date 2027-04-20 14:00",
     params=(replace(MEETING, key=True), *_FIELDS),
-    submit="Add the session",
+    submit="Add session",
     form=_build_new_form,
     requires=lambda ctx: _refuse_full(ctx, find_coming_meeting(ctx)),
 )
@@ -113,7 +113,7 @@ def read_new_sitting(ctx: Context, meeting: Meeting, title: str) -> Sitting:
 
 def _refuse_full(ctx: Context, meeting: Meeting) -> None:
     if len(ctx.tx.sessions.of_meeting(meeting.id)) >= rules.MOST_SESSIONS:
-        raise Refusal("A meeting has at most {count} sessions.", count=rules.MOST_SESSIONS)
+        raise Refusal("A meeting can have at most {count} sessions.", count=rules.MOST_SESSIONS)
 
 
 def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
@@ -122,7 +122,7 @@ def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
         added = ctx.tx.sessions.add(before.id, sitting)
     meeting = _follow_change(ctx, before, added)
     title = ctx.l10n.words("Add a session to {meeting}?", meeting=meeting)
-    yes = ctx.l10n.words("Add the session")
+    yes = ctx.l10n.words("Add session")
     ctx.propose(title, cards.describe_sitting(sitting, ctx.l10n), yes=yes)
     if meeting.starts_at != before.starts_at:
         confirm_move(ctx, meeting, title, ctx.l10n.title(meeting), before.starts_at, meeting.starts_at, yes)
@@ -133,7 +133,7 @@ def _find_session(ctx: Context) -> tuple[Meeting, Session]:
     session = ctx.tx.sessions.get(ctx.number("session"))
     meeting = read_meeting(ctx.tx, session.meeting_id) if session else None
     if session is None or meeting is None or session.dropped_at or not meeting.is_ahead(ctx.now):
-        raise Refusal("This session is over or cancelled.").offer("Meetings", "meetings")
+        raise Refusal("This session has ended or been cancelled.").offer("Meetings", "meetings")
     return meeting, session
 
 
@@ -166,13 +166,13 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     informed = list_informed(ctx.tx, meeting, with_declined=session.starts_at == meeting.starts_at)
     told = len(informed - {ctx.member.id})
     warning = ctx.l10n.count(
-        "{count} person gets a message if it begins at another time.",
-        "{count} people get a message if it begins at another time.",
+        "{count} person will be notified if you change the start time.",
+        "{count} people will be notified if you change the start time.",
         told,
     )
     clock = cards.say_clock(values.get("zone") or session.sitting.zone, ctx.l10n)
     note = ctx.l10n.paragraph(*join_sentences(clock, warning if told else ()), style=Style.MUTED)
-    cancel = ctx.button("Cancel the session", "cancel-session", str(session.id), style=Style.MUTED)
+    cancel = ctx.button("Cancel session", "cancel-session", str(session.id), style=Style.MUTED)
     return replace(
         _build_fields(ctx, meeting, values, note),
         title=cards.name_change(session, ctx.l10n),
@@ -184,10 +184,10 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "change-session",
     Action.ADMINISTER,
     hidden=True,
-    summary="Change a session",
+    summary="Edit session",
     example="change-session 1 1 date 2027-04-20 14:00",
     params=(replace(MEETING, key=True, optional=True), replace(_SESSION, is_subject=True), *_FIELDS),
-    submit="Save the session",
+    submit="Save session",
     stored=_read_saved,
     form=_build_change_form,
     requires=_find_session,
@@ -213,21 +213,21 @@ def read_changed_sitting(ctx: Context, meeting: Meeting, session: Session, title
 
 def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sitting) -> Reply:
     if sitting == session.sitting:
-        return ctx.show(ctx.l10n.words("Nothing changed"), *list_next_steps(ctx, before))
+        return ctx.show(ctx.l10n.words("No changes were made"), *list_next_steps(ctx, before))
     name = rescheduling.name_with_meeting(ctx.tx, session, ctx.l10n)
     title = _write_title(ctx, session)
     with announce_changes(ctx, before):
         ctx.tx.sessions.change(session, sitting)
     meeting = _follow_change(ctx, before, session)
     ctx.propose(
-        ctx.l10n.words("Change “{name}”?", name=title),
+        ctx.l10n.words("Save changes to “{name}”?", name=title),
         cards.describe_sitting(sitting, ctx.l10n),
-        yes=ctx.l10n.words("Save the session"),
+        yes=ctx.l10n.words("Save session"),
     )
     if sitting.starts_at == session.starts_at:
         return _show_changes(ctx, meeting)
-    question = ctx.l10n.words("Move “{name}”?", name=title)
-    yes = ctx.l10n.words("Move the session")
+    question = ctx.l10n.words("Reschedule “{name}”?", name=title)
+    yes = ctx.l10n.words("Reschedule session")
     confirm_move(ctx, meeting, question, name, session.starts_at, sitting.starts_at, yes)
     moved = rescheduling.describe_moved(name, session.starts_at, sitting.starts_at, ctx.l10n)
     return _show_changes(ctx, meeting, moved)
@@ -236,10 +236,10 @@ def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sit
 def refuse_only_session(ctx: Context, meeting: Meeting) -> None:
     if len(ctx.tx.sessions.of_meeting(meeting.id)) == 1:
         raise Refusal(
-            "It is the only session of {meeting}.",
+            "You cannot cancel the only session of {meeting}.",
             meeting=meeting,
-            remedy="You can cancel the meeting itself.",
-        ).offer("See the meeting", "meeting", str(meeting.id))
+            remedy="You can cancel the whole meeting instead.",
+        ).offer("View meeting", "meeting", str(meeting.id))
 
 
 def _require_cancellable(ctx: Context) -> None:
@@ -251,10 +251,10 @@ def _require_cancellable(ctx: Context) -> None:
     "cancel-session",
     Action.ADMINISTER,
     hidden=True,
-    summary="Cancel the session",
+    summary="Cancel session",
     example="cancel-session 2",
     params=(replace(_SESSION, key=False),),
-    submit="Cancel the session",
+    submit="Cancel session",
     requires=_require_cancellable,
 )
 def cancel_session(ctx: Context) -> Reply:
@@ -269,8 +269,8 @@ def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
     meeting = _follow_change(ctx, before, session)
     ctx.confirm(
         ctx.l10n.words("Cancel “{name}”?", name=title),
-        ctx.l10n.text("{name} would be cancelled.", name=Strong(name)),
-        yes=ctx.l10n.words("Cancel the session"),
+        ctx.l10n.text("{name} will be cancelled.", name=Strong(name)),
+        yes=ctx.l10n.words("Cancel session"),
         erases=True,
     )
     return _show_changes(ctx, meeting, rescheduling.describe_cancelled(name, session.starts_at, ctx.l10n))
@@ -283,9 +283,9 @@ def _follow_change(ctx: Context, before: Meeting, session: Session) -> Meeting:
 
 def _show_changes(ctx: Context, meeting: Meeting, change: Text | None = None) -> Reply:
     return ctx.done(
-        "Sessions noted",
+        "Sessions updated",
         change,
-        ctx.l10n.text("{meeting} is now:", meeting=Strong(ctx.l10n.title(meeting))),
+        ctx.l10n.text("Updated details for {meeting}:", meeting=Strong(ctx.l10n.title(meeting))),
         *cards.render_sessions(ctx.tx, meeting, ctx.l10n, ctx.url),
         *cards.render_local_times(ctx.tx, meeting, ctx.l10n),
         *list_next_steps(ctx, meeting),
@@ -296,7 +296,7 @@ def list_next_steps(ctx: Context, meeting: Meeting) -> tuple[Button, ...]:
     number = str(meeting.id)
     return (
         ctx.button("Add a session", "session", number),
-        ctx.button("Change a session", "change-session", number, form=True),
-        ctx.button("Add a site", "site", number),
-        ctx.button("See the meeting", "meeting", number),
+        ctx.button("Edit session", "change-session", number, form=True),
+        ctx.button("Add venue", "site", number),
+        ctx.button("View meeting", "meeting", number),
     )

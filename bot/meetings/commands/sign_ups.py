@@ -60,7 +60,12 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
     offered = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
         if member.id in voting:
-            offered.append((f"#{member.id}", ctx.l10n.words("{name} (votes for you now)", name=member.name)))
+            offered.append(
+                (
+                    f"#{member.id}",
+                    ctx.l10n.words("{name} (currently votes for your organisation)", name=member.name),
+                )
+            )
         elif may_name_another:
             offered.append((f"#{member.id}", member.name))
     return offered
@@ -69,10 +74,13 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
 _DELEGATE = Param(
     "person",
     Takes.PERSON,
-    "Who votes for you?",
+    "Who will vote for your organisation?",
     optional=True,
     after="delegate",
-    hint="If you leave it out, it stays as it is. Your delegate or the secretariat can name another.",
+    hint=(
+        "Leave empty to keep the person who votes now. "
+        "Your delegate or the secretariat can appoint someone else."
+    ),
     options=_list_own_people,
 )
 
@@ -127,16 +135,16 @@ def _require_meeting_to_attend(ctx: Context) -> None:
     "attend",
     Action.TAKE_PART,
     Action.NAME_DELEGATE,
-    summary="Say if you are coming. During the meeting: check in",
+    summary="Say whether you will attend a meeting, or check in once it has started",
     example="attend 1 online",
     params=(
         replace(MEETING, optional=True, key=True),
-        Param("how", Takes.LINE, "How", options=offer_names("attendance", Attendance)),
+        Param("how", Takes.LINE, "Attending", options=offer_names("attendance", Attendance)),
         _DELEGATE,
         replace(SESSION, typed_only=True),
     ),
     title="Sign up",
-    submit="Save my answer",
+    submit="Save response",
     stored=_read_saved_answer,
     form=_build_form,
     requires=_require_meeting_to_attend,
@@ -165,7 +173,7 @@ def attend(ctx: Context) -> Reply:
         meetings.render_line(meeting, ctx.l10n),
         *signing_off,
         *voting,
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )
     if signing_off or any(isinstance(line, Text) and line.style is Style.NOTICE for line in voting):
         return reply  # the redrawn request would not show these warnings
@@ -186,7 +194,7 @@ def _propose_answer(ctx: Context, meeting: Meeting, how: Attendance) -> None:
 def _name_given_delegate(ctx: Context) -> Text | None:
     if "person" not in ctx.values:
         return None
-    return ctx.muted("Who votes for you: {names}.", names=ctx.person().name)
+    return ctx.muted("Voting on behalf of your organisation: {names}.", names=ctx.person().name)
 
 
 def store_answer(
@@ -243,15 +251,18 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
         return []
     stays = ctx.l10n.text(
         gettext_noop(
-            "{organisation} stays signed up, so it can vote. Its delegate or alternate can take that back."
+            "{organisation} is still signed up, so it can vote. "
+            "Its delegate or alternate can cancel the sign-up."
         )
         if organisation.votes and ctx.tx.community.needs_sign_up
-        else gettext_noop("{organisation} stays signed up. Its delegate or alternate can take that back."),
+        else gettext_noop(
+            "{organisation} is still signed up. Its delegate or alternate can cancel the sign-up."
+        ),
         organisation=organisation.name,
     )
     if not ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation)):
         return [stays]
-    return [stays, ctx.button("Take back sign-up", "signoff", str(meeting.id), organisation.name)]
+    return [stays, ctx.button("Cancel sign-up", "signoff", str(meeting.id), organisation.name)]
 
 
 def _build_target(ctx: Context, organisation: Organisation) -> Target:
@@ -262,8 +273,10 @@ def _build_target(ctx: Context, organisation: Organisation) -> Target:
 def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
     if ctx.member.organisation_id is None:
         return refusal
-    only = NotAllowed("Only its delegate, its alternate or the secretariat can sign an organisation off.")
-    return only.offer("Answer for myself", "attend")
+    only = NotAllowed(
+        "Only an organisation’s delegate, its alternate or the secretariat can cancel its sign-up."
+    )
+    return only.offer("Respond for myself only", "attend")
 
 
 def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
@@ -288,14 +301,14 @@ def _require_right_to_sign_off(ctx: Context) -> None:
 @router.command(
     "signoff",
     Action.SIGN_OFF,
-    summary="Take back an organisation’s sign-up for a meeting",
+    summary="Cancel an organisation’s sign-up for a meeting",
     example="signoff 1 “Blue Ridge Relief”",
     params=(
         MEETING,
         Param("organisation", Takes.ORGANISATION, "Organisation", options=_list_organisations_to_sign_off),
     ),
-    title="Take back sign-up",
-    submit="Take back sign-up",
+    title="Cancel sign-up",
+    submit="Cancel sign-up",
     helps=_explain_signing_off,
     requires=_require_right_to_sign_off,
 )
@@ -313,8 +326,11 @@ def sign_off(ctx: Context) -> Reply:
         _confirm_signing_off(ctx, meeting, organisation, list(attendees))
     return ctx.show(
         ctx.l10n.words("{organisation} is no longer signed up", organisation=organisation.name),
-        ctx.muted("It is signed up again as soon as one of its people says that they come."),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.muted(
+            "The organisation will be signed up again as soon as one of its members says "
+            "that they will attend."
+        ),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
@@ -325,16 +341,17 @@ def _confirm_signing_off(
     names = [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
     intro = [
         l10n.text(
-            "{organisation} then has no vote at {meeting}, and none of its people is expected.",
+            "{organisation} will not be able to vote at {meeting}, and no one will be expected to "
+            "attend on its behalf.",
             Style.NOTICE,
             organisation=Strong(organisation.name),
             meeting=meeting,
         )
     ]
     if attendees and not organisation.is_person:
-        intro.append(l10n.text("Signed up now: {names}.", names=l10n.join_some(names, len(attendees))))
-    title = l10n.words("Take back the sign-up of {organisation}?", organisation=organisation.name)
-    ctx.confirm(title, *intro, yes=l10n.words("Take back sign-up"), erases=True)
+        intro.append(l10n.text("Currently signed up: {names}.", names=l10n.join_some(names, len(attendees))))
+    title = l10n.words("Cancel the sign-up for {organisation}?", organisation=organisation.name)
+    ctx.confirm(title, *intro, yes=l10n.words("Cancel sign-up"), erases=True)
 
 
 def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
@@ -358,33 +375,35 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         how=presence.value,
     )
     ctx.propose(
-        ctx.l10n.words("Check in at {meeting}?", meeting=meeting),
+        ctx.l10n.words("Check in to {meeting}?", meeting=meeting),
         ctx.l10n.paragraph(*join_facts((name,), (ctx.l10n.name("presence", presence.value),))),
         _name_given_delegate(ctx),
         yes=ctx.l10n.words("Check in") if comes else name_not_coming(ctx.tx, ctx.l10n),
     )
     lines: list[Element] = [
         ctx.l10n.text(
-            "You are checked in: {session}, {meeting}, {how}.",
+            "You are checked in to {session} at {meeting} ({how}).",
             session=Strong(name),
             meeting=meeting,
             how=ctx.l10n.name("presence", presence.value),
         ),
     ]
     if not organisation.is_person:
-        lines.append(ctx.muted("Your organisation counts once, however many of you are there."))
+        lines.append(
+            ctx.muted("Your organisation is counted once, no matter how many of its members attend.")
+        )
     if is_new and ctx.tx.community.needs_sign_up:
         lines.append(
             ctx.l10n.text(
-                "{organisation} is signed up now, and will be in the votes that open from here on.",
+                "{organisation} is now signed up and can take part in votes that open from now on.",
                 organisation=Strong(organisation.name),
             )
         )
     return ctx.done(
-        "Noted",
+        "Saved",
         *lines,
         *_say_who_votes(ctx, organisation),
-        ctx.button("See the meeting", "meeting", str(meeting.id)),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
@@ -399,7 +418,9 @@ def _name_delegate(ctx: Context, organisation: Organisation) -> None:
     """Names the delegate given with the registration. Keeping the current one needs no permission."""
     person = ctx.person()
     if organisation.is_person and person.id != ctx.member.id:
-        raise Refusal("Everybody votes for themselves here.").offer("Answer for myself", "attend")
+        raise Refusal("In this community, everyone votes on their own behalf.").offer(
+            "Respond for myself only", "attend"
+        )
     if person.id not in _list_voters(ctx, organisation):
         name_delegate(ctx, organisation, Rank.DELEGATE)
 
@@ -411,16 +432,16 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
         return [render_limited_vote(ctx.tx, organisation, ctx.l10n)]
     voters = _list_voters(ctx, organisation)
     if voters == [ctx.member.id]:
-        return [ctx.muted("You vote for {organisation}.", organisation=organisation.name)]
-    rename = ctx.button("Name a delegate", "delegate", organisation.name)
+        return [ctx.muted("You vote on behalf of {organisation}.", organisation=organisation.name)]
+    rename = ctx.button("Appoint delegate", "delegate", organisation.name)
     able = [rename] if can_name_delegate(ctx, organisation) else []
     if names := [ctx.tx.people.member(member).name for member in voters]:
-        return [ctx.muted("Who votes for you: {names}.", names=", ".join(names)), *able]
+        return [ctx.muted("Voting on behalf of your organisation: {names}.", names=", ".join(names)), *able]
     nobody = (
-        ctx.l10n.text("Who votes for your organisation? Nobody yet.", Style.NOTICE)
+        ctx.l10n.text("No one has been appointed to vote for your organisation yet.", Style.NOTICE)
         if able
         else ctx.l10n.text(
-            "Nobody votes for your organisation yet. Ask the secretariat to name somebody.", Style.NOTICE
+            "No one can vote for your organisation yet. Ask the secretariat to appoint someone.", Style.NOTICE
         )
     )
     return [nobody, *able]
@@ -429,7 +450,9 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
 def _read_attendance(ctx: Context, meeting: Meeting) -> Attendance:
     if how := ctx.find_spelled("attendance", Attendance, ctx.text("how")):
         return how
-    refusal = Refusal("“{word}” is not a way to attend.", word=ctx.text("how"), remedy="Choose one:")
+    refusal = Refusal(
+        "“{word}” is not one of the attendance options.", word=ctx.text("how"), remedy="Choose one:"
+    )
     for how in list_answers(ctx.tx, meeting):
         refusal.offer(phrase("{name}", name=ctx.l10n.name("attendance", how)), "attend", str(meeting.id), how)
     raise refusal

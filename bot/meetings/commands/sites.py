@@ -29,7 +29,7 @@ from bot.views import Form, Strong, Style
 router = Router()
 
 _MEETING = replace(MEETING, key=True)
-_NAME = Param("name", Takes.LINE, "Site")
+_NAME = Param("name", Takes.LINE, "Venue")
 
 
 def _find_site(ctx: Context, meeting: Meeting, name: str) -> Site | None:
@@ -40,9 +40,9 @@ def _find_site(ctx: Context, meeting: Meeting, name: str) -> Site | None:
 def _require_site(ctx: Context, meeting: Meeting) -> Site:
     site = _find_site(ctx, meeting, ctx.text("name"))
     if site is None:
-        raise Refusal("{meeting} has no site called “{name}”.", meeting=meeting, name=ctx.text("name")).offer(
-            "See the meeting", "meeting", str(meeting.id)
-        )
+        raise Refusal(
+            "{meeting} has no venue called “{name}”.", meeting=meeting, name=ctx.text("name")
+        ).offer("View meeting", "meeting", str(meeting.id))
     return site
 
 
@@ -57,11 +57,16 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "site",
     Action.ADMINISTER,
-    summary="Say where people sit together for a meeting, and in which time zone that is",
+    summary="Set a venue for a meeting, with its time zone",
     example="site 1 Rome zone Europe/Rome",
-    params=(_MEETING, _NAME, ZONE, Param("drop", Takes.FLAG, "Cancel it", optional=True, after="drop")),
-    title="Add a site",
-    submit="Save the site",
+    params=(
+        _MEETING,
+        _NAME,
+        ZONE,
+        Param("drop", Takes.FLAG, "Remove from meeting", optional=True, after="drop"),
+    ),
+    title="Add venue",
+    submit="Save venue",
     form=_choose_form,
     requires=find_coming_meeting,
 )
@@ -79,7 +84,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     meeting = find_coming_meeting(ctx)
     intro = (ctx.l10n.paragraph(ctx.l10n.title(meeting)),)
     form = build_form(ctx, ctx.command, {"zone": meeting.zone, **values}, intro)
-    change = ctx.button("Change a site", "change-site", str(meeting.id), form=True)
+    change = ctx.button("Edit venue", "change-site", str(meeting.id), form=True)
     return replace(form, others=(change,) if ctx.tx.sites.of_meeting(meeting.id) else ())
 
 
@@ -87,10 +92,10 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "add-site",
     Action.ADMINISTER,
     hidden=True,
-    summary="Add a site",
+    summary="Add venue",
     example="add-site 1 Rome",
     params=(_MEETING, _NAME, ZONE),
-    submit="Add the site",
+    submit="Add venue",
     form=_build_new_form,
     requires=find_coming_meeting,
 )
@@ -99,11 +104,11 @@ def add_site(ctx: Context) -> Reply:
     name = rules.check_session_title(ctx.text("name"))
     if existing := _find_site(ctx, meeting, name):
         with name_parameter("name"):
-            raise Refusal("“{name}” is already a site.", name=existing.name).offer(
-                "Change a site", "change-site", str(meeting.id), existing.name
+            raise Refusal("A venue called “{name}” already exists.", name=existing.name).offer(
+                "Edit venue", "change-site", str(meeting.id), existing.name
             )
     if len(ctx.tx.sites.of_meeting(meeting.id)) >= rules.MOST_SITES:
-        raise Refusal("A meeting has at most {count} sites.", count=rules.MOST_SITES)
+        raise Refusal("A meeting can have at most {count} venues.", count=rules.MOST_SITES)
     _save_site(ctx, meeting, name, _read_zone(ctx, meeting.zone))
     return _show_sites(ctx, meeting, name)
 
@@ -111,9 +116,9 @@ def add_site(ctx: Context) -> Reply:
 def _save_site(ctx: Context, meeting: Meeting, name: str, zone: str) -> None:
     with announce_changes(ctx, meeting):
         ctx.tx.sites.set(meeting.id, name, zone)
-    title = ctx.l10n.words("Save the site “{name}”?", name=name)
+    title = ctx.l10n.words("Save the venue “{name}”?", name=name)
     where = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)} · {zone}")
-    ctx.propose(title, where, yes=ctx.l10n.words("Save the site"))
+    ctx.propose(title, where, yes=ctx.l10n.words("Save venue"))
 
 
 def _read_zone(ctx: Context, otherwise: str) -> str:
@@ -134,7 +139,7 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("meeting") and ctx.text("name")):
         return build_form(ctx, ctx.command, values)
     named = Args.from_names({"meeting": ctx.text("meeting"), "name": ctx.text("name"), "drop": "drop"})
-    remove = ctx.button("Remove the site", "site", *named.to_button(), style=Style.MUTED)
+    remove = ctx.button("Remove venue", "site", *named.to_button(), style=Style.MUTED)
     form = build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(Strong(ctx.text("name"))),))
     return replace(form, others=(remove,))
 
@@ -143,10 +148,10 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     "change-site",
     Action.ADMINISTER,
     hidden=True,
-    summary="Change a site",
+    summary="Edit venue",
     example="change-site 1 Rome zone Europe/Rome",
     params=(_MEETING, replace(_NAME, key=True, options=_list_sites), replace(ZONE, optional=False)),
-    submit="Save the site",
+    submit="Save venue",
     stored=_read_saved,
     form=_build_change_form,
     requires=find_coming_meeting,
@@ -161,19 +166,22 @@ def change_site(ctx: Context) -> Reply:
 def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
     existing = _require_site(ctx, meeting)
     if any(s.sitting.sites == (existing.id,) for s in ctx.tx.sessions.of_meeting(meeting.id)):
-        raise Refusal("One session is only there. Give it another site first, or cancel it.")
+        raise Refusal(
+            "This is the only venue for one of the sessions. "
+            "Move that session to another venue or cancel it first."
+        )
     with announce_changes(ctx, meeting):
         ctx.tx.sites.drop(existing)
-    title = ctx.l10n.words("Remove the site “{name}”?", name=existing.name)
-    ctx.propose(title, yes=ctx.l10n.words("Remove the site"))
+    title = ctx.l10n.words("Remove the venue “{name}”?", name=existing.name)
+    ctx.propose(title, yes=ctx.l10n.words("Remove venue"))
     return _show_sites(ctx, meeting, existing.name)
 
 
 def _show_sites(ctx: Context, meeting: Meeting, changed: str) -> Reply:
     ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote(changed))
     return ctx.done(
-        "Sites noted",
-        ctx.l10n.text("{meeting} is now:", meeting=Strong(ctx.l10n.title(meeting))),
+        "Venues updated",
+        ctx.l10n.text("Updated details for {meeting}:", meeting=Strong(ctx.l10n.title(meeting))),
         *cards.render_local_times(ctx.tx, meeting, ctx.l10n),
         *list_next_steps(ctx, meeting),
     )

@@ -23,15 +23,15 @@ IN_TITLE = 60
 
 
 def name_action(action: ActionPoint, l10n: Localizer, text: str) -> Spans:
-    return l10n.say("Action {number}. {text}", number=action.id, text=text)
+    return l10n.say("Action item {number}: {text}", number=action.id, text=text)
 
 
 def render_action(tx: Transaction, action: ActionPoint, l10n: Localizer, *, numbered: bool = True) -> Text:
-    facts: Spans = l10n.say("{owner}, until {at}", owner=_name_owner(tx, action, l10n), at=action.due_at)
+    facts: Spans = l10n.say("{owner}, due {at}", owner=_name_owner(tx, action, l10n), at=action.due_at)
     if action.done_at is not None:
-        facts = (*facts, " — ", *l10n.say("done {at}", at=action.done_at))
+        facts = (*facts, " — ", *l10n.say("completed {at}", at=action.done_at))
     elif action.is_overdue(tx.now):
-        facts = (*facts, " — ", Strong(l10n.words("late")))
+        facts = (*facts, " — ", Strong(l10n.words("overdue")))
     name = name_action(action, l10n, action.text) if numbered else (action.text,)
     return l10n.paragraph(*name, " — ", *facts)
 
@@ -49,17 +49,19 @@ def _name_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
 
 
 def build_done_button(action: ActionPoint, l10n: Localizer) -> Button:
-    return l10n.button("Done: action {number}", "done", str(action.id), number=action.id)
+    return l10n.button("Mark action item {number} as done", "done", str(action.id), number=action.id)
 
 
 def build_reassign_button(action: ActionPoint, l10n: Localizer) -> Button:
-    return l10n.button("New owner: action {number}", "reassign", str(action.id), form=True, number=action.id)
+    return l10n.button(
+        "Reassign action item {number}", "reassign", str(action.id), form=True, number=action.id
+    )
 
 
 class OwnActionMessage(Notification):
     """Shows an action to its owner, until it is done or somebody else has it."""
 
-    topic = gettext_noop("An action of yours")
+    topic = gettext_noop("Action item assigned to you")
 
     action_id: int
 
@@ -83,11 +85,11 @@ class OwnActionMessage(Notification):
 def _render_own_action(ctx: RenderContext, action: ActionPoint) -> Card:
     l10n = ctx.l10n
     task = l10n.excerpt(action.text, IN_TITLE)
-    title = l10n.words("Your action: {task}", task=task)
+    title = l10n.words("Your action item: {task}", task=task)
     when = l10n.text("Due {at}.", at=action.due_at)
     if action.due_at <= ctx.sent_at:
-        title = l10n.words("Your action is late: {task}", task=task)
-        when = l10n.text("It was due {at}.", Style.NOTICE, at=action.due_at)
+        title = l10n.words("Your action item is overdue: {task}", task=task)
+        when = l10n.text("This action item was due on {at}.", Style.NOTICE, at=action.due_at)
     meeting = ctx.tx.meetings.get(action.meeting_id) if action.meeting_id else None
     return l10n.card(
         title,
@@ -108,7 +110,7 @@ class ActionReminder(OwnActionMessage, Reminder):
     """Reminds the owner of an open action before it is due."""
 
     name = "action-due"
-    reason = gettext_noop("This action is yours and was still open.")
+    reason = gettext_noop("You received this reminder because an action item assigned to you was still open.")
     audience = Audience(if_away=IfAway.SKIP)
     whom = "owner"
 
@@ -144,12 +146,14 @@ class ActionUnassigned(Notification):
             return None
         l10n = ctx.l10n
         return l10n.card(
-            l10n.words("Your action"), l10n.paragraph(action.text), l10n.paragraph(*_say_fate(action, l10n))
+            l10n.words("Your action item"),
+            l10n.paragraph(action.text),
+            l10n.paragraph(*_say_fate(action, l10n)),
         )
 
 
 def _say_fate(action: ActionPoint, l10n: Localizer) -> Spans:
     """Says that an action is done, or that it is no longer the reader's."""
     if action.done_at:
-        return l10n.say("It was done {at}.", at=action.done_at)
-    return l10n.say("It is no longer yours.")
+        return l10n.say("This action item was completed on {at}.", at=action.done_at)
+    return l10n.say("This action item is no longer assigned to you.")

@@ -46,10 +46,10 @@ def say_result(decision: Entry, l10n: Localizer) -> Spans:
     """The outcome with its hands, for a list in which the text is elsewhere."""
     outcome = name_outcome(decision, l10n)
     if decision.count is None:
-        return (outcome,) if outcome else l10n.say("Agreed in the room")
+        return (outcome,) if outcome else l10n.say("Agreed at the meeting")
     hands = decision.count.hands
     result = l10n.say(
-        "{outcome} by counted hands: {yes} for, {no} against, {abstain} abstained.",
+        "{outcome} by show of hands: {yes} for, {no} against, {abstain} abstained.",
         outcome=Strong(outcome),
         yes=hands.yes,
         no=hands.no,
@@ -74,7 +74,7 @@ def say_numbers(tx: Transaction, decision: Entry, l10n: Localizer) -> Spans:
 def say_hands(count: HandCount, l10n: Localizer) -> Spans:
     hands = count.hands
     numbers = l10n.say(
-        "Vote by counted hands: {yes} for, {no} against, {abstain} abstained.",
+        "Vote by show of hands: {yes} for, {no} against, {abstain} abstained.",
         yes=hands.yes,
         no=hands.no,
         abstain=hands.abstain,
@@ -83,12 +83,12 @@ def say_hands(count: HandCount, l10n: Localizer) -> Spans:
 
 
 def _say_majority(hands: RaisedHands, l10n: Localizer) -> Spans:
-    return l10n.say("It needed two thirds.") if hands.needs_two_thirds else ()
+    return l10n.say("A two-thirds majority was required.") if hands.needs_two_thirds else ()
 
 
 def say_needed(needed: int, l10n: Localizer) -> Spans:
     return l10n.count(
-        "At least {count} hand was needed in all.", "At least {count} hands were needed in all.", needed
+        "At least {count} vote was needed in total.", "At least {count} votes were needed in total.", needed
     )
 
 

@@ -25,18 +25,18 @@ GROWTH = 1000
 """Characters that a text may grow by, if it is nearly as long as its limit, or longer."""
 _LABELS = {
     Kind.TITLE: gettext_noop("Title"),
-    Kind.REPORT: gettext_noop("The group’s report, as minuted"),
-    Kind.REQUEST: gettext_noop("The group’s request, as minuted"),
+    Kind.REPORT: gettext_noop("Group’s report (text for the minutes)"),
+    Kind.REQUEST: gettext_noop("Group’s request to the meeting (for the minutes)"),
     Kind.DISCUSSION: gettext_noop("Discussion"),
     Kind.DECISION: gettext_noop("Decision"),
-    Kind.ACTION: gettext_noop("Action"),
+    Kind.ACTION: gettext_noop("Action item"),
     Kind.PART: gettext_noop("Text"),
 }
 _MARKDOWN = (Kind.REPORT, Kind.DISCUSSION, Kind.PART)
 _HINTS = {
-    Kind.REPORT: gettext_noop("The group’s own text stays as it is."),
+    Kind.REPORT: gettext_noop("The group’s original text will not change."),
     Kind.PART: gettext_noop(
-        "This text replaces the whole part. To go back to what is recorded, write only “-”."
+        "This text replaces the whole section. To restore the automatically generated text, enter just “-”."
     ),
 }
 
@@ -92,7 +92,7 @@ def name_editor(passage: Passage, l10n: Localizer) -> str:
 
 def name_saving(passage: Passage, l10n: Localizer) -> str:
     is_item = passage.item or passage.key == NEW_ITEM
-    return l10n.words("Save the item") if is_item else l10n.words("Save the correction")
+    return l10n.words("Save item") if is_item else l10n.words("Save correction")
 
 
 def list_outcome_rows(tx: Transaction, passage: Passage, l10n: Localizer) -> Iterator[Row]:
@@ -108,9 +108,9 @@ def list_outcome_rows(tx: Transaction, passage: Passage, l10n: Localizer) -> Ite
         else:
             change = l10n.button("Change", "change-action", subject)
             withdraw = l10n.button("Withdraw", "withdraw-action", subject)
-            yield Row(l10n.words("Action"), "info", (outcome.text,), (change, withdraw))
+            yield Row(l10n.words("Action item"), "info", (outcome.text,), (change, withdraw))
     for vote in passage.votes:
-        result = join_sentences(say_result(tx, vote, l10n), l10n.say("A result cannot be edited."))
+        result = join_sentences(say_result(tx, vote, l10n), l10n.say("Results cannot be edited."))
         yield Row(l10n.words("Vote"), "", result)
 
 
@@ -119,7 +119,7 @@ def build_adding_buttons(passage: Passage, l10n: Localizer) -> list[Button]:
         return []
     return [
         l10n.button("Record a decision", "item-decision", str(passage.item.id)),
-        l10n.button("Give an action", "item-action", str(passage.item.id)),
+        l10n.button("Assign action item", "item-action", str(passage.item.id)),
     ]
 
 
@@ -130,7 +130,7 @@ def list_language_rows(
     for code in tx.community.languages:
         missing = [one for one in passage.translatable if texts.lacks_translation(one, code)]
         if any(texts.find_translation(one, code) for one in passage.translatable):
-            badge = l10n.words("Changed since") if missing else l10n.words("Translated")
+            badge = l10n.words("Translation out of date") if missing else l10n.words("Translated")
             tone = "soon" if missing else "good"
         elif missing:
             badge = l10n.words("Not translated")
@@ -148,7 +148,8 @@ def render_replaced(content: Content, l10n: Localizer) -> list[Text]:
     replaced = {part for part, _ in content.replaced}
     return [
         l10n.text(
-            "“{part}” was replaced as a whole, so later changes of notes and reports are not in it.",
+            "The “{part}” section was replaced in full, so it does not include later changes "
+            "to notes and reports.",
             Style.NOTICE,
             part=l10n.minutes.words(TITLES[part]),
         )

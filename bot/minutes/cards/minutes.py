@@ -58,8 +58,8 @@ def write_title(tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_numbe
 
 
 _STATES = {
-    MinutesState.DRAFT: gettext_noop("a draft, not agreed yet"),
-    MinutesState.CIRCULATED: gettext_noop("sent out for corrections, not agreed yet"),
+    MinutesState.DRAFT: gettext_noop("draft, not agreed yet"),
+    MinutesState.CIRCULATED: gettext_noop("under review, not agreed yet"),
     MinutesState.AGREED: gettext_noop("agreed, not published yet"),
     MinutesState.PUBLISHED: gettext_noop("published"),
 }
@@ -81,7 +81,10 @@ def render_erasure(minutes: Minutes, version: Version | None, which: Edition, l1
         return []
     spans = l10n.say("A name was erased from these minutes after they were published.")
     if minutes.erased is Erased.TEXT:
-        spans += (" ", *l10n.say("Their hash has changed with it."))
+        spans += (
+            " ",
+            *l10n.say("The digital fingerprint of the minutes has changed because of the erasure."),
+        )
     return [l10n.paragraph(*spans, style=Style.NOTICE)]
 
 
@@ -235,7 +238,9 @@ def _render_heading(card: Card) -> Text:
 def render_published(tx: Transaction, minutes: Minutes, l10n: Localizer, *way: Element | Button) -> Card:
     """The news that the minutes are published, followed by the `way` to them."""
     return l10n.card(
-        l10n.words("The minutes of {meeting} are published", meeting=read_meeting(tx, minutes.meeting_id)),
+        l10n.words(
+            "The minutes of {meeting} have been published", meeting=read_meeting(tx, minutes.meeting_id)
+        ),
         l10n.paragraph(f"{name_minutes(tx, l10n)} {write_number(tx, minutes)}", style=Style.MUTED),
         *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
         *way,
@@ -269,14 +274,14 @@ def render_summary(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str)
 
 def _name_call_link(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if vote.rule.kind is not Kind.CONSENSUS:
-        return l10n.words("See the vote")
+        return l10n.words("View vote")
     if vote_facts.is_open(tx, vote):
-        return l10n.words("See whether anybody objects")
-    return l10n.words("See whether anybody objected")
+        return l10n.words("See whether there are objections")
+    return l10n.words("See whether there were objections")
 
 
 def link_public_edition(meeting_id: int, l10n: Localizer, url: str) -> Text:
-    return l10n.paragraph(Link(l10n.words("Check the public edition"), f"{url}/notes/{meeting_id}/public"))
+    return l10n.paragraph(Link(l10n.words("Check public version"), f"{url}/notes/{meeting_id}/public"))
 
 
 def link_published(tx: Transaction, l10n: Localizer, url: str) -> list[Element]:
@@ -293,7 +298,7 @@ def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
     meeting = read_meeting(tx, minutes.meeting_id)
     if name == l10n.minutes.words("Minutes"):
         return l10n.say("Do you agree with the minutes of {meeting}?", meeting=meeting)
-    return l10n.say("Do you agree with the {note} of {meeting}?", note=name, meeting=meeting)
+    return l10n.say("Do you agree with the {note} for {meeting}?", note=name, meeting=meeting)
 
 
 def render_comments(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[tuple[Element, ...]]:
@@ -319,7 +324,7 @@ class MinutesCorrected(Notification):
         if minutes is None or not calls or not vote_facts.is_open(tx, calls[0]):
             return None
         title = l10n.words(
-            "The minutes of {meeting} were corrected", meeting=read_meeting(tx, minutes.meeting_id)
+            "The minutes of {meeting} have been corrected", meeting=read_meeting(tx, minutes.meeting_id)
         )
         card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, ctx.reader, l10n)
         if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end

@@ -66,14 +66,14 @@ def find_next_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextSt
 
 
 def build_sending_button(meeting_id: int, l10n: Localizer) -> Button:
-    return l10n.button("Send the corrections", "note", str(meeting_id), MinutesStep.DRAFT.value)
+    return l10n.button("Send corrections", "note", str(meeting_id), MinutesStep.DRAFT.value)
 
 
 def _build_correcting_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -> NextStep:
     title = (
-        l10n.words("A result has changed")
+        l10n.words("The result of a vote in the minutes has changed")
         if facts.has_changed_result(tx, minutes)
-        else l10n.words("The corrections are not sent yet")
+        else l10n.words("The corrections have not been sent yet")
     )
     names = say_corrections(find_unsent(tx, minutes).corrections, l10n)
     discard = l10n.button("Discard corrections", "discard-corrections", str(minutes.meeting_id))
@@ -83,12 +83,14 @@ def _build_correcting_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -
 
 def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> NextStep:
     vote = list_minutes_calls(tx, minutes)[-1]
-    title = l10n.words("The minutes are sent round")
+    title = l10n.words("The minutes are under review")
     if vote.id not in minutes.calls:
         return NextStep(title, (questions.name_vote(vote, l10n),))
     call = find_call(tx, vote)
     if not call.objections:
-        return NextStep(title, l10n.say("They stand unless somebody objects by {at}.", at=call.ends_at))
+        return NextStep(
+            title, l10n.say("The minutes will be agreed unless someone objects by {at}.", at=call.ends_at)
+        )
     texts = (
         *consensus.render_objections(tx, vote, l10n),
         *consensus.render_unasked(tx, vote, call, l10n),
@@ -96,13 +98,13 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
     )
     about = join_sentences(*(text.spans for text in texts))
     if not call.blocking:
-        return NextStep(l10n.words("The corrections are sent"), about)
-    return NextStep(l10n.words("Somebody objects to the minutes"), about, fails_at=call.ends_at)
+        return NextStep(l10n.words("The corrections have been sent"), about)
+    return NextStep(l10n.words("Someone has objected to the minutes"), about, fails_at=call.ends_at)
 
 
 def _build_drafting_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
-    draft = l10n.button("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
-    advice = l10n.say("I draft them from the facts.")
+    draft = l10n.button("Create draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+    advice = l10n.say("Plenary drafts the minutes from what was recorded at the meeting.")
     is_routine = will_plenary_take(tx, Routine.DRAFT, meeting.id)
     return NextStep(l10n.words("Write the minutes"), advice, draft, is_routine)
 
@@ -110,9 +112,14 @@ def _build_drafting_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> 
 def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
     publish = l10n.button("Publish", "note", str(meeting.id), MinutesStep.PUBLISH.value)
     if will_plenary_take(tx, Routine.PUBLISH, meeting.id):
-        advice = l10n.say("They are agreed. I publish them after a day’s notice, or you can do it now.")
-        return NextStep(l10n.words("I publish the minutes"), advice, publish, is_routine=True)
-    advice = l10n.say("They are agreed. Once published, they can no longer change.")
+        advice = l10n.say(
+            "The minutes have been agreed. "
+            "You can publish them now, or they will be published automatically with one day’s notice."
+        )
+        return NextStep(
+            l10n.words("The minutes will be published automatically"), advice, publish, is_routine=True
+        )
+    advice = l10n.say("The minutes have been agreed. Once published, they cannot be changed.")
     calls = list_minutes_calls(tx, expect(tx.minutes.get(meeting.id)))
     warnings = (text.spans for call in calls[-1:] for text in render_outage(tx, call, l10n))
     return NextStep(l10n.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
@@ -121,35 +128,39 @@ def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -
 def _find_step_of_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> NextStep:
     if vote.result is None:
         closes = l10n.say(
-            "The minutes wait for vote {number}. It closes {at}.", number=vote.id, at=vote.closes_at
+            "The minutes are on hold because vote {number} is still open. It closes on {at}.",
+            number=vote.id,
+            at=vote.closes_at,
         )
         return NextStep(l10n.words("A vote is still open"), closes)
-    waits = l10n.say("The minutes wait until vote {number} is final.", number=vote.id)
+    waits = l10n.say("The minutes are on hold until the result of vote {number} is final.", number=vote.id)
     if waits_for_certifier(tx, vote):
-        certify = l10n.button("Make it final", "certify", str(vote.id))
+        certify = l10n.button("Make result final", "certify", str(vote.id))
         return NextStep(l10n.words("Make vote {number} final", number=vote.id), waits, certify)
-    return NextStep(l10n.words("A result is not final yet"), waits)
+    return NextStep(l10n.words("A vote’s result is not final yet"), waits)
 
 
 def _find_step_of_draft(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
     signed_up = build_plenary_roll(tx.sign_ups.registrations(meeting.id), tx.organisations.by_id())
     if tx.community.needs_sign_up and not signed_up:
         why = l10n.say("Only organisations that signed up for the meeting can vote.")
-        remedy = l10n.say("Mark who was there. Then press “Send it round”.")
-        mark = l10n.button("Mark who is there", "attendance", str(meeting.id))
-        title = l10n.words("Nobody could agree to the minutes")
+        remedy = l10n.say("Take attendance, then select “Send for review”.")
+        mark = l10n.button("Take attendance", "attendance", str(meeting.id))
+        title = l10n.words("No one is eligible to vote on the minutes")
         return NextStep(title, join_sentences(why, remedy), mark)
     for vote in facts.list_minuted_votes(tx, meeting):
         if waits_for_certifier(tx, vote):
-            then = l10n.say("Then you can send the minutes round.")
+            then = l10n.say("Once the result is final, you can send the minutes for review.")
             return NextStep(
                 l10n.words("Make vote {number} final", number=vote.id),
                 then,
-                l10n.button("Make it final", "certify", str(vote.id)),
+                l10n.button("Make result final", "certify", str(vote.id)),
             )
-    circulate = l10n.button("Send it round", "note", str(meeting.id), MinutesStep.CIRCULATE.value)
-    advice = l10n.say("Read and correct them first. They are agreed unless somebody objects.")
-    return NextStep(l10n.words("Send the minutes round"), advice, circulate)
+    circulate = l10n.button("Send for review", "note", str(meeting.id), MinutesStep.CIRCULATE.value)
+    advice = l10n.say(
+        "Read and correct the minutes first. Once sent, they will be agreed unless someone objects."
+    )
+    return NextStep(l10n.words("Send the minutes for review"), advice, circulate)
 
 
 def build_step_buttons(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[Button]:
@@ -157,11 +168,11 @@ def build_step_buttons(tx: Transaction, minutes: Minutes, l10n: Localizer) -> li
     meeting = str(minutes.meeting_id)
     state = read_minutes_state(tx, minutes)
     may_change = facts.can_be_corrected(tx, minutes)
-    buttons = [l10n.button("Correct it", "edit-minutes", meeting)] if may_change else []
+    buttons = [l10n.button("Correct minutes", "edit-minutes", meeting)] if may_change else []
     step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), l10n)
     is_draft = state is MinutesState.DRAFT
     if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
-        buttons.append(l10n.button("Send it round", "note", meeting, MinutesStep.CIRCULATE.value))
+        buttons.append(l10n.button("Send for review", "note", meeting, MinutesStep.CIRCULATE.value))
     if step and step.button:
         buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
         buttons += step.others
@@ -173,14 +184,14 @@ def render_unsent(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) 
     title = write_title(tx, minutes, l10n)
     if find_members_version(tx, minutes):
         why = l10n.text(
-            "Only the secretariat and the chair can read this version. "
-            "It was not sent round, or words were struck from it."
+            "Only the secretariat and the chair can read this version, because it was not sent for review "
+            "or some of its text was later removed."
         )
         return l10n.card(title, why, link_minutes(minutes.meeting_id, l10n, url))
     return l10n.card(
         title,
-        l10n.text("This is still a draft. You can read it when it is sent round."),
-        l10n.button("See the meeting", "meeting", str(minutes.meeting_id)),
+        l10n.text("The minutes are still a draft. You can read them once they have been sent for review."),
+        l10n.button("View meeting", "meeting", str(minutes.meeting_id)),
     )
 
 
@@ -224,9 +235,9 @@ def render_minutes_over(tx: Transaction, meeting_id: int, l10n: Localizer) -> Ca
     minutes = tx.minutes.get(meeting_id)
     is_published = minutes is not None and minutes.number is not None
     return l10n.card(
-        l10n.words("The minutes are published")
+        l10n.words("The minutes have been published")
         if is_published
-        else l10n.words("The minutes are not published yet"),
+        else l10n.words("The minutes have not been published yet"),
         l10n.paragraph(l10n.title(read_meeting(tx, meeting_id))),
         l10n.button("Read the minutes", "note", str(meeting_id)),
     )

@@ -42,13 +42,13 @@ TRANSLATION = Param(
     Takes.WORD,
     "Other languages",
     optional=True,
-    hint="Without this, their readers get your text too.",
-    options=lambda ctx: [(YES, ctx.l10n.words("Leave them: this is a translation"))],
+    hint="If you do not select this option, your text will also replace the text in the other languages.",
+    options=lambda ctx: [(YES, ctx.l10n.words("Keep other languages unchanged (this is a translation)"))],
 )
 _TEXT = Param("text", Takes.TEXT, "Text", optional=True, shaped=True, limit=LONGEST_BOX)
 _KEYS = (
     replace(MEETING, key=True),
-    Param("part", Takes.WORD, "Part", optional=True, key=True, options=offer_names("note part", Part)),
+    Param("part", Takes.WORD, "Section", optional=True, key=True, options=offer_names("note part", Part)),
     Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages),
 )
 
@@ -73,11 +73,11 @@ def _require_editable_draft(ctx: Context) -> None:
 @router.command(
     "correct",
     Action.ADMINISTER,
-    summary="Correct a part of the minutes",
+    summary="Correct a section of the minutes",
     example="correct 1 agenda en The pilot was discussed at length.",
     params=(*_KEYS, _TEXT),
-    title="Correct the minutes",
-    submit="Save the correction",
+    title="Correct minutes",
+    submit="Save correction",
     form=_choose_form,
     requires=_require_editable_draft,
 )
@@ -101,7 +101,7 @@ def _open_minutes(ctx: Context) -> Editing:
 
 
 def _read_part(ctx: Context) -> Part | None:
-    unknown = gettext_noop("The minutes have no part called “{word}”.")
+    unknown = gettext_noop("The minutes have no section called “{word}”.")
     return ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
 
 
@@ -112,7 +112,7 @@ def _read_language(ctx: Context) -> str:
     if code := find_language(ctx, ctx.text("language")):
         return code
     raise Refusal(
-        "The minutes are not written in “{language}”.",
+        "The minutes are not available in “{language}”.",
         language=ctx.text("language"),
         remedy=phrase("Choose one of: {codes}.", codes=", ".join(languages)),
     )
@@ -171,7 +171,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
     mark = YES if _is_replaced_elsewhere(editing, _read_part(ctx)) else ""
     intro = (
-        ctx.muted("This changes the text, not the tables. To undo all corrections, write only “-”."),
+        ctx.muted("Your changes apply to the text, not the tables. To undo all corrections, enter just “-”."),
         link_minutes(editing.meeting.id, ctx.l10n, ctx.url),
         *editing.render_round(),
     )
@@ -186,10 +186,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.ADMINISTER,
     hidden=True,
     never_asks=True,  # it only changes a draft
-    summary="Correct the minutes",
+    summary="Correct minutes",
     example="correct-parts 1",
     params=(*_KEYS, *PART_BOXES, TRANSLATION),
-    submit="Save the correction",
+    submit="Save correction",
     stored=_read_saved,
     form=_build_form,
     requires=_require_editable_draft,
@@ -220,10 +220,10 @@ def _is_touched(editing: Editing, part: Part) -> bool:
     stored = read_content(find_minutes(ctx).latest.content).part(part, _read_language(ctx))
     if was not in (present, digest_text(earlier_versions.write_plain_part(stored))):
         raise Refusal(
-            "“{part}” has changed while you were writing.",
+            "“{part}” was changed while you were editing it.",
             part=stored.title,
-            remedy="Open it again and repeat your change.",
-        ).offer("Correct it", "correct", ctx.text("meeting"), part.value, _read_language(ctx))
+            remedy="Reopen the section and make your change again.",
+        ).offer("Correct minutes", "correct", ctx.text("meeting"), part.value, _read_language(ctx))
     return True
 
 
@@ -245,7 +245,7 @@ def _save_parts(editing: Editing, changes: Mapping[Part, str]) -> Reply:
     saved = editing.finish(Kind.PART.of(next(iter(changes))), *shown)
     if form is None:
         return saved
-    return Reply(replace(form, intro=(ctx.l10n.text("I have saved your other changes."), *form.intro)))
+    return Reply(replace(form, intro=(ctx.l10n.text("Your other changes have been saved."), *form.intro)))
 
 
 def _replace_part(editing: Editing, original: Original, text: str, *, is_translation: bool) -> None:
@@ -269,7 +269,7 @@ def _translate_decisions(editing: Editing, text: str) -> None:
     lines = _split_decisions(editing.ctx, "" if text == editors.AS_RECORDED else text)
     if lines and sorted(reference for reference, _ in lines) != sorted(str(one.subject) for one in present):
         raise Refusal(
-            "A translation needs each decision once, and no other.",
+            "The translation must include each decision exactly once, with no extra decisions.",
             remedy="Begin each decision with its number.",
         )
     editing.save_translation(_find_original(editing, Part.DECISIONS), language, "")
@@ -292,7 +292,9 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
         )
     else:
         form = open_other_form(ctx, "decide", {"meeting": str(editing.meeting.id), "text": new})
-    notice = ctx.l10n.text("A decision changes only in its own form, so I have not saved this:", Style.NOTICE)
+    notice = ctx.l10n.text(
+        "Decisions can only be edited in the decision form, so this text was not saved:", Style.NOTICE
+    )
     return replace(form, intro=(notice, ctx.l10n.prose(quote_plain(text or "—")), *form.intro))
 
 
@@ -301,11 +303,11 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
     Action.ADMINISTER,
     hidden=True,
     never_asks=True,  # it only changes a draft
-    summary="Correct an item of the minutes",
+    summary="Correct an item in the minutes",
     example="correct-passage 1 2",
     params=(_KEYS[0], Param("number", Takes.NUMBER, "Item", key=True), _KEYS[2], _TEXT, TRANSLATION),
-    title="Correct the minutes",
-    submit="Save the correction",
+    title="Correct minutes",
+    submit="Save correction",
     requires=_require_editable_draft,
 )
 def correct_passage(ctx: Context) -> Reply:
@@ -316,7 +318,7 @@ def correct_passage(ctx: Context) -> Reply:
     if editing.texts.find_part(Part.AGENDA):
         return Reply(_open_replaced_agenda(editing, keys))
     if passage is None:
-        refusal = Refusal("The minutes have no item {number}.", number=ctx.text("number"))
+        refusal = Refusal("Item {number} was not found in the minutes.", number=ctx.text("number"))
         raise refusal.offer("Read the minutes", "note", ctx.text("meeting"))
     *others, discussion = passage.own
     text = ctx.text("text")
@@ -337,5 +339,9 @@ def _open_replaced_agenda(editing: Editing, keys: Mapping[str, str]) -> Form:
     form = open_other_form(ctx, "edit-minutes", {**keys, "passage": Kind.PART.of(Part.AGENDA)})
     if not ctx.text("text"):
         return form
-    notice = ctx.l10n.text("The items are now one text, so I have not saved this:", Style.NOTICE)
+    notice = ctx.l10n.text(
+        "Your change was not saved because the agenda items in these minutes are now edited as a "
+        "single text. You wrote:",
+        Style.NOTICE,
+    )
     return replace(form, intro=(notice, ctx.l10n.prose(ctx.text("text")), *form.intro))

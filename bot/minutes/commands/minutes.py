@@ -78,11 +78,11 @@ STEP = Param(
     "note",
     Action.SEE,
     Action.ADMINISTER,
-    summary="The minutes of a meeting: read, draft, send round, publish",
+    summary="Read, draft or publish the minutes of a meeting, or send them for review",
     example="note 1 draft",
     params=(replace(MEETING, optional=True), STEP),
     title="Minutes",
-    submit="Go on",
+    submit="Continue",
     shows_numbered=True,
 )
 def handle_minutes(ctx: Context) -> Reply:
@@ -90,7 +90,7 @@ def handle_minutes(ctx: Context) -> Reply:
         ctx.authorise(Action.SEE)
         return _show_minutes(ctx, find_minutes(ctx) if ctx.text("meeting") else _find_latest(ctx))
     ctx.authorise(Action.ADMINISTER)
-    unknown = gettext_noop("“{word}” is not a step of the minutes.")
+    unknown = gettext_noop("“{word}” is not a valid command for the minutes.")
     return _STEPS[ctx.choose("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 
@@ -112,7 +112,7 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
     card = cards.render_summary(ctx.tx, minutes, ctx.l10n, ctx.url)
     may_sign_in = ctx.has_pages and ctx.in_chat
     private = (
-        ctx.muted("Names are in the members’ edition only: sign in to read it.") if may_sign_in else None
+        ctx.muted("Names appear only in the members’ version. Sign in to read it.") if may_sign_in else None
     )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
     buttons = [*buttons, *_offer_objecting(ctx, minutes)]
@@ -135,7 +135,7 @@ def offer_sending(ctx: Context, meeting_id: int) -> list[Element | Button]:
     minutes = ctx.tx.minutes.get(meeting_id)
     if minutes is None or not has_unsent_corrections(ctx.tx, minutes):
         return []
-    notice = ctx.l10n.text("The minutes have corrections that are not sent yet.", Style.NOTICE)
+    notice = ctx.l10n.text("The minutes have corrections that have not been sent yet.", Style.NOTICE)
     may_send = ctx.is_allowed(Action.ADMINISTER) and can_be_corrected(ctx.tx, minutes)
     return [notice, build_sending_button(meeting_id, ctx.l10n)] if may_send else [notice]
 
@@ -179,7 +179,7 @@ def read_minutes(ctx: Context) -> Reply:
     additions = (
         ctx.button("Add a note", "discussion", form=True),
         ctx.button("Record a decision", "decide", str(minutes.meeting_id)),
-        ctx.button("Give an action", "action", form=True),
+        ctx.button("Assign action item", "action", form=True),
     )
     steps = build_step_buttons(ctx.tx, minutes, ctx.l10n)
     editing = (*_ask_for_chair(ctx, minutes), Actions(additions)) if is_unsent else ()
@@ -189,19 +189,16 @@ def read_minutes(ctx: Context) -> Reply:
 def _ask_for_chair(ctx: Context, minutes: Minutes) -> list[Element]:
     if read_meeting(ctx.tx, minutes.meeting_id).chair:
         return []
-    hint = ctx.muted(
-        "Nobody has entered who chaired this meeting. Check that the draft names the right person."
-    )
-    return [hint, Actions((ctx.button("Correct the chair", "change-meeting", str(minutes.meeting_id)),))]
+    hint = ctx.muted("No chair was recorded for this meeting. Check that the draft names the right person.")
+    return [hint, Actions((ctx.button("Change who chaired", "change-meeting", str(minutes.meeting_id)),))]
 
 
 def _find_latest(ctx: Context) -> Minutes:
     latest = ctx.tx.minutes.list_latest(1)
     if not latest:
         raise Refusal(
-            "{note}: not written yet.",
-            note=cards.name_minutes(ctx.tx, ctx.l10n),
-            remedy="The draft comes after the meeting.",
+            "No minutes have been written yet.",
+            remedy="The minutes are drafted after the meeting.",
         )
     return latest[0]
 
@@ -211,14 +208,13 @@ def find_minutes(ctx: Context) -> Minutes:
     minutes = ctx.tx.minutes.get(meeting.id)
     if minutes is None:
         refusal = Refusal(
-            "{note}, {meeting}: not written yet.",
-            note=cards.name_minutes(ctx.tx, ctx.l10n),
+            "No minutes have been drafted for {meeting} yet.",
             meeting=meeting,
-            remedy="The draft comes after the meeting.",
+            remedy="The minutes are drafted after the meeting.",
         )
         if ctx.is_allowed(Action.ADMINISTER) and find_next_step(ctx.tx, meeting, ctx.l10n):
-            raise refusal.offer("Write the draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
-        raise refusal.offer("See the meeting", "meeting", str(meeting.id))
+            raise refusal.offer("Create draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
+        raise refusal.offer("View meeting", "meeting", str(meeting.id))
     return minutes
 
 
@@ -238,7 +234,9 @@ def _draft(ctx: Context) -> Reply:
     headline = (
         ctx.l10n.text("Nothing has changed since version {number}.", number=minutes.latest.number)
         if before and minutes.latest == before.latest
-        else ctx.l10n.text("Drafted from what is recorded: version {number}.", number=minutes.latest.number)
+        else ctx.l10n.text(
+            "Version {number} has been drafted from the meeting records.", number=minutes.latest.number
+        )
     )
     return _show_minutes(ctx, minutes, headline)
 
@@ -257,10 +255,10 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     question = ctx.l10n.words("Send the corrections?")
     names = ctx.l10n.paragraph(*say_corrections(minutes.latest.changes, ctx.l10n))
     warnings = render_replaced(read_content(minutes.latest.content), ctx.l10n)
-    yes = ctx.l10n.words("Send the corrections")
+    yes = ctx.l10n.words("Send corrections")
     if is_being_written(ctx.tx, minutes.meeting_id):
         minutes = _open_call(ctx, minutes)
-        again = ctx.l10n.text("The minutes were agreed, so this starts a new round.")
+        again = ctx.l10n.text("The minutes had already been agreed, so a new review period will start.")
         reach = _find_call_reach(ctx, minutes)
         ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes, reach=reach)
     elif call and unanswered:
@@ -271,7 +269,7 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
             return objections.show_asked(ctx, call, answered, names)
     else:
         ctx.propose(question, names, *warnings, yes=yes)
-    return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections are sent."), names)
+    return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections have been sent."), names)
 
 
 def _circulate(ctx: Context) -> Reply:
@@ -284,21 +282,21 @@ def _circulate(ctx: Context) -> Reply:
     refuse_agreed(ctx, draft)
     if read_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
         raise Refusal(
-            "It has already been sent out for corrections.",
-            remedy="Corrections stay in a draft until you send them.",
+            "The minutes have already been sent for review.",
+            remedy="Your corrections are saved as a draft until you send them.",
         )
     refuse_awaited_votes(ctx, draft)
     meeting = read_meeting(ctx.tx, draft.meeting_id)
     sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id))
     ctx.confirm(
-        ctx.l10n.words("Send the minutes of {meeting} round?", meeting=meeting),
+        ctx.l10n.words("Send the minutes of {meeting} for review?", meeting=meeting),
         _render_window(ctx),
         *render_replaced(read_content(sent.latest.content), ctx.l10n),
         cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
-        yes=ctx.l10n.words("Send it round"),
+        yes=ctx.l10n.words("Send for review"),
         reach=_find_call_reach(ctx, sent),
     )
-    return _show_minutes(ctx, sent, ctx.l10n.text("Sent round to all voters."))
+    return _show_minutes(ctx, sent, ctx.l10n.text("The minutes have been sent to all voters for review."))
 
 
 def _find_call_reach(ctx: Context, minutes: Minutes) -> Reach:
@@ -308,7 +306,7 @@ def _find_call_reach(ctx: Context, minutes: Minutes) -> Reach:
 
 def _render_window(ctx: Context) -> Text:
     return ctx.l10n.text(
-        "I tell all voters. The minutes are agreed in {length} unless somebody objects.",
+        "All voters will be notified. The minutes will be agreed in {length} unless someone objects.",
         length=_find_profile(ctx).window,
     )
 
@@ -344,8 +342,11 @@ def _find_profile(ctx: Context) -> Profile:
         if profile.kind is Kind.CONSENSUS and profile.body is Body.PLENARY:
             return profile
     raise Refusal(
-        "The community’s file has no rules for this consensus call.",
-        remedy="The operator can add them; the page about the file says how.",
+        "The community’s configuration file has no rules for this consensus call.",
+        remedy=(
+            "The person who runs Plenary can add the missing rules to the configuration file, as described "
+            "in the documentation."
+        ),
     )
 
 
@@ -356,9 +357,12 @@ def _publish(ctx: Context) -> Reply:
     if state is MinutesState.PUBLISHED:
         refuse_settled(ctx, agreed)
     if state is MinutesState.DRAFT:
-        raise Refusal("It is not agreed yet, so it cannot be published.", remedy="Send it round first.")
+        raise Refusal(
+            "The minutes cannot be published until they have been agreed.",
+            remedy="Send the minutes for review first.",
+        )
     if state is not MinutesState.AGREED:
-        refusal = Refusal("It is not agreed yet, so it cannot be published.")
+        refusal = Refusal("The minutes cannot be published until they have been agreed.")
         raise refusal.offer("Details", "vote", str(list_minutes_calls(ctx.tx, agreed)[-1].id))
     meeting = read_meeting(ctx.tx, agreed.meeting_id)
     for vote in list_minuted_votes(ctx.tx, meeting):
@@ -375,10 +379,13 @@ def _publish(ctx: Context) -> Reply:
     numbered = cards.write_number(ctx.tx, published)
     ctx.confirm(
         ctx.l10n.words("Publish the minutes of {meeting}?", meeting=meeting),
-        ctx.l10n.text("Published minutes get their number and can no longer change."),
-        ctx.l10n.text("The unsent corrections will not be in them.", Style.NOTICE) if has_unsent else None,
+        ctx.l10n.text("Once published, the minutes will be given a reference number and cannot be changed."),
+        ctx.l10n.text("Unsent corrections will not be included.", Style.NOTICE) if has_unsent else None,
         *(
-            ctx.l10n.text("This result becomes final too: {vote}", vote=say_numbered_question(vote, ctx.l10n))
+            ctx.l10n.text(
+                "The result of the following vote will also become final: {vote}",
+                vote=say_numbered_question(vote, ctx.l10n),
+            )
             for vote in pending
         ),
         *render_replaced(read_content(published.latest.content), ctx.l10n),
@@ -399,5 +406,5 @@ def find_minuted_meeting(ctx: Context) -> Meeting:
     """The meeting with the given number. A cancelled one has no minutes."""
     meeting = ctx.tx.meetings.get(ctx.number("meeting"))
     if meeting is None or meeting.dropped_at:
-        raise Refusal("I cannot find meeting {word}.", word=ctx.text("meeting")).offer("Meetings", "meetings")
+        raise Refusal("Meeting {word} was not found.", word=ctx.text("meeting")).offer("Meetings", "meetings")
     return meeting

@@ -43,8 +43,8 @@ def describe_choice(ctx: Context, vote: Vote, objections: Sequence[Step]) -> lis
     return [
         *(quote_objection(ctx.tx, vote, objection, ctx.l10n) for objection in objections),
         ctx.l10n.text(
-            "If you tick an objection, its author is asked whether it is settled. "
-            "Without an answer in five days, it counts as settled."
+            "If you tick an objection, the person who raised it will be asked whether it is resolved. "
+            "If they do not reply within five days, it will count as resolved."
         ),
     ]
 
@@ -52,7 +52,7 @@ def describe_choice(ctx: Context, vote: Vote, objections: Sequence[Step]) -> lis
 def build_boxes(ctx: Context, vote: Vote, objections: Sequence[Step]) -> Several:
     options = tuple((_identify(objection), _name_objector(ctx, vote, objection)) for objection in objections)
     ticked = tuple(map(_identify, list_ticked(ctx, objections)))
-    label = ctx.l10n.words("Which objections do the corrections answer?")
+    label = ctx.l10n.words("Which objections do the corrections address?")
     return Several(ANSWERED, label, options, ticked, optional=True)
 
 
@@ -60,10 +60,10 @@ def show_asked(ctx: Context, vote: Vote, objections: Sequence[Step], corrections
     """The receipt. The summary of the minutes would warn that the questions are not delivered yet."""
     names = ", ".join(_name_objector(ctx, vote, objection) for objection in objections)
     return ctx.show(
-        ctx.l10n.words("The corrections are sent"),
+        ctx.l10n.words("The corrections have been sent"),
         corrections,
-        ctx.l10n.text("I will ask {names} whether this settles their objection.", names=names),
-        ctx.l10n.text("They have five days from the time my message reaches them."),
+        ctx.l10n.text("{names} will be asked whether the corrections resolve their objection.", names=names),
+        ctx.l10n.text("Each person has five days to reply after receiving the message."),
         ctx.button("Details", "vote", str(vote.id)),
     )
 

@@ -25,7 +25,7 @@ from bot.phrases import gettext_noop
 def refuse_before_start(ctx: Context, meeting: Meeting) -> None:
     if ctx.now < meeting.starts_at:
         raise Refusal(
-            "There is nothing to write up yet. {meeting} begins {at}.",
+            "There is nothing to write up yet. {meeting} starts on {at}.",
             meeting=meeting,
             at=meeting.starts_at,
         )
@@ -40,21 +40,26 @@ def refuse_settled(ctx: Context, minutes: Minutes) -> None:
         ctx.tx.votes.lock(number)
     if minutes.number:
         raise Refusal(
-            "It is published as {number} and cannot change.",
+            "The minutes have been published as {number} and cannot be changed.",
             number=cards.write_number(ctx.tx, minutes),
-            remedy="The next meeting can record a correction.",
+            remedy="A correction can be recorded at the next meeting.",
         )
     if vote := find_deciding_vote(ctx.tx, minutes):
         raise Refusal(
-            "It is being voted on as it is: vote {number}.",
+            "The minutes cannot be changed while they are being voted on (vote {number}).",
             number=vote.id,
-            remedy="Wait for the result. If it is not agreed, correct it then.",
+            remedy=(
+                "Wait for the result of the vote. "
+                "If the minutes are not agreed, you can correct them afterwards."
+            ),
         ).offer("Details", "vote", str(vote.id))
 
 
 def refuse_agreed(ctx: Context, minutes: Minutes) -> None:
     if read_minutes_state(ctx.tx, minutes) is MinutesState.AGREED:
-        refusal = Refusal("It is agreed as it is: version {number}.", number=minutes.latest.number)
+        refusal = Refusal(
+            "Version {number} of the minutes has already been agreed.", number=minutes.latest.number
+        )
         raise refusal.offer("Publish", "note", str(minutes.meeting_id), MinutesStep.PUBLISH.value)
 
 
@@ -65,7 +70,7 @@ def refuse_ended_call(ctx: Context, minutes: Minutes) -> None:
         raise Refusal(
             "The result of vote {number} is not final yet.",
             number=call.id,
-            remedy="The minutes wait for that.",
+            remedy="The minutes are on hold until the result is final.",
         )
 
 
@@ -75,8 +80,8 @@ def refuse_awaited_votes(ctx: Context, minutes: Minutes) -> None:
 
 
 def build_unsent_refusal(minutes: Minutes) -> Refusal:
-    refusal = Refusal("The minutes have corrections that are not sent yet.")
-    return refusal.offer("Send the corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
+    refusal = Refusal("The minutes have corrections that have not been sent yet.")
+    return refusal.offer("Send corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
 
 
 def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
@@ -85,25 +90,27 @@ def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
     vote = obstacle.vote
     if vote is None:
         changed = (
-            gettext_noop("A result has changed since version {number}.")
+            gettext_noop("The result of a vote has changed since version {number} of the minutes.")
             if has_changed_result(ctx.tx, minutes)
             else gettext_noop("A decision or a note has changed since version {number}.")
         )
-        refusal = Refusal(changed, number=minutes.latest.number, remedy="The minutes need a new version.")
-        return refusal.offer("Send the corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
+        refusal = Refusal(
+            changed, number=minutes.latest.number, remedy="A new version of the minutes is needed."
+        )
+        return refusal.offer("Send corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
     if vote.result is None:
         refusal = Refusal(
-            "Vote {number} of this meeting is still open. It closes {at}.",
+            "Vote {number} from this meeting is still open. It closes on {at}.",
             number=vote.id,
             at=vote.closes_at,
-            remedy="The minutes wait for its result.",
+            remedy="The minutes are on hold until the vote has a result.",
         )
     else:
         refusal = Refusal(
             "The result of vote {number} is not final yet.",
             number=vote.id,
-            remedy="The minutes wait for that.",
+            remedy="The minutes are on hold until the result is final.",
         )
     if is_ready_to_certify(ctx.tx, vote):
-        return refusal.offer("Make it final", "certify", str(vote.id))
+        return refusal.offer("Make result final", "certify", str(vote.id))
     return refusal.offer("Details", "vote", str(vote.id))

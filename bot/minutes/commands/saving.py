@@ -42,15 +42,15 @@ class Editing:
         for passage in self.list_passages():
             if passage.key == self.ctx.text("passage"):
                 return passage
-        refusal = Refusal("The minutes no longer have this text.")
-        raise refusal.offer("Correct the minutes", "edit-minutes", str(self.meeting.id))
+        refusal = Refusal("This text is no longer in the minutes.")
+        raise refusal.offer("Correct minutes", "edit-minutes", str(self.meeting.id))
 
     def list_language_rows(self, passage: Passage) -> list[editors.Row]:
         return [*editors.list_language_rows(self.ctx.tx, self.meeting.id, passage, self.texts, self.ctx.l10n)]
 
     def render_round(self) -> list[Text]:
         if not is_being_written(self.ctx.tx, self.meeting.id):
-            return [self.ctx.l10n.text("Corrections stay in a draft until you send them.")]
+            return [self.ctx.l10n.text("Your corrections are saved as a draft until you send them.")]
         return []
 
     def save_original(self, original: Original, text: str) -> None:
@@ -95,9 +95,13 @@ class Editing:
             row for passage in passages for row in after.list_language_rows(passage) if row.tone != "good"
         ]
         if rows:
-            body.append(ctx.muted("Until you translate it, readers in other languages get the original."))
+            body.append(
+                ctx.muted(
+                    "Until you add a translation, readers in other languages will see the original text."
+                )
+            )
         return ctx.done(
-            "Corrected",
+            "Correction saved",
             *body,
             ctx.button("Read the minutes", "note", str(self.meeting.id)) if self.minutes else None,
             *(row.buttons[0] for row in rows),
@@ -125,4 +129,6 @@ def _check_length(original: Original, text: str) -> str:
         text = " ".join(text.split())
         limit = max(LONGEST_TITLE, len(original.text))
     with name_parameter(editors.name_box(original)):
-        return check_length(text, limit, phrase("The text is too long: {length} characters of {limit}."))
+        return check_length(
+            text, limit, phrase("The text is too long ({length} characters, and the limit is {limit}).")
+        )

@@ -78,7 +78,7 @@ def _offer_facts(ctx: Context, form: Form) -> Form:
         return form
     meeting = ctx.text("meeting")
     attendance = ctx.button("Correct attendance", "correct-attendance", meeting)
-    return replace(form, others=(attendance, ctx.button("Correct the chair", "change-meeting", meeting)))
+    return replace(form, others=(attendance, ctx.button("Change who chaired", "change-meeting", meeting)))
 
 
 def _read_saved(ctx: Context) -> Saved | None:
@@ -121,10 +121,10 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.ADMINISTER,
     hidden=True,
     never_asks=True,  # it only changes a draft
-    summary="Correct the minutes",
+    summary="Correct minutes",
     example="edit-minutes 1",
     params=(_MEETING, _PASSAGE, *_BOXES),
-    submit="Save the item",
+    submit="Save item",
     stored=_read_saved,
     form=_build_editor,
     requires=require_editable,
@@ -146,7 +146,7 @@ def _add_item(editing: Editing) -> str:
     """Adds an item that the agenda did not have, and returns the key of its passage."""
     ctx = editing.ctx
     with name_parameter("title"):
-        title = check_title(ctx.text("title"), LONGEST_TITLE, Refusal("Write a title first."))
+        title = check_title(ctx.text("title"), LONGEST_TITLE, Refusal("Enter a title first."))
     box = f"text-{Part.AGENDA}"
     with name_parameter(box):
         notes = check_words(ctx.text(box), LONGEST_NOTES)
@@ -191,14 +191,19 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     for original in originals:
         box = editors.build_box(original, values.get(editors.name_box(original), ""), l10n)
         is_outdated = box.value and not editing.texts.is_translated(original, language)
-        boxes.append(replace(box, hint=l10n.words("The original has changed since.") if is_outdated else ""))
+        boxes.append(
+            replace(
+                box,
+                hint=l10n.words("The original has changed since it was translated.") if is_outdated else "",
+            )
+        )
         intro += (l10n.paragraph(box.label, style=Style.MUTED), editors.render_original(original, l10n))
         args.append((f"{box.name}-of", digest_text(original.text)))
     return Form(
         l10n.words("Translate: {name}", name=l10n.name("language", language)),
         ctx.command.name,
         tuple(boxes),
-        l10n.words("Save the translation"),
+        l10n.words("Save translation"),
         ctx.language,
         args=tuple(args),
         intro=(*intro, *editing.render_round()),
@@ -210,10 +215,10 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.ADMINISTER,
     hidden=True,
     never_asks=True,  # it only changes a draft
-    summary="Translate the minutes",
+    summary="Translate minutes",
     example="translate-minutes 1",
     params=(_MEETING, _PASSAGE, _LANGUAGE, *_BOXES),
-    submit="Save the translation",
+    submit="Save translation",
     stored=_read_saved_translation,
     form=_build_translation_form,
     requires=require_editable,

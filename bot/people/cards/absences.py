@@ -75,7 +75,7 @@ class AbsenceChanged(Notification):
                 l10n.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
                 *(
                     l10n.text(
-                        "Until then you stand in for {unit}: you vote and get the reminders.",
+                        "During this absence, you will vote on behalf of {unit} and receive its reminders.",
                         unit=Strong(unit),
                     )
                     for unit in dict.fromkeys(mine)
@@ -87,13 +87,13 @@ class AbsenceChanged(Notification):
 def render_stand_in(ctx: Context, mandate: Held) -> Text:
     if mandate.alternate is None:
         return ctx.l10n.text(
-            "{unit} ({body}) has no alternate, so nobody else can vote for it.",
+            "{unit} ({body}) has no alternate, so no one else can vote on its behalf.",
             Style.NOTICE,
             unit=Strong(mandate.unit),
             body=mandate.body,
         )
     return ctx.l10n.text(
-        "{person} stands in for you: they vote for {unit} ({body}) and get the reminders.",
+        "While you are away, {person} will vote on behalf of {unit} ({body}) and receive the reminders.",
         person=Strong(mandate.alternate.name),
         unit=Strong(mandate.unit),
         body=mandate.body,

@@ -45,8 +45,8 @@ class AccountClosed(Notification):
             return l10n.card(l10n.words("{person} has left", person=person.name))
         is_back = not list_closed_accounts(ctx.tx, person.id)
         return l10n.card(
-            l10n.words("{person} stays", person=person.name),
-            l10n.text("The account is open again.") if is_back else None,
+            l10n.words("{person} is still a member", person=person.name),
+            l10n.text("The account has been reactivated.") if is_back else None,
         )
 
 
@@ -65,19 +65,19 @@ def _offer_leaving(
     """The button *Yes, has left*. The last secretary cannot leave."""
     if list_secretary_ids(tx) == [person.id]:
         return ()
-    return (l10n.button("Yes, has left", "left", f"#{person.id}", "yes", style=style),)
+    return (l10n.button("Yes, they have left", "left", f"#{person.id}", "yes", style=style),)
 
 
 def _offer_staying(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> Button:
     number = f"#{person.id}"
     if has_way_in(tx, person.id):
-        return l10n.button("No, stays", "keep-member", number)
+        return l10n.button("No, still a member", "keep-member", number)
     if not mails:
         return l10n.button("Invite with a code", "keep-member", number)
     has_bounced = any(one.unreachable is Unreachable.BOUNCED for one in tx.accounts.of_member(person.id))
     if not person.mail or has_bounced or person.has_stopped_mail:
-        return l10n.button("Invite by mail", "keep-member", *ask_for_address(person), form=True)
-    return l10n.button("Invite by mail", "keep-member", number)
+        return l10n.button("Invite by email", "keep-member", *ask_for_address(person), form=True)
+    return l10n.button("Invite by email", "keep-member", number)
 
 
 def ask_for_address(person: Member) -> tuple[str, ...]:
@@ -91,7 +91,9 @@ def _word_question(tx: Transaction, person: Member, l10n: Localizer) -> str:
 
 def _explain_question(tx: Transaction, person: Member, l10n: Localizer) -> Spans:
     account = next(one for one in list_closed_accounts(tx, person.id) if not one.is_given_up)
-    closed = l10n.say("The {platform} account is closed.", platform=account.key.platform.value.capitalize())
+    closed = l10n.say(
+        "This person’s {platform} account has been closed.", platform=account.key.platform.value.capitalize()
+    )
     groups = (tx.groups.get(number) for number in tx.memberships.list_group_ids(person.id))
     names = sorted(group.name_in(l10n.language) for group in groups)
     if not names:
@@ -99,4 +101,4 @@ def _explain_question(tx: Transaction, person: Member, l10n: Localizer) -> Spans
     *others, listed = names
     if others:
         listed = l10n.words("{names} and {name}", names=", ".join(others), name=listed)
-    return (*closed, " ", *l10n.say("{person} was in {groups}.", person=person.name, groups=listed))
+    return (*closed, " ", *l10n.say("{person} was a member of {groups}.", person=person.name, groups=listed))

@@ -37,8 +37,11 @@ class AddressCodeMail(MailWithSecret):
     """Sends a code to the address that a member wants to prove."""
 
     name = "mail-code"
-    topic = gettext_noop("A code for your mail address")
-    reason = gettext_noop("If you have not asked for it, do nothing: no mail will come here.")
+    topic = gettext_noop("Your email verification code")
+    reason = gettext_noop(
+        "If you did not request this code, you can ignore this email. "
+        "You will not receive any more emails at this address."
+    )
     timing = Timing.URGENT
 
 
@@ -47,7 +50,9 @@ class AccountCodeMail(MailWithSecret):
 
     name = CODE_MAIL
     topic = gettext_noop("Your code for Teams")
-    reason = gettext_noop("If you have not asked for it, give the code to nobody, and tell the secretariat.")
+    reason = gettext_noop(
+        "If you did not request this code, do not share it with anyone, and tell the secretariat."
+    )
     timing = Timing.URGENT
 
     account_id: int
@@ -57,8 +62,10 @@ class SignInMail(MailWithSecret):
     """Sends a link to somebody who has asked to sign in."""
 
     name = "mail-sign-in"
-    topic = gettext_noop("Your link to sign in")
-    reason = gettext_noop("If you have not asked for it, do nothing: nobody is signed in.")
+    topic = gettext_noop("Your sign-in link")
+    reason = gettext_noop(
+        "If you did not request this link, you can ignore this email. No one has been signed in."
+    )
     timing = Timing.URGENT
 
     path: str = ""
@@ -69,8 +76,8 @@ class WelcomeMail(MailWithSecret):
     """Sends a link to the first secretary, once Plenary is set up."""
 
     name = "mail-welcome"
-    topic = gettext_noop("Your link to sign in")
-    reason = gettext_noop("You get this because Plenary was set up with your address.")
+    topic = gettext_noop("Your sign-in link")
+    reason = gettext_noop("You are receiving this because Plenary was set up with your email address.")
 
 
 class InvitationMail(MailWithSecret):
@@ -91,8 +98,8 @@ class InvitationMail(MailWithSecret):
     def explain(self, ctx: RenderContext) -> Text:
         inviter = self.find_inviter(ctx.tx)
         if inviter and inviter.mail:
-            return ctx.l10n.text("Not you? Ignore this mail, or write to {address}.", address=inviter.mail)
-        return ctx.l10n.text("Not you? Ignore this mail.")
+            return ctx.l10n.text("Not you? Ignore this email or contact {address}.", address=inviter.mail)
+        return ctx.l10n.text("Not you? You can ignore this email.")
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
@@ -101,9 +108,11 @@ class InvitationMail(MailWithSecret):
 
 def render_sign_in(link: str, l10n: Localizer) -> Card:
     return l10n.card(
-        l10n.words("Your link to sign in"),
+        l10n.words("Your sign-in link"),
         Actions((link_button(l10n.words("Sign in"), link, Style.PRIMARY),)),
-        l10n.text("It signs you in. It works once, for 10 minutes. Do not share it.", Style.MUTED),
+        l10n.text(
+            "This sign-in link works only once and expires in 10 minutes. Do not share it.", Style.MUTED
+        ),
     )
 
 
@@ -122,27 +131,29 @@ def render_invitation(
         organisation=Strong(tx.organisations.get(expect(member.organisation_id)).name),
     )
     return l10n.card(
-        l10n.words("{person} invites you to {community}", person=person, community=community)
+        l10n.words("{person} has invited you to join {community}", person=person, community=community)
         if person
         else l10n.words("Your invitation to {community}", community=community),
         l10n.text("Welcome, {name}", Style.HEADING, name=member.name),
         reason,
         l10n.text(
-            "{community} uses Plenary for its working groups, meetings and votes. You need no password and "
-            "no app.",
+            "{community} uses Plenary for its working groups, meetings and votes. "
+            "You do not need a password or an app.",
             community=community,
         ),
-        *_offer_link(l10n.words("Accept the invitation"), link, until, l10n),
+        *_offer_link(l10n.words("Accept invitation"), link, until, l10n),
     )
 
 
 _REASONS = {
     (True, True): gettext_noop(
-        "{person} of the secretariat has named you as the delegate of {organisation}."
+        "{person} from the secretariat has appointed you as the delegate of {organisation}."
     ),
-    (True, False): gettext_noop("{person} of the secretariat invites you to take part for {organisation}."),
-    (False, True): gettext_noop("The secretariat has named you as the delegate of {organisation}."),
-    (False, False): gettext_noop("The secretariat invites you to take part for {organisation}."),
+    (True, False): gettext_noop(
+        "{person} from the secretariat has invited you to take part on behalf of {organisation}."
+    ),
+    (False, True): gettext_noop("The secretariat has appointed you as the delegate of {organisation}."),
+    (False, False): gettext_noop("The secretariat has invited you to take part on behalf of {organisation}."),
 }
 """By whether the inviter has a name, and whether the reader is a delegate."""
 
@@ -159,18 +170,18 @@ def add_invitation(tx: Transaction, cards: Sequence[Card], until: datetime, l10n
         first.title,
         *body,
         l10n.text(
-            "You are invited to {community}. The link accepts the invitation. You need no password and "
-            "no app.",
+            "You are invited to join {community}. Open the link to accept the invitation. "
+            "You do not need a password or an app.",
             community=community,
         ),
-        l10n.text("The link works once, until {at}.", Style.MUTED, at=until),
+        l10n.text("The link works only once and expires on {at}.", Style.MUTED, at=until),
     )
 
 
 def _offer_link(label: str, link: str, until: datetime, l10n: Localizer) -> tuple[Element, ...]:
     return (
         Actions((link_button(label, link, Style.PRIMARY),)),
-        l10n.text("The link works once, until {at}.", Style.MUTED, at=until),
+        l10n.text("The link works only once and expires on {at}.", Style.MUTED, at=until),
     )
 
 
@@ -178,16 +189,18 @@ def render_welcome(tx: Transaction, link: str, until: datetime, l10n: Localizer)
     community = choose_name(tx.community.names, l10n.language)
     return l10n.card(
         l10n.words("Plenary is ready for {community}", community=community),
-        l10n.text("You run its secretariat. Sign in, add the organisations, and invite their people."),
+        l10n.text(
+            "You are this community’s secretary. Sign in, add the organisations and invite their staff."
+        ),
         *_offer_link(l10n.words("Sign in"), link, until, l10n),
     )
 
 
 def render_code(code: str, l10n: Localizer) -> Card:
     return l10n.card(
-        l10n.words("A code for your mail address"),
+        l10n.words("Your email verification code"),
         l10n.text(
-            "To get messages at this address, open Plenary and send me {command} within the hour.",
+            "To receive messages at this email address, open Plenary and send {command} within one hour.",
             command=to_type("mail", code),
         ),
     )
@@ -204,14 +217,17 @@ def render_account_code(
     return l10n.card(
         l10n.words("Your code for Teams"),
         l10n.text(
-            "A Teams account in the tenant {tenant} has your email address, and asks to be linked to you.",
+            "A Teams account in the tenant {tenant} uses your email address and has asked to be linked to "
+            "your Plenary account.",
             tenant=Strong(tenant.name or tenant.key),
         ),
         l10n.text(
-            "If it is yours, type this code in your chat with Plenary in Teams: {code}", code=Code(code)
+            "If the account is yours, type this code in your chat with Plenary in Teams: {code}",
+            code=Code(code),
         ),
         l10n.text(
-            "The code works once, until {at}. That account can then act and vote for you.",
+            "The code works only once and expires on {at}. "
+            "Once linked, the Teams account will be able to act and vote in your name.",
             Style.MUTED,
             at=until,
         ),
@@ -223,19 +239,21 @@ MOST_NAMES = 20
 
 def render_progress(tx: Transaction, progress: InvitationProgress, l10n: Localizer) -> tuple[Element, ...]:
     pairs = (
-        (l10n.words("No mail address"), _join_names(tx, progress.unaddressed, l10n)),
-        (l10n.words("Being sent"), str(len(progress.on_the_way)) if progress.on_the_way else ""),
+        (l10n.words("No email address"), _join_names(tx, progress.unaddressed, l10n)),
+        (l10n.words("Invitations being sent"), str(len(progress.on_the_way)) if progress.on_the_way else ""),
         (l10n.words("Not delivered"), _join_names(tx, progress.failed, l10n)),
-        (l10n.words("Invited, not here yet"), _join_names(tx, progress.sent, l10n)),
-        (l10n.words("Have come"), str(len(progress.come)) if progress.come else ""),
+        (l10n.words("Invited, not joined yet"), _join_names(tx, progress.sent, l10n)),
+        (l10n.words("Joined"), str(len(progress.come)) if progress.come else ""),
     )
     filled = tuple((label, words) for label, words in pairs if words)
     if not filled:
-        return () if progress.ready else (l10n.text("Everybody listed has an account."),)
+        return () if progress.ready else (l10n.text("Everyone on the list has an account."),)
     fields = l10n.fields(filled)
     if not progress.unaddressed:
         return (fields,)
-    note = l10n.text("Without an address, invite them one by one and pass the code on.", Style.MUTED)
+    note = l10n.text(
+        "If someone has no email address, invite them individually and give them their code.", Style.MUTED
+    )
     return fields, note
 
 

@@ -20,16 +20,16 @@ from bot.votes.cards.rule_words import describe_quorum
 LABELS = {
     Setting.RULE: gettext_noop("Meeting day"),
     Setting.FIRST: gettext_noop("Meeting day"),
-    Setting.AT: gettext_noop("Hour"),
-    Setting.LASTS: gettext_noop("How long"),
-    Setting.PLACE: gettext_noop("Usual place"),
-    Setting.LINK: gettext_noop("Usual link"),
-    Setting.NOTICE: gettext_noop("People are asked to come"),
+    Setting.AT: gettext_noop("Start time"),
+    Setting.LASTS: gettext_noop("Duration"),
+    Setting.PLACE: gettext_noop("Usual location"),
+    Setting.LINK: gettext_noop("Usual meeting link"),
+    Setting.NOTICE: gettext_noop("When to send the invitation"),
     Setting.REPORTS: gettext_noop("Reports are due"),
-    Setting.BRIEFING: gettext_noop("The briefing goes out"),
-    Setting.DAY_BEFORE: gettext_noop("Reminder on the day before"),
+    Setting.BRIEFING: gettext_noop("When to send the briefing"),
+    Setting.DAY_BEFORE: gettext_noop("Reminder the day before"),
     Setting.QUORUM: gettext_noop("Quorum"),
-    Setting.OPEN_FOR: gettext_noop("Days to vote"),
+    Setting.OPEN_FOR: gettext_noop("Voting period (days)"),
 }
 _PLACES = {
     1: gettext_noop("on the first {weekday}"),
@@ -55,7 +55,7 @@ def name_rule(calendar: CalendarRule, l10n: Localizer) -> str:
     """“on the second Tuesday of each month”."""
     days = read_meeting_days(calendar.rule)
     if days is None:
-        return l10n.words("on the days in the community file")
+        return l10n.words("on the dates listed in the community’s configuration file")
     if days.weeks:
         return name_days(_RHYTHMS[days.weeks], calendar.first, l10n)
     day = l10n.words(_PLACES[days.place], weekday=l10n.vocabulary.weekdays[days.weekday])
@@ -69,15 +69,15 @@ def name_new_day(community: Community, l10n: Localizer) -> str:
     if calendar is None:
         return l10n.words("We no longer meet regularly")
     if read_meeting_days(calendar.rule) is None:
-        return l10n.words("Our meetings have new dates")
+        return l10n.words("Our meeting dates have changed")
     hour = l10n.hour(calendar.at, calendar.zone)
-    return l10n.words("We now meet {days}, at {hour}", days=name_rule(calendar, l10n), hour=hour)
+    return l10n.words("We now meet {days} at {hour}", days=name_rule(calendar, l10n), hour=hour)
 
 
 def name_meetings(community: Community, l10n: Localizer) -> str:
     calendar = community.calendar
     if calendar is None:
-        return l10n.words("Not regularly")
+        return l10n.words("No regular schedule")
     facts = (name_rule(calendar, l10n), l10n.hour(calendar.at, calendar.zone), calendar.place)
     return ", ".join(filter(None, facts))
 
@@ -92,17 +92,22 @@ def name_period(period: timedelta, l10n: Localizer) -> str:
 def name_reminders(community: Community, l10n: Localizer) -> str:
     times = _name_times(community, l10n)
     if reminds_on_day_before(community):
-        return l10n.words("{times}, a reminder on the day before", times=times)
-    return l10n.words("{times}, no reminder on the day before", times=times)
+        return l10n.words("{times}, with a reminder the day before", times=times)
+    return l10n.words("{times}, with no reminder the day before", times=times)
 
 
 def _name_times(community: Community, l10n: Localizer) -> str:
     periods = {key: name_period(period, l10n) for key, period in collect_periods(community).items()}
     values = {"reports": periods[Setting.REPORTS], "briefing": periods[Setting.BRIEFING]}
     if Setting.NOTICE not in periods:
-        return l10n.words("reports {reports} before, briefing {briefing}", **values)
+        return l10n.words(
+            "reports are due {reports} before the meeting, and the briefing is sent "
+            "{briefing} before the meeting",
+            **values,
+        )
     return l10n.words(
-        "invitation {notice} before, reports {reports}, briefing {briefing}",
+        "invitation sent {notice} before the meeting, reports due {reports} before, briefing "
+        "sent {briefing} before",
         notice=periods[Setting.NOTICE],
         **values,
     )
@@ -119,9 +124,9 @@ def say_votes(tx: Transaction, l10n: Localizer) -> Spans:
     differing = [choose_name(one.names, l10n.language) for one in others if one.quorum != usual.quorum]
     names = l10n.join_some(differing[:_MOST_NAMED], len(differing))
     return join_sentences(
-        l10n.say("A vote is open for {time}.", time=name_period(usual.window, l10n)),
+        l10n.say("Votes stay open for {time}.", time=name_period(usual.window, l10n)),
         l10n.phrase(describe_quorum(usual.quorum, count_voters(tx))),
-        l10n.say("These have another quorum: {names}.", names=names) if names else (),
+        l10n.say("These types of vote have a different quorum: {names}.", names=names) if names else (),
     )
 
 

@@ -33,7 +33,9 @@ def compare_entries(
     return (
         render_entry(tx, first, l10n),
         render_entry(tx, other, l10n),
-        l10n.text("As one person they keep every mandate and every vote of both.", Style.MUTED),
+        l10n.text(
+            "The merged profile will keep all voting rights and votes from both profiles.", Style.MUTED
+        ),
     )
 
 
@@ -50,9 +52,9 @@ def render_entry(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
             l10n.words("Organisation"),
             name_own_organisation(tx, member, l10n) if has_organisations(tx) else "",
         ),
-        (l10n.words("Mail address"), member.mail),
+        (l10n.words("Email address"), member.mail),
         (l10n.words("Time zone"), member.zone),
-        (l10n.words("Mandates"), ", ".join(dict.fromkeys(mandates))),
+        (l10n.words("Voting rights"), ", ".join(dict.fromkeys(mandates))),
         (l10n.words("Accounts"), ", ".join(accounts) or l10n.words("no account")),
     )
     return l10n.fields(((label, words) for label, words in pairs if words))
@@ -62,7 +64,7 @@ class SamePersonSuspected(Notification):
     """Asks the secretariat whether two entries with the same mail address are one person."""
 
     name = "same-person"
-    topic = gettext_noop("Is this one person?")
+    topic = gettext_noop("Is this the same person?")
     audience = Audience(right=Action.ADMINISTER)
     to_do = ToDo.LISTED
 
@@ -76,21 +78,26 @@ class SamePersonSuspected(Notification):
         other = tx.people.member(self.other_id)
         return l10n.card(
             l10n.words(
-                "Are {one} and {other} one person?",
+                "Are {one} and {other} the same person?",
                 one=describe_member(tx, first),
                 other=describe_member(tx, other),
             ),
             l10n.text(
-                "{person} has the mail address of somebody on the register.", person=Strong(first.name)
+                "{person} has the same email address as someone else in the directory.",
+                person=Strong(first.name),
             ),
             *_list_foreign_workspaces(tx, first, other, l10n),
             *render_pair(tx, first, other, l10n),
-            l10n.text("If they are two people, do nothing.", Style.MUTED),
+            l10n.text(
+                "If these profiles belong to different people, you do not need to do anything.", Style.MUTED
+            ),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
-        return l10n.card(l10n.words("Is this one person?"), l10n.text("The two accounts are joined now."))
+        return l10n.card(
+            l10n.words("Is this the same person?"), l10n.text("The two accounts are now linked.")
+        )
 
 
 def _list_foreign_workspaces(
@@ -100,7 +107,7 @@ def _list_foreign_workspaces(
     owners = {find_account_owner(tx, account) for account in tx.accounts.of_member(first.id)}
     for owner in filter(None, owners - {first.organisation_id, other.organisation_id}):
         yield l10n.text(
-            "{person} writes from a workspace of {organisation}.",
+            "{person} uses a workspace that belongs to {organisation}.",
             person=first.name,
             organisation=Strong(tx.organisations.get(owner).name),
         )
@@ -122,6 +129,6 @@ class AccountLinkRequested(Notification):
             return None
         return l10n.card(
             l10n.words("Link an account"),
-            l10n.text("Somebody entered your linking code from another account. Was that you?"),
-            l10n.button("See and confirm", "link", "pending", style=Style.PRIMARY),
+            l10n.text("Someone entered your account linking code from another account. Was it you?"),
+            l10n.button("Review and confirm", "link", "pending", style=Style.PRIMARY),
         )

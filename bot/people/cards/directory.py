@@ -28,8 +28,8 @@ def count_entries(tx: Transaction, l10n: Localizer) -> str:
     """“96 people of 40 organisations”."""
     people = count_people(tx.directory.count_people(), l10n)
     return l10n.count_words(
-        "{people} of {count} organisation",
-        "{people} of {count} organisations",
+        "{people} from {count} organisation",
+        "{people} from {count} organisations",
         tx.directory.count_organisations(),
         people=people,
     )
@@ -82,7 +82,7 @@ def render_entry(tx: Transaction, entry: Entry, l10n: Localizer, *, with_address
     yield l10n.paragraph(" · ".join(list_facts(tx, entry.organisation, l10n)), style=Style.MUTED)
     yield from render_people(tx, entry.people, l10n, with_address=with_address)
     if not entry.people:
-        yield l10n.text("Nobody from there is here yet.")
+        yield l10n.text("No one from this organisation has joined yet.")
     if entry.groups:
         yield l10n.fields([(l10n.words("Groups"), name_groups(entry.groups, l10n))])
 
@@ -98,8 +98,8 @@ def build_upkeep_buttons(organisation: Organisation, l10n: Localizer) -> tuple[B
     """What the secretariat can do with an organisation."""
     return (
         l10n.button("Invite a person", "invite", organisation.name, style=Style.PRIMARY),
-        l10n.button("Name a delegate", "delegate", organisation.name),
-        l10n.button("Change name or class", "rename", organisation.name, form=True),
+        l10n.button("Appoint delegate", "delegate", organisation.name),
+        l10n.button("Change name or category", "rename", organisation.name, form=True),
         l10n.button("End membership", "end membership", organisation.name, style=Style.MUTED),
     )
 
@@ -109,11 +109,11 @@ def render_added(
 ) -> tuple[Text, Button]:
     """Where a new organisation votes, and who votes for it."""
     listed = l10n.say(
-        "{organisation} is on the list: {kind}.",
+        "{organisation} has been added to the list ({kind}).",
         organisation=added.name,
         kind=describe_class(tx, added, l10n),
     )
-    named = l10n.say("{person} is its delegate.", person=delegate.name)
+    named = l10n.say("{person} is the organisation’s delegate.", person=delegate.name)
     return l10n.paragraph(*join_sentences(listed, named)), l10n.button(
-        "Name a delegate", "delegate", added.name
+        "Appoint delegate", "delegate", added.name
     )

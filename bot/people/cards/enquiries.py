@@ -14,7 +14,7 @@ from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Asks, Card, Style, TextAnswer
 
-_TOPIC = gettext_noop("A message to the secretariat")
+_TOPIC = gettext_noop("Message to the secretariat")
 
 
 class EnquiryReceived(Notification):
@@ -22,7 +22,7 @@ class EnquiryReceived(Notification):
 
     name = "enquiry"
     topic = _TOPIC
-    reason = gettext_noop("You get this because you run the secretariat.")
+    reason = gettext_noop("You are receiving this because you are a member of the secretariat.")
     audience = Audience(right=Action.ADMINISTER)
     to_do = ToDo.LISTED
 
@@ -37,7 +37,7 @@ class EnquiryReceived(Notification):
         number = str(enquiry.id)
         writer = describe_member(tx, tx.people.member(enquiry.member_id))
         card = l10n.card(
-            l10n.words("{person} writes to the secretariat", person=writer),
+            l10n.words("{person} has sent a message to the secretariat", person=writer),
             l10n.paragraph(enquiry.text),
             l10n.button("Reply", "reply", number, style=Style.PRIMARY, form=True),
         )
@@ -46,12 +46,12 @@ class EnquiryReceived(Notification):
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         enquiry = ctx.tx.enquiries.get(self.enquiry_id)
-        fate = l10n.text("I do not have this message any more.")
+        fate = l10n.text("This message is no longer available.")
         if enquiry and enquiry.replied_by:
             fate = l10n.text(
                 "{person} has already replied.", person=ctx.tx.people.member(enquiry.replied_by).name
             )
-        return l10n.card(l10n.words("A message to the secretariat"), fate)
+        return l10n.card(l10n.words("Message to the secretariat"), fate)
 
     def find_writer(self, tx: Transaction) -> Member:
         return tx.people.member(expect(tx.enquiries.get(self.enquiry_id)).member_id)
@@ -73,9 +73,10 @@ class EnquiryAnswered(Notification):
             return None
         return l10n.card(
             l10n.words(
-                "{person} replies for the secretariat", person=ctx.tx.people.member(enquiry.replied_by).name
+                "{person} from the secretariat has replied",
+                person=ctx.tx.people.member(enquiry.replied_by).name,
             ),
             l10n.paragraph(enquiry.reply),
             l10n.text("You wrote: {text}", Style.MUTED, text=enquiry.text),
-            l10n.button("Write to the secretariat", "contact", form=True),
+            l10n.button("Contact the secretariat", "contact", form=True),
         )

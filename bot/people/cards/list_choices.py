@@ -47,15 +47,15 @@ _FIELDS = {
     "person": gettext_noop("Full name"),
     "first-name": gettext_noop("First name"),
     "last-name": gettext_noop("Last name"),
-    "mail": gettext_noop("Mail address"),
+    "mail": gettext_noop("Email address"),
     "name": gettext_noop("Organisation"),
-    "class": gettext_noop("Class"),
+    "class": gettext_noop("Category"),
     "group": gettext_noop("Groups"),
     "role": gettext_noop("Role"),
     "delegate": gettext_noop("Delegate"),
     "alternate": gettext_noop("Alternate"),
-    "parent": gettext_noop("Part of"),
-    "votes": gettext_noop("Has a vote"),
+    "parent": gettext_noop("Parent organisation"),
+    "votes": gettext_noop("Can vote"),
     "language": gettext_noop("Language"),
 }
 _RARE_FIELDS = ("parent", "votes", "language")
@@ -68,7 +68,7 @@ def build_corrections(tx: Transaction, refused: ListRefused, l10n: Localizer) ->
     inputs: list[Input] = [_build_correction(tx, one, l10n) for one in [*wrong.values()][:MOST_CHOICES]]
     if isinstance(refused, ListUnclear):
         if refused.can_skip:
-            inputs.append(_build_tick(SKIP, l10n.words("Leave out the lines with problems")))
+            inputs.append(_build_tick(SKIP, l10n.words("Skip lines with errors")))
         if name_choice("class", "") not in wrong:
             inputs += _offer_class(tx, refused.columns, l10n)
         menus = _build_menus(tx, refused.columns, refused.layout, l10n)
@@ -91,7 +91,7 @@ def build_choices(
     }
     questions: list[Input] = [_build_question(one, l10n) for one in [*similar.values()][:MOST_CHOICES]]
     if len(plan.open_questions) > MOST_CHOICES:
-        questions.append(_build_tick(ALL_NEW, l10n.words("All other similar names are new")))
+        questions.append(_build_tick(ALL_NEW, l10n.words("Treat all other similar names as new entries")))
     columns = [
         *_build_menus(tx, listed.columns, listed.layout, l10n),
         *_offer_class(tx, listed.columns, l10n),
@@ -138,7 +138,7 @@ def _build_menu(
 ) -> Choice:
     read = [column for column in columns if column.meaning == field]
     value = write_numbers(read, field)
-    options = {LEFT_OUT: l10n.words("No column"), **labels}
+    options = {LEFT_OUT: l10n.words("Do not import"), **labels}
     if field == "last-name":
         options.setdefault(value, " + ".join(labels[str(column.number)] for column in read))
     return Choice(
@@ -161,12 +161,12 @@ def _offer_class(tx: Transaction, columns: Sequence[Column], l10n: Localizer) ->
 
 def _build_lines(doubts: Sequence[Verdict], l10n: Localizer) -> list[Choice]:
     """A choice for each line that may be meant in another way. Those that are left out come first."""
-    options = ((LOAD, l10n.words("to be loaded")), (LEFT_OUT, l10n.words("left out")))
-    headings = ((HEADINGS, l10n.words("the names of the columns")),)
+    options = ((LOAD, l10n.words("to be imported")), (LEFT_OUT, l10n.words("skipped")))
+    headings = ((HEADINGS, l10n.words("column headings")),)
     choices: dict[str, Choice] = {}
     for doubt in sorted(doubts, key=lambda doubt: doubt.reading == LOAD)[:MOST_CHOICES]:
         name = name_line_choice(doubt.row)
-        label = l10n.words("Line “{word}”", word=join_cells(doubt.row[1])[:MOST_SHOWN])
+        label = l10n.words("Line containing “{word}”", word=join_cells(doubt.row[1])[:MOST_SHOWN])
         offered = (*options, *headings) if doubt.may_be_headings else options
         choices.setdefault(name, Choice(name, label, offered, doubt.reading))
     return list(choices.values())
@@ -176,8 +176,8 @@ def _build_question(similar: SimilarName, l10n: Localizer) -> Choice:
     name, other = (label[:MOST_SHOWN] for label in similar.labels)
     return Choice(
         name_choice(SAME, similar.name),
-        l10n.words("Does “{word}” mean “{other}”?", word=name, other=other),
-        ((similar.other, l10n.words("Yes, it is the same")), (NEW, l10n.words("No, it is new"))),
+        l10n.words("Is “{word}” the same as “{other}”?", word=name, other=other),
+        ((similar.other, l10n.words("Yes, they are the same")), (NEW, l10n.words("No, add as new"))),
         similar.answer,
         optional=True,
     )
@@ -185,8 +185,8 @@ def _build_question(similar: SimilarName, l10n: Localizer) -> Choice:
 
 def _label_word(word: str, l10n: Localizer) -> str:
     if not word:
-        return l10n.words("Class for all that have none")
-    return l10n.words("“{word}” means", word=word[:MOST_SHOWN])
+        return l10n.words("Default category")
+    return l10n.words("Meaning of “{word}”", word=word[:MOST_SHOWN])
 
 
 def _build_correction(tx: Transaction, problem: Problem, l10n: Localizer) -> Choice:

@@ -27,12 +27,12 @@ def render_offices(tx: Transaction, member: Member, l10n: Localizer) -> Card:
     offices = name_offices(member, l10n)
     seats = name_held_seats(tx, member.id, l10n)
     if offices:
-        title = l10n.words("You hold the office: {office}.", office=offices)
+        title = l10n.words("You now hold this office: {office}.", office=offices)
     elif seats:
-        title = l10n.words("You have no rights as chair or secretary now.")
+        title = l10n.words("You no longer have chair or secretary permissions.")
     else:
-        title = l10n.words("You hold no office of the community any more.")
-    kept = l10n.text("This stays as it is: {seats}.", seats=seats) if seats else None
+        title = l10n.words("You no longer hold an office in the community.")
+    kept = l10n.text("Elected offices are not affected: {seats}.", seats=seats) if seats else None
     return l10n.card(title, kept, l10n.button("Help", "help"), l10n.button("My to-do list", "home"))
 
 
@@ -40,9 +40,11 @@ def render_elected_offices(tx: Transaction, member: Member, l10n: Localizer) -> 
     """Each seat that somebody holds, with the buttons that change it. `office` only changes rights."""
     for seat in tx.seats.all():
         if seat.holder_id == member.id:
-            yield l10n.text("This stays as it is: {seats}.", seats=Strong(name_seat(tx, seat.slug, l10n)))
-            change = l10n.button("Name somebody else", "seat", seat.slug, form=True)
-            yield Actions((change, l10n.button("Make it vacant", "vacate", seat.slug, form=True)))
+            yield l10n.text(
+                "Elected offices are not affected: {seats}.", seats=Strong(name_seat(tx, seat.slug, l10n))
+            )
+            change = l10n.button("Appoint someone else", "seat", seat.slug, form=True)
+            yield Actions((change, l10n.button("Mark as vacant", "vacate", seat.slug, form=True)))
 
 
 class OfficeChanged(Notification):

@@ -19,26 +19,26 @@ from bot.ports.people import StoredRow
 from bot.views import Card, Element, Fields, Moment, Spans, Style, Text
 
 _TITLES: Mapping[Kept, str] = {
-    Kept.PEOPLE: gettext_noop("Who you are"),
-    Kept.ROLES: gettext_noop("For whom you act"),
+    Kept.PEOPLE: gettext_noop("Your personal details"),
+    Kept.ROLES: gettext_noop("Your roles"),
     Kept.VOTES: gettext_noop("Your votes"),
     Kept.WORDS: gettext_noop("Your comments and reasons"),
-    Kept.WORK: gettext_noop("What you did for others"),
-    Kept.MESSAGES: gettext_noop("What was sent to you"),
-    Kept.WORDINGS: gettext_noop("Earlier wordings"),
-    Kept.ABSENCES: gettext_noop("Your absences"),
-    Kept.READS: gettext_noop("What you have exported"),
+    Kept.WORK: gettext_noop("Your contributions"),
+    Kept.MESSAGES: gettext_noop("Messages sent to you"),
+    Kept.WORDINGS: gettext_noop("Earlier versions of texts"),
+    Kept.ABSENCES: gettext_noop("Your away dates"),
+    Kept.READS: gettext_noop("Your exports"),
 }
 _WHY: Mapping[Kept, str] = {
-    Kept.PEOPLE: gettext_noop("To know you again, and to write to you"),
-    Kept.ROLES: gettext_noop("So that others know who acts for an organisation or group"),
-    Kept.VOTES: gettext_noop("They count for your organisation, and the result can be checked"),
-    Kept.WORDS: gettext_noop("Others answer to them"),
-    Kept.WORK: gettext_noop("It is the community’s record"),
-    Kept.MESSAGES: gettext_noop("So that nothing is asked twice"),
-    Kept.WORDINGS: gettext_noop("So that everybody sees what was changed"),
-    Kept.ABSENCES: gettext_noop("So that they do not count against your organisation"),
-    Kept.READS: gettext_noop("So that those whom it concerns can see it"),
+    Kept.PEOPLE: gettext_noop("To identify you and contact you"),
+    Kept.ROLES: gettext_noop("To show others who represents an organisation or group"),
+    Kept.VOTES: gettext_noop("To count your organisation’s votes and allow results to be verified"),
+    Kept.WORDS: gettext_noop("So that others can respond to your comments"),
+    Kept.WORK: gettext_noop("To keep a record of the community’s work"),
+    Kept.MESSAGES: gettext_noop("So that you are not asked the same thing twice"),
+    Kept.WORDINGS: gettext_noop("To show everyone what was changed"),
+    Kept.ABSENCES: gettext_noop("So that your organisation is not marked as inactive while you are away"),
+    Kept.READS: gettext_noop("To let people see who has exported their data"),
 }
 
 
@@ -53,9 +53,9 @@ def explain_kind(kept: Kept, l10n: Localizer) -> str:
 def describe_period(tx: Transaction, kept: Kept, l10n: Localizer) -> Spans:
     period = tx.community.keep.get(kept)
     if period is None:
-        return (l10n.words("for good, without your name once you are forgotten"),)
+        return (l10n.words("indefinitely, but without your name once your data has been erased"),)
     if kept is Kept.PEOPLE:
-        return l10n.say("until {time} after you were last here", time=write_period(period, l10n))
+        return l10n.say("for {time} after your last activity", time=write_period(period, l10n))
     return l10n.say("for {time}", time=write_period(period, l10n))
 
 
@@ -88,9 +88,9 @@ def summarise_data(
 def render_exports(tx: Transaction, member: Member, l10n: Localizer) -> Element:
     reads = tx.vote_exports.of_member(member.id)
     if not reads:
-        return l10n.text("Nobody has exported votes of yours.", Style.MUTED)
+        return l10n.text("No one has exported your votes.", Style.MUTED)
     rows = tuple((Moment(read.at), tx.people.member(read.member_id).name, read.subject) for read in reads)
-    header = (l10n.words("When"), l10n.words("Who"), l10n.words("What"))
+    header = (l10n.words("When"), l10n.words("Who"), l10n.words("Content"))
     return l10n.table(header, rows)
 
 
@@ -98,25 +98,32 @@ def render_file_consequences(tx: Transaction, member: Member, l10n: Localizer) -
     if not list_kept_files(tx, member.id):
         return []
     return [
-        l10n.text("Posted files stay with their content. The secretariat gets a list and can remove them.")
+        l10n.text(
+            "Files that were posted will be kept unchanged. "
+            "The secretariat will receive a list of them and can remove them."
+        )
     ]
 
 
 def render_consequences(l10n: Localizer) -> Fields:
     pairs = (
         (
-            l10n.words("Goes"),
+            l10n.words("Will be erased"),
             l10n.words(
-                "names, accounts, addresses, comments, reasons, statements; mandates, seats and offices end"
+                "names, accounts, email addresses, comments, reasons and statements (voting rights, seats "
+                "and offices will end)"
             ),
         ),
         (
-            l10n.words("Stays, without the name"),
-            l10n.words("votes of the organisation, and what was done for groups and meetings"),
+            l10n.words("Will be kept, with the name removed"),
+            l10n.words("the organisation’s votes, and contributions to groups and meetings"),
         ),
         (
             l10n.words("Cannot be erased"),
-            l10n.words("mails, files others saved, answers in private chats, and backups until they end"),
+            l10n.words(
+                "emails already sent, files saved by other people, replies in private chats, and "
+                "backups until they expire"
+            ),
         ),
     )
     return l10n.fields(pairs)
@@ -126,7 +133,7 @@ class ErasurePlanned(Notification):
     """Warns somebody of an erasure that they did not ask for, unless it is cancelled."""
 
     name = "to-be-forgotten"
-    topic = gettext_noop("An erasure of your data was planned")
+    topic = gettext_noop("Your data was scheduled for erasure")
     audience = Audience(right=Action.HELP)
 
     member_id: int
@@ -139,18 +146,21 @@ class ErasurePlanned(Notification):
             return None
         why = (
             l10n.text(
-                "You have not been here for {time}.", time=write_period(tx.community.keep[Kept.PEOPLE], l10n)
+                "You have not used Plenary for {time}.",
+                time=write_period(tx.community.keep[Kept.PEOPLE], l10n),
             )
             if erasure.asked_by is None
-            else l10n.text("{person} asked for it.", person=tx.people.member(erasure.asked_by).name)
+            else l10n.text("{person} requested the erasure.", person=tx.people.member(erasure.asked_by).name)
         )
         buttons = (
-            l10n.button("Keep me", "keep", style=Style.PRIMARY),
-            l10n.button("What is kept", "my data"),
+            l10n.button("Cancel erasure", "keep", style=Style.PRIMARY),
+            l10n.button("View my data", "my data"),
         )
-        headline = l10n.text("I erase your name, accounts and addresses {at}.", at=erasure.due_at)
+        headline = l10n.text(
+            "Your name, accounts and email addresses will be erased on {at}.", at=erasure.due_at
+        )
         offered = () if _is_shut_out(tx, ctx.reader) else buttons
-        return l10n.card(l10n.words("You will be forgotten here"), headline, why, *offered)
+        return l10n.card(l10n.words("Your data will be erased"), headline, why, *offered)
 
 
 def _is_shut_out(tx: Transaction, member: Member) -> bool:

@@ -23,7 +23,7 @@ def render_own_files(tx: Transaction, member_id: int, l10n: Localizer, url: str)
     files = list_kept_files(tx, member_id)
     if not files:
         return []
-    number = l10n.count_text("{count} file of yours is kept.", "{count} files of yours are kept.", len(files))
+    number = l10n.count_text("You have {count} stored file.", "You have {count} stored files.", len(files))
     return [number, *render_file_links(files[:MOST_OWN], l10n, url), *l10n.count_more(len(files) - MOST_OWN)]
 
 
@@ -33,14 +33,16 @@ def render_left_files(tx: Transaction, member_id: int, l10n: Localizer, url: str
     kept = list_kept_files(tx, member_id) if erasure and erasure.done_at else []
     files = [file for file in kept if not before or file.id < before]
     if not files:
-        return l10n.card(l10n.words("No more files of this former member are kept"))
+        return l10n.card(l10n.words("There are no more files from this former member"))
     shown = files[:PAGE]
     more = l10n.button("Older files", "left-files", str(member_id), str(shown[-1].id))
     return l10n.card(
         l10n.count_words(
-            "A former member has left {count} file", "A former member has left {count} files", len(kept)
+            "{count} file from a former member is still stored",
+            "{count} files from a former member are still stored",
+            len(kept),
         ),
-        l10n.text("Their data is erased, but a file’s content can still name or show them."),
+        l10n.text("This person’s data has been erased, but their files may still mention or show them."),
         *(part for file in shown for part in _offer_removal(file, l10n, url)),
         more if len(files) > PAGE else None,
     )

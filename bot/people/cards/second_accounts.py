@@ -17,27 +17,31 @@ def render_question(tx: Transaction, pair: SecondAccount, l10n: Localizer) -> tu
     """*Same person* shows both entries before it joins them."""
     newcomer = f"#{pair.newcomer.id}"
     about = l10n.text(
-        "{person} writes from {place} with the email address of a member: {member}.",
+        "{person} is using Plenary from {place} with the same email address as {member}, an existing member.",
         person=Strong(pair.newcomer.name),
         place=name_account(tx, pair.account.key),
         member=Strong(describe_member(tx, pair.known)),
     )
     known = f"#{pair.known.id}"
-    decline = l10n.button("Two people", "not-same", newcomer)
+    decline = l10n.button("Not the same person", "not-same", newcomer)
     if obstacle := find_merging_obstacle(tx, pair.newcomer, pair.known):
         return about, l10n.explain(obstacle), Actions((decline,))
     return about, Actions((l10n.button("Same person", "same", newcomer, "as", known), decline))
 
 
 def advise_asking(l10n: Localizer) -> Text:
-    return l10n.text("An administrator of Teams can set any address. Ask the member first.", Style.MUTED)
+    return l10n.text(
+        "Check with the member first, because a Teams administrator can assign any email "
+        "address to an account.",
+        Style.MUTED,
+    )
 
 
 class SecondAccountWaiting(Notification):
     """Asks the secretariat about a Teams account, unless a code by email can settle it."""
 
     name = "second-account"
-    topic = gettext_noop("Is this one person?")
+    topic = gettext_noop("Is this the same person?")
     audience = Audience(right=Action.ADMINISTER)
     to_do = ToDo.ON_DESK
 
@@ -51,11 +55,11 @@ class SecondAccountWaiting(Notification):
         pair = next((one for one in pairs if one.known.id == self.other_id), None)
         if pair is None:
             return None
-        title = l10n.words("Is this one person?")
+        title = l10n.words("Is this the same person?")
         return l10n.card(title, advise_asking(l10n), *render_question(tx, pair, l10n))
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return ctx.l10n.card(ctx.l10n.words("This question is settled"))
+        return ctx.l10n.card(ctx.l10n.words("No further action is needed"))
 
 
 class AccountsJoined(Notification):
@@ -70,7 +74,7 @@ class AccountsJoined(Notification):
         l10n = ctx.l10n
         return l10n.card(
             l10n.words("The secretariat has linked your accounts"),
-            l10n.text("Both accounts are yours now. You have one vote."),
+            l10n.text("Both accounts are now linked to you. You still have only one vote."),
             l10n.button("My to-do list", "home"),
         )
 
@@ -87,7 +91,7 @@ class AccountsKeptApart(Notification):
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         return l10n.card(
-            l10n.words("The secretariat has not linked this account to another"),
+            l10n.words("The secretariat has decided not to link your accounts"),
             None if ctx.reader.is_in_community else l10n.button("My organisation", "organisation"),
-            l10n.button("Write to the secretariat", "contact", form=True),
+            l10n.button("Contact the secretariat", "contact", form=True),
         )

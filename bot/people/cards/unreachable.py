@@ -15,16 +15,16 @@ from bot.views import Actions, Button, Element, Strong, Text
 MOST = 8
 """How many people to name at the same time."""
 WHY: Mapping[Unreachable, str] = {
-    Unreachable.CLOSED: gettext_noop("{person}: the account is closed."),
+    Unreachable.CLOSED: gettext_noop("{person}’s account has been closed."),
     Unreachable.BLOCKED: gettext_noop("{person} has removed or blocked the app."),
-    Unreachable.BOUNCED: gettext_noop("{person}: mail to this address comes back."),
-    Unreachable.REFUSED: gettext_noop("{person}: the platform takes no messages for this account."),
-    Unreachable.CUT: gettext_noop("{person}: their workspace is cut off."),
-    Unreachable.UNMAILED: gettext_noop("{person}: my mail does not go out."),
-    Unreachable.STOPPED: gettext_noop("{person} has stopped all mails."),
-    Unreachable.INVITED: gettext_noop("{person} is invited and has not come yet."),
-    Unreachable.NEW: gettext_noop("{person} has not come yet."),
-    Unreachable.ADDRESSLESS: gettext_noop("{person} has no account and no mail address."),
+    Unreachable.BOUNCED: gettext_noop("Emails to {person} are bouncing."),
+    Unreachable.REFUSED: gettext_noop("The chat platform is rejecting messages to {person}."),
+    Unreachable.CUT: gettext_noop("{person}’s workspace is disconnected."),
+    Unreachable.UNMAILED: gettext_noop("{person} cannot be reached because emails are not being sent."),
+    Unreachable.STOPPED: gettext_noop("{person} has unsubscribed from all emails."),
+    Unreachable.INVITED: gettext_noop("{person} has been invited but has not joined yet."),
+    Unreachable.NEW: gettext_noop("{person} has not joined yet."),
+    Unreachable.ADDRESSLESS: gettext_noop("{person} has no account or email address."),
 }
 CUT_OFF = (Unreachable.CUT, Unreachable.UNMAILED)
 """Their messages wait, and are sent once the connection works."""
@@ -64,7 +64,7 @@ def _count_rest(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Text]:
     yield from l10n.count_more(len(select_troubled(lost)) - MOST)
     if absent := select_awaited(lost):
         names = l10n.join_some([describe_member(tx, member) for member in absent[:MOST]], len(absent))
-        yield l10n.text("Not here yet: {names}.", names=names)
+        yield l10n.text("Not joined yet: {names}.", names=names)
 
 
 def _render_line(tx: Transaction, member: Member, why: Unreachable, l10n: Localizer) -> Text:

@@ -23,7 +23,7 @@ class ConnectionCut(Notification):
     """Tells the secretariat that a connection is cut, until it works again."""
 
     name = "connection-cut"
-    topic = gettext_noop("A connection was cut")
+    topic = gettext_noop("Workspace connection lost")
     audience = Audience(right=Action.ADMINISTER)
 
     platform: Platform
@@ -36,12 +36,14 @@ class ConnectionCut(Notification):
         if cut is None:
             return None
         if connection == BY_MAIL:
-            title = l10n.words("My mail does not go out")
-            headline = l10n.text("Since {at} the mail server takes nothing from me.", at=cut.since)
-        else:
-            title = l10n.words("A workspace is cut off")
+            title = l10n.words("Emails are not being sent")
             headline = l10n.text(
-                "Since {at} nobody in {workspace} gets anything from me.",
+                "The email server has not accepted any messages from Plenary since {at}.", at=cut.since
+            )
+        else:
+            title = l10n.words("A workspace is disconnected")
+            headline = l10n.text(
+                "No one in {workspace} has received messages from Plenary since {at}.",
                 at=cut.since,
                 workspace=Strong(name_workspace(ctx.tx.tenants.get(*connection), connection[0], l10n)),
             )
@@ -60,7 +62,7 @@ class ClientSecretExpiring(Notification):
     """Warns the secretariat that a client secret expires, until the settings have another date."""
 
     name = "secret-expires"
-    topic = gettext_noop("A secret had to be renewed")
+    topic = gettext_noop("Reminder to renew a Microsoft client secret")
     audience = Audience(right=Action.ADMINISTER)
 
     secret_key: str
@@ -82,13 +84,14 @@ def describe_expiry(tx: Transaction, secret: ClientSecret, l10n: Localizer) -> s
     service = "Teams" if secret.name.startswith(Platform.TEAMS) else "Microsoft 365"
     day = l10n.day(secret.expires_on)
     if secret.expires_at <= tx.now:
-        return l10n.words("My secret for {service} expired on {day}", service=service, day=day)
-    return l10n.words("My secret for {service} expires on {day}", service=service, day=day)
+        return l10n.words("The client secret for {service} expired on {day}", service=service, day=day)
+    return l10n.words("The client secret for {service} expires on {day}", service=service, day=day)
 
 
 def explain_renewal(l10n: Localizer) -> Text:
     return l10n.text(
-        "Ask the operator to renew it and enter the new date. Without it I cannot send messages there."
+        "Ask the operator to renew the client secret and enter its new expiry date. "
+        "Without a valid secret, Plenary cannot send messages through this service."
     )
 
 
@@ -96,28 +99,28 @@ def name_workspace(tenant: Tenant | None, platform: Platform, l10n: Localizer) -
     """What a workspace or tenant calls itself. Its id would tell nobody anything."""
     if tenant is not None and tenant.name:
         return tenant.name
-    return l10n.words("A workspace in {platform}", platform=platform.value.capitalize())
+    return l10n.words("A {platform} workspace", platform=platform.value.capitalize())
 
 
 def explain_repair(connection: Connection, cut: BrokenConnection, l10n: Localizer) -> tuple[Text, Text]:
     if connection == BY_MAIL:
         remedy = l10n.text(
-            "Ask the operator to look at the settings for mail. Nothing is lost: what still matters goes out "
-            "once they work."
+            "Ask the operator to check the email settings. Nothing has been lost. "
+            "Messages that are still relevant will be sent once email is working again."
         )
     else:
         remedy = l10n.text(
-            "Ask the operator to install me there again or to renew my credentials. Nothing is "
-            "lost: what still matters goes out once I am back."
+            "Ask the operator to reinstall Plenary in the workspace or renew its credentials. Nothing has "
+            "been lost. Messages that are still relevant will be sent once the connection is restored."
         )
-    return remedy, l10n.text("The platform says: {reason}", Style.MUTED, reason=cut.reason)
+    return remedy, l10n.text("Error reported by the platform: {reason}", Style.MUTED, reason=cut.reason)
 
 
 class WorkspaceWaiting(Notification):
     """Asks the secretariat to admit a workspace in which somebody has installed the app."""
 
     name = "workspace-waits"
-    topic = gettext_noop("A workspace wanted to take part")
+    topic = gettext_noop("Request to connect a workspace")
     audience = Audience(right=Action.ADMINISTER)
 
     tenant_id: int
@@ -129,9 +132,12 @@ class WorkspaceWaiting(Notification):
             return None
         name = name_workspace(tenant, tenant.platform, l10n)
         return l10n.card(
-            l10n.words("{workspace} wants to take part", workspace=name),
-            l10n.text("Somebody there has installed me. Until you admit it, its people only see the help."),
-            l10n.button("Admit", "admit", tenant.key, style=Style.PRIMARY),
+            l10n.words("{workspace} is asking to connect", workspace=name),
+            l10n.text(
+                "Someone has installed Plenary in this workspace. "
+                "Until you connect the workspace, people there can only use the help command."
+            ),
+            l10n.button("Connect workspace", "admit", tenant.key, style=Style.PRIMARY),
         )
 
 
@@ -139,18 +145,25 @@ def render_greeting(tx: Transaction, workspace: str, *, admitted: bool, l10n: Lo
     """Tells the person who installed the app what happens next."""
     community = choose_name(tx.community.names, l10n.language)
     done = l10n.text(
-        "{workspace} is connected to {community}.", workspace=Strong(workspace), community=community
+        "Plenary has been added to {workspace} for {community}.",
+        workspace=Strong(workspace),
+        community=community,
     )
     if admitted:
-        after = l10n.text("Your people can take part. Anybody sees here what waits for them.")
+        after = l10n.text(
+            "People in your workspace can now take part. Everyone can see their own to-do list here."
+        )
         return l10n.card(
-            l10n.words("I am installed"),
+            l10n.words("Plenary has been installed"),
             done,
             after,
             l10n.button("My to-do list", "home", style=Style.PRIMARY),
         )
-    after = l10n.text("The secretariat admits it next. Until then I answer with the help only.")
-    return l10n.card(l10n.words("I am installed"), done, after)
+    after = l10n.text(
+        "The secretariat still needs to connect this workspace. "
+        "Until then, only the help command is available."
+    )
+    return l10n.card(l10n.words("Plenary has been installed"), done, after)
 
 
 class WorkspaceAdmitted(Notification):

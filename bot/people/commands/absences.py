@@ -50,23 +50,23 @@ def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "away",
     Action.OWN_SETTINGS,
-    summary="Say until when you are away, or that you are back",
+    summary="Set your away dates, or mark yourself as back",
     example="away until 2027-05-14",
     params=(
         Param("answer", Takes.MOMENT, "Answer", optional=True, typed_only=True),
-        Param("since", Takes.MOMENT, "First day, if not today", optional=True, after="from", day=True),
+        Param("since", Takes.MOMENT, "Start date (if not today)", optional=True, after="from", day=True),
         Param(
             "until",
             Takes.MOMENT,
             "Away until",
             optional=True,
             after="until",
-            hint="Without a time, until 17:00.",
+            hint="If you do not enter a time, 17:00 is used.",
             day=True,
         ),
     ),
     title="Away",
-    submit="Save my absence",
+    submit="Save away dates",
     stored=_read_absence,
     form=_build_absence_form,
     never_asks=True,
@@ -93,11 +93,11 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
     until = _read_last_day(ctx, words, since) if since else read_instant(words, ctx.now, zone)
     ctx.exact["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
     ctx.propose(
-        ctx.l10n.words("Note that you are away?"),
-        ctx.l10n.text("From {since} until {until}.", since=since, until=until)
+        ctx.l10n.words("Mark yourself as away?"),
+        ctx.l10n.text("You will be away from {since} until {until}.", since=since, until=until)
         if since
-        else ctx.l10n.text("From now until {at}.", at=until),
-        yes=ctx.l10n.words("Save my absence"),
+        else ctx.l10n.text("This will apply from now until {at}.", at=until),
+        yes=ctx.l10n.words("Save away dates"),
     )
     if since:
         before = _find_plan(ctx)
@@ -110,7 +110,7 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
 
 
 def _offer_form(ctx: Context) -> Button:
-    return ctx.button("Change the dates", "away", *Args.from_names({EDIT: "yes"}).to_button(), form=True)
+    return ctx.button("Change dates", "away", *Args.from_names({EDIT: "yes"}).to_button(), form=True)
 
 
 def _find_plan(ctx: Context) -> Absence | None:
@@ -127,7 +127,7 @@ def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
     if later and (meant := read_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
         until = meant
     if until <= since:
-        raise Refusal("The last day is before the first.")
+        raise Refusal("The end date is before the start date.")
     return until
 
 
@@ -145,9 +145,11 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
         ctx.l10n.text(
             "You will be away from {since} until {until}.", since=absence.since, until=absence.until
         ),
-        ctx.muted("This replaces your absence from {since}.", since=before.since) if before else None,
+        ctx.muted("This replaces the away dates you had set from {since}.", since=before.since)
+        if before
+        else None,
         *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.l10n)),
-        ctx.button("I will not be away", "away", "back"),
+        ctx.button("Cancel away dates", "away", "back"),
         _offer_form(ctx),
     )
 
@@ -155,7 +157,7 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
 @router.command(
     "back",
     Action.OWN_SETTINGS,
-    summary="Say that you are back",
+    summary="Mark yourself as back from an absence",
     example="back",
     hidden=True,
     never_asks=True,
@@ -168,18 +170,18 @@ def end_absence(ctx: Context) -> Reply:
         return _drop_plan(ctx, planned)
     return ctx.done(
         "Welcome back",
-        ctx.l10n.text("Reminders come to you again, and your votes count as before."),
+        ctx.l10n.text("You will receive reminders again, and your votes will count as usual."),
         ctx.button("See votes", "votes"),
     )
 
 
 def _drop_plan(ctx: Context, planned: Absence) -> Reply:
-    days = ctx.l10n.text("From {since} until {until}.", since=planned.since, until=planned.until)
-    ctx.propose(
-        ctx.l10n.words("Cancel your planned absence?"), days, yes=ctx.l10n.words("I will not be away")
+    days = ctx.l10n.text(
+        "You will be away from {since} until {until}.", since=planned.since, until=planned.until
     )
+    ctx.propose(ctx.l10n.words("Cancel your away dates?"), days, yes=ctx.l10n.words("Cancel away dates"))
     ctx.tx.absences.drop_planned(ctx.member.id)
-    return ctx.show(ctx.l10n.words("Your planned absence is cancelled"), days, _offer_form(ctx))
+    return ctx.show(ctx.l10n.words("Your away dates have been cancelled"), days, _offer_form(ctx))
 
 
 def _change(ctx: Context, until: datetime | None) -> None:
@@ -193,8 +195,10 @@ def _show_absence(ctx: Context, until: datetime) -> Reply:
         "Away",
         ctx.l10n.text("You are away until {at}.", at=until),
         *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.l10n)),
-        ctx.muted("You can still vote. The last vote counts."),
-        ctx.muted("I have told those who share a mandate with you.") if has_partners else None,
+        ctx.muted("You can still vote while you are away. Only the most recent vote will count."),
+        ctx.muted("The other people who can vote for your organisation have been notified.")
+        if has_partners
+        else None,
         ctx.button("I am back", "away", "back", style=Style.PRIMARY),
         _offer_form(ctx),
     )

@@ -34,7 +34,7 @@ SHOWN = "offered"
 
 def _require_club(ctx: Context) -> None:
     if not ctx.tx.community.is_of_people:
-        raise Refusal("This community does not use that.")
+        raise Refusal("This feature is not available in this community.")
 
 
 def _will_write(ctx: Context) -> bool:
@@ -61,20 +61,20 @@ def add_people(ctx: Context) -> Reply:
     """Shows the form, or stores its answer. `draft` is the vote whose preview has led here."""
     channel = _find_channel(ctx) or _watch_this_channel(ctx)
     name = name_channel(channel.name, ctx.l10n)
-    again = ctx.button("Show the names", ADD_PEOPLE, *_list_args(ctx, channel).values(), form=True)
+    again = ctx.button("Show names", ADD_PEOPLE, *_list_args(ctx, channel).values(), form=True)
     if channel.is_unreadable:
         ctx.tx.rosters.hasten(channel.id)
-        title = ctx.l10n.words("I cannot see who is in {channel}", channel=name)
-        return ctx.show(title, ctx.l10n.text("Check that I have been added to it."), again)
+        title = ctx.l10n.words("The members of {channel} could not be listed", channel=name)
+        return ctx.show(title, ctx.l10n.text("Check that Plenary has been added to the channel."), again)
     if SHOWN in ctx.request.args.fields:
         return _confirm_adding(ctx, channel, _store_choice(ctx, channel))
     if people := list_undecided(ctx.tx, channel):
         return Reply(_build_form(ctx, channel, people))
     if channel.is_loading:
-        title = ctx.l10n.words("I am looking up the people in {channel}", channel=name)
-        wait = ctx.l10n.text("A large channel takes a few minutes.")
+        title = ctx.l10n.words("Looking up the people in {channel}", channel=name)
+        wait = ctx.l10n.text("This can take a few minutes for a large channel.")
         return ctx.show(title, wait, again, _offer_draft(ctx))
-    title = ctx.l10n.words("There is nobody to add in {channel}", channel=name)
+    title = ctx.l10n.words("No one in {channel} needs to be added", channel=name)
     return ctx.show(title, _offer_draft(ctx) or ctx.button("People", "people"))
 
 
@@ -102,7 +102,7 @@ def _watch_this_channel(ctx: Context) -> ClubChannel:
         ctx.tx.rosters.watch(place.id)
     if channel := _find_channel(ctx):
         return channel
-    raise Refusal("I know no channel with people to add.").offer("Invite a person", "invite")
+    raise Refusal("No channel was found to add people from.").offer("Invite a person", "invite")
 
 
 def _find_draft(ctx: Context) -> Vote | None:
@@ -115,7 +115,7 @@ def _find_draft(ctx: Context) -> Vote | None:
 
 def _offer_draft(ctx: Context) -> Button | None:
     vote = _find_draft(ctx)
-    return ctx.button("See the draft", "drafts", str(vote.id)) if vote else None
+    return ctx.button("View draft", "drafts", str(vote.id)) if vote else None
 
 
 def _list_args(ctx: Context, channel: ClubChannel) -> dict[str, str]:
@@ -128,8 +128,8 @@ def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPers
     shown = people[:MOST_IN_FORM]
     total = count_voting_members(ctx.tx) + len(shown)
     size = l10n.count(
-        "With everybody below, {count} member can vote.",
-        "With everybody below, {count} members can vote.",
+        "If you add everyone below, {count} member will be able to vote.",
+        "If you add everyone below, {count} members will be able to vote.",
         total,
     )
     intro = [l10n.paragraph(*join_sentences(size, _say_quorum(ctx, total)))]
@@ -138,7 +138,7 @@ def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPers
     elif len(people) > len(shown):
         intro.append(
             l10n.text(
-                "These are the first {shown} of {total}. The others come next.",
+                "Showing the first {shown} of {total} people. You can add the rest afterwards.",
                 shown=len(shown),
                 total=len(people),
             )
@@ -197,9 +197,9 @@ def _introduce(ctx: Context, channel: ClubChannel, person: ChannelPerson) -> Non
 def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
     """The new number of members and their quorum, in the draft's preview if there is one."""
     l10n = ctx.l10n
-    news = l10n.words("I have added nobody")
+    news = l10n.words("No members were added")
     if added:
-        news = l10n.count_words("I have added {count} member", "I have added {count} members", added)
+        news = l10n.count_words("{count} member added", "{count} members added", added)
     total = count_voting_members(ctx.tx)
     quorum = _say_quorum(ctx, total)
     notes = _warn_about_open_votes(ctx) if added else ()
@@ -211,7 +211,7 @@ def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
     remaining = len(list_undecided(ctx.tx, channel))
     if not remaining and not channel.is_loading:
         return ctx.show(news, *body, ctx.button("People", "people"))
-    more = ctx.button("Add the others", ADD_PEOPLE, str(channel.id), style=Style.PRIMARY, form=True)
+    more = ctx.button("Add remaining people", ADD_PEOPLE, str(channel.id), style=Style.PRIMARY, form=True)
     return ctx.show(news, *body, render_undecided(channel, remaining, l10n), more).as_step()
 
 

@@ -27,19 +27,19 @@ def _require_closed_account(ctx: Context) -> None:
     if person.organisation_id is None:
         raise Refusal("{person} has left.", person=person.name).offer("Invite a person", "invite")
     if not list_closed_accounts(ctx.tx, person.id):
-        raise Refusal("{person} has no closed account.", person=person.name, remedy="Nothing to do.")
+        raise Refusal("{person} does not have a closed account.", person=person.name, remedy="Nothing to do.")
 
 
 @router.command(
     "keep-member",
     Action.ADMINISTER,
-    summary="Say that somebody stays although their account is closed",
+    summary="Keep someone as a member even though their account is closed",
     example="keep-member ana@example.org",
     params=(
         replace(PERSON, key=True),
-        Param("mail", Takes.WORD, "Mail address", optional=True, after="mail"),
+        Param("mail", Takes.WORD, "Email address", optional=True, after="mail"),
     ),
-    title="Invite by mail",
+    title="Invite by email",
     submit="Invite",
     requires=_require_closed_account,
     hidden=True,
@@ -60,10 +60,12 @@ def keep_person(ctx: Context) -> Reply:
 
 def _end_question(ctx: Context, person: Member) -> Reply:
     if ctx.text("mail"):
-        refusal = Refusal("{person} has another way in, and needs no invitation.", person=person.name)
-        raise refusal.offer("No, stays", "keep-member", f"#{person.id}")
-    news = ctx.l10n.words("{person} stays", person=person.name)
-    ctx.propose(news, yes=ctx.l10n.words("No, stays"))
+        refusal = Refusal(
+            "{person} can still sign in another way and does not need an invitation.", person=person.name
+        )
+        raise refusal.offer("No, still a member", "keep-member", f"#{person.id}")
+    news = ctx.l10n.words("{person} is still a member", person=person.name)
+    ctx.propose(news, yes=ctx.l10n.words("No, still a member"))
     ctx.tx.accounts.give_up_closed(person.id)
     return ctx.show(news, ctx.button("My to-do list", "home"))
 

@@ -42,11 +42,11 @@ def _read_entry(ctx: Context) -> Saved:
     params=(
         replace(PERSON, key=True),
         Param("name", Takes.LINE, "Name", optional=True, after="name"),
-        Param("mail", Takes.LINE, "Mail address", optional=True, after="mail"),
+        Param("mail", Takes.LINE, "Email address", optional=True, after="mail"),
         Param("zone", Takes.LINE, "Time zone", optional=True, after="zone"),
     ),
-    title="Correct an entry",
-    submit="Save the entry",
+    title="Edit profile",
+    submit="Save profile",
     stored=_read_entry,
 )
 def correct_entry(ctx: Context) -> Reply:
@@ -64,11 +64,11 @@ def correct_entry(ctx: Context) -> Reply:
     is_moved = "mail" in changes and move_mail(ctx.tx, person)
     for other in ctx.tx.people.find_by_address(person.mail) if "mail" in changes else ():
         if other.id != person.id:  # neither of them would get a link to sign in
-            return ctx.done("Is this one person?", *cards.render_pair(ctx.tx, person, other, ctx.l10n))
+            return ctx.done("Is this the same person?", *cards.render_pair(ctx.tx, person, other, ctx.l10n))
     return ctx.done(
-        "The register",
+        "Directory",
         cards.render_entry(ctx.tx, person, ctx.l10n),
-        ctx.muted("Mail and links to sign in now go to {address}.", address=person.mail)
+        ctx.muted("Emails and sign-in links will now be sent to {address}.", address=person.mail)
         if is_moved
         else None,
     )
@@ -82,11 +82,11 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
 @router.command(
     "same",
     Action.ADMINISTER,
-    summary="Join two entries of the same person",
+    summary="Merge two profiles that belong to the same person",
     example="same ana@example.org as “Ana Reyes”",
     params=(
         PERSON,
-        Param("other", Takes.PERSON, "Is the same person as", after="as"),
+        Param("other", Takes.PERSON, "Merge with", after="as"),
         I_AM_SURE,
     ),
     title="Same person",
@@ -96,11 +96,15 @@ def merge_entries(ctx: Context) -> Reply:
     """Shows both entries, and merges them after a confirmation. It cannot be undone."""
     first, other = ctx.person(), ctx.person("other")
     if first.id == other.id:
-        raise Refusal("This is one entry already: {person}.", person=first.name, remedy="Nothing to do.")
+        raise Refusal(
+            "Both names already refer to the same profile: {person}.",
+            person=first.name,
+            remedy="Nothing to do.",
+        )
     if obstacle := find_merging_obstacle(ctx.tx, first, other):
         raise obstacle
     ctx.confirm(
-        ctx.l10n.words("Is this one person?"),
+        ctx.l10n.words("Is this the same person?"),
         *cards.compare_entries(ctx.tx, first, other, ctx.l10n),
         yes=ctx.l10n.words("Same person"),
         erases=True,
@@ -110,8 +114,11 @@ def merge_entries(ctx: Context) -> Reply:
     if pair:
         AccountsJoined(kept.id).send(ctx.tx, [kept.id], key=join_key(AccountsJoined.name, pair.subject))
     return ctx.done(
-        "One person now",
-        ctx.l10n.text("{person} has one entry, with every mandate and vote.", person=Strong(kept.name)),
+        "Profiles merged",
+        ctx.l10n.text(
+            "{person} now has a single profile with all their voting rights and votes.",
+            person=Strong(kept.name),
+        ),
     )
 
 
@@ -121,17 +128,17 @@ def _find_pair(ctx: Context, newcomer: Member, known: Member) -> SecondAccount |
 
 def _require_second_account(ctx: Context) -> None:
     if not list_second_accounts(ctx.tx, ctx.person()):
-        raise Refusal("No account of {person} waits to be linked.", person=ctx.person().name)
+        raise Refusal("{person} has no pending request to link an account.", person=ctx.person().name)
 
 
 @router.command(
     "not-same",
     Action.ADMINISTER,
-    summary="Say that a Teams account does not belong to the member whose address it has",
+    summary="Record that a Teams user and a member with the same email address are different people",
     example="not-same ana@example.org",
     params=(PERSON,),
-    title="Two people",
-    submit="Two people",
+    title="Not the same person",
+    submit="Not the same person",
     requires=_require_second_account,
     hidden=True,
 )
@@ -139,11 +146,11 @@ def keep_apart(ctx: Context) -> Reply:
     """Ends the task, and tells the newcomer. `same` can still join the two later."""
     person = ctx.person()
     pairs = list_second_accounts(ctx.tx, person)
-    news = ctx.l10n.words("The accounts stay separate")
-    ctx.propose(news, yes=ctx.l10n.words("Two people"))
+    news = ctx.l10n.words("The accounts will stay separate")
+    ctx.propose(news, yes=ctx.l10n.words("Not the same person"))
     for pair in pairs:
         ctx.log(KEPT_APART, pair.subject, member=person.id, other=pair.known.id)
     key = join_key(AccountsKeptApart.name, pairs[0].subject)
     AccountsKeptApart(person.id).send(ctx.tx, [person.id], key=key)
-    told = ctx.l10n.text("I have told {person}.", person=Strong(person.name))
+    told = ctx.l10n.text("{person} has been notified.", person=Strong(person.name))
     return ctx.show(news, told, ctx.button("My to-do list", "home"))

@@ -36,7 +36,7 @@ NAME = Param("name", Takes.LINE, "Name")
     "people",
     Action.SEE,
     effect=Effect.READS,
-    summary="Organisations, their people and their groups",
+    summary="Browse organisations, their members and their groups",
     example="people Blue Ridge",
     params=(Param("about", Takes.LINE, "Person or organisation", optional=True),),
     title="People",
@@ -49,20 +49,22 @@ def list_people(ctx: Context) -> Reply:
         return _show_organisation(ctx, organisation)
     hits = list(find_entries(ctx.tx, words, by_address=is_secretary))
     if words and not hits:
-        raise Refusal("I find nobody and no organisation called “{words}”.", words=words).offer(
+        raise Refusal("No person or organisation called “{words}” was found.", words=words).offer(
             "People", "people"
         )
     if words and len(hits) == 1 and not hits[0][1]:
         return _show_organisation(ctx, hits[0][0].organisation)
     return ctx.show(
-        ctx.l10n.words("People: {words}", words=words) if words else cards.count_entries(ctx.tx, ctx.l10n),
+        ctx.l10n.words("People matching “{words}”", words=words)
+        if words
+        else cards.count_entries(ctx.tx, ctx.l10n),
         *_list_hits(ctx, hits),
         ctx.l10n.paragraph(Link(ctx.l10n.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         ctx.button("Add an organisation", "add organisation", form=True)
         if is_secretary and has_organisations(ctx.tx)
         else None,
-        ctx.button("Download the list", "web", "people.xlsx") if is_secretary and not words else None,
+        ctx.button("Download list", "web", "people.xlsx") if is_secretary and not words else None,
     )
 
 
@@ -78,7 +80,7 @@ def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iter
     if ctx.in_chat and 0 < len(hits) <= MOST_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
-        yield Actions(buttons, ctx.l10n.words("See an organisation"))
+        yield Actions(buttons, ctx.l10n.words("View an organisation"))
 
 
 def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
@@ -104,7 +106,7 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="add organisation “Atlas Aid”",
     params=(NAME, replace(CLASS, optional=True)),
     title="Add an organisation",
-    submit="Add it to the list",
+    submit="Add to list",
     form=_build_adding_form,
     is_offered=has_organisations,
 )
@@ -119,7 +121,7 @@ def add_organisation(ctx: Context) -> Reply:
     load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
     added = expect(ctx.tx.organisations.find_by_name(name))
     return ctx.show(
-        ctx.l10n.words("{organisation} is added", organisation=name),
+        ctx.l10n.words("{organisation} has been added", organisation=name),
         ctx.l10n.paragraph(describe_class(ctx.tx, added, ctx.l10n)),
         ctx.button("Invite a person", "invite", name, style=Style.PRIMARY),
         ctx.button("People", "people"),
@@ -127,9 +129,11 @@ def add_organisation(ctx: Context) -> Reply:
 
 
 def _build_taken_refusal(other: Organisation) -> Refusal:
-    refusal = Refusal("{organisation} already has this name.", organisation=other.name)
+    refusal = Refusal("This name is already used by {organisation}.", organisation=other.name)
     if other.unlisted:
-        refusal.remedy = phrase("It is not on the list now. Choose another name.")
+        refusal.remedy = phrase(
+            "The organisation with this name is currently unlisted. Choose a different name."
+        )
         return refusal
     return refusal.offer(phrase("{name}", name=other.name), "people", other.name)
 
@@ -147,15 +151,15 @@ def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "rename",
     Action.ADMINISTER,
-    summary="Change the name or the class of an organisation",
+    summary="Change an organisation’s name or category",
     example="rename “Blue Ridge Relief” to “Blue Ridge Aid”",
     params=(
         replace(ORGANISATION, key=True),
         replace(NAME, optional=True, after="to"),
         replace(CLASS, optional=True),
     ),
-    title="Change an organisation",
-    submit="Save the changes",
+    title="Edit organisation",
+    submit="Save changes",
     stored=_read_organisation,
     form=_build_renaming_form,
     is_offered=has_organisations,
@@ -180,7 +184,7 @@ def rename(ctx: Context) -> Reply:
         ctx.l10n.paragraph(
             " · ".join(cards.list_facts(ctx.tx, organisations.get(organisation.id), ctx.l10n))
         ),
-        ctx.muted("Open votes, old results and the signed record stay as they are."),
+        ctx.muted("Open votes, past results and the voting record are not affected."),
         ctx.button("People", "people", name),
     )
 
@@ -188,7 +192,7 @@ def rename(ctx: Context) -> Reply:
 @router.command(
     "end membership",
     Action.ADMINISTER,
-    summary="End the membership of an organisation",
+    summary="End an organisation’s membership",
     example="end membership “Blue Ridge Relief”",
     params=(ORGANISATION, I_AM_SURE),
     title="End a membership",
@@ -203,7 +207,9 @@ def end_membership(ctx: Context) -> Reply:
     end_organisation(ctx.tx, organisation, ctx.localizers, ctx.member.id)
     return ctx.show(
         ctx.l10n.words("{organisation} is no longer a member", organisation=organisation.name),
-        ctx.l10n.text("I have told its people. Old results keep its name."),
+        ctx.l10n.text(
+            "The organisation’s members have been notified. Its name will still appear in past results."
+        ),
         ctx.button("People", "people") if ctx.tx.people.member(ctx.member.id).is_in_community else None,
     )
 
@@ -214,14 +220,19 @@ def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
     numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
     ctx.confirm(
         ctx.l10n.words("End the membership of {organisation}?", organisation=organisation.name),
-        ctx.l10n.text("Its people lose their roles, seats and groups at once. You cannot undo this."),
+        ctx.l10n.text(
+            "Everyone in this organisation will immediately lose their roles, seats and group memberships. "
+            "You cannot undo this."
+        ),
         *cards.render_people(ctx.tx, entry.people, ctx.l10n, with_address=False),
         ctx.muted(
-            "It stays a voter in these open votes, and what it has voted counts: {numbers}.", numbers=numbers
+            "The organisation will remain on the voter list for these open votes, and any votes it has "
+            "cast will still count: {numbers}.",
+            numbers=numbers,
         )
         if numbers and organisation.parent_id is None
         else None,
         ctx.button("People", "people", organisation.name),
-        yes=ctx.l10n.words("Yes, end it"),
+        yes=ctx.l10n.words("Yes, end membership"),
         erases=True,
     )

@@ -24,16 +24,16 @@ MOST_A_DAY = 5
 
 def _require_secretary(ctx: Context) -> None:
     if not list_secretary_ids(ctx.tx):
-        raise Refusal("Nobody runs the secretariat at the moment.")
+        raise Refusal("There is no one in the secretariat at the moment.")
 
 
 @router.command(
     "contact",
     Action.BASICS,
-    summary="Write to the secretariat",
+    summary="Contact the secretariat",
     example="contact Who can confirm me?",
     params=(Param("text", Takes.TEXT, "Message"),),
-    submit="Send the message",
+    submit="Send message",
     never_asks=True,
     requires=_require_secretary,
 )
@@ -46,16 +46,18 @@ def contact(ctx: Context) -> Reply:
     if text not in waiting:
         if len(waiting) >= MOST_A_DAY:
             raise Refusal(
-                "You have written {count} times today.", count=len(waiting), remedy="Wait for a reply first."
+                "You have already sent {count} messages today.",
+                count=len(waiting),
+                remedy="Wait for a reply before sending another message.",
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
         EnquiryReceived(enquiry.id).send(ctx.tx, secretaries, key=Key.ENQUIRY.of(enquiry.id))
         title = ctx.l10n.words("Send this to the secretariat?")
-        ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send the message"))
+        ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send message"))
     return ctx.show(
-        ctx.l10n.words("I have passed this on to the secretariat"),
+        ctx.l10n.words("Your message has been sent to the secretariat"),
         ctx.l10n.paragraph(text),
-        ctx.muted("I will bring you the reply."),
+        ctx.muted("You will be notified when there is a reply."),
     )
 
 
@@ -67,7 +69,7 @@ def _list_unanswered(ctx: Context) -> list[tuple[str, str]]:
 def _require_unanswered(ctx: Context) -> None:
     enquiry = ctx.tx.enquiries.get(ctx.number("message"))
     if enquiry is None or not enquiry.text:
-        raise Refusal("I do not have this message any more.")
+        raise Refusal("This message is no longer available.")
     if enquiry.replied_by is not None:
         raise Refusal("{person} has already replied.", person=ctx.tx.people.member(enquiry.replied_by).name)
 
@@ -82,7 +84,7 @@ def _require_unanswered(ctx: Context) -> None:
         Param("message", Takes.NUMBER, "Message", key=True, options=_list_unanswered),
         Param("text", Takes.TEXT, "Reply"),
     ),
-    submit="Send the reply",
+    submit="Send reply",
     never_asks=True,
     requires=_require_unanswered,
 )
@@ -91,9 +93,9 @@ def reply(ctx: Context) -> Reply:
     with name_parameter("text"):
         text = check_text(ctx.text("text"))
     writer = ctx.tx.people.member(enquiry.member_id)
-    title = ctx.l10n.words("Send this to {person}?", person=writer.name)
-    ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send the reply"))
+    title = ctx.l10n.words("Send this reply to {person}?", person=writer.name)
+    ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send reply"))
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
     EnquiryAnswered(enquiry.id).send(ctx.tx, [writer.id], key=Key.ENQUIRY.of(enquiry.id, "reply"))
-    title = ctx.l10n.words("{person} gets your reply", person=writer.name)
+    title = ctx.l10n.words("Your reply has been sent to {person}", person=writer.name)
     return ctx.show(title, ctx.l10n.paragraph(text))

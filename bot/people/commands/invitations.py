@@ -36,10 +36,10 @@ router = Router()
 @router.command(
     "invite",
     Action.ADMINISTER,
-    summary="Invite a person of an organisation with a code",
+    summary="Create an invitation code for someone from an organisation",
     example="invite “Blue Ridge Relief” Ana Reyes ana@example.org",
-    params=(ORGANISATION, Param("name", Takes.LINE, "Name, and mail address if you like")),
-    title="Invite somebody",
+    params=(ORGANISATION, Param("name", Takes.LINE, "Name, optionally followed by an email address")),
+    title="Invite a person",
     submit="Invite",
     never_asks=True,
 )
@@ -48,7 +48,7 @@ def invite(ctx: Context) -> Reply:
     organisation = expect(ctx.organisation())
     name, mail = _read_name(ctx, organisation)
     if not name:
-        raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
+        raise Refusal("Enter the name of the person you want to invite.", remedy=suggest_example(ctx))
     ctx.propose(
         ctx.l10n.words("Invite {person}?", person=name),
         ctx.l10n.paragraph(" · ".join(filter(None, (organisation.name, mail)))),
@@ -86,17 +86,18 @@ def issue_invitation(
     return ctx.done(
         "Invitation",
         *(_mail_invitation(ctx, listed.id, mail) if listed and mail and ctx.mails else ()),
-        ctx.l10n.text("Give this code to {name}, privately: {code}", name=Strong(name), code=Code(code)),
-        ctx.l10n.text("The earlier code no longer works.") if is_again else None,
+        ctx.l10n.text("Share this code privately with {name}: {code}", name=Strong(name), code=Code(code)),
+        ctx.l10n.text("The previous code no longer works.") if is_again else None,
         ctx.l10n.text(
-            "They send it to me in Slack or Teams, or enter it in a browser at {url}.",
+            "The person can send the code to Plenary in Slack or Teams, or enter it in a browser at {url}.",
             url=ctx.page("/sign-in"),
         ),
-        ctx.muted("{name} is already on the list and keeps every role.", name=listed.name)
+        ctx.muted("{name} is already on the list and will keep all their roles.", name=listed.name)
         if listed and is_known
         else None,
         ctx.muted(
-            "It works once, within 7 days, and adds them to {organisation}.", organisation=organisation.name
+            "The code adds the person to {organisation}. It works only once and expires in 7 days.",
+            organisation=organisation.name,
         ),
         _offer_other_address(ctx, listed),
         invite_next(ctx.tx, list_next_unreached(ctx.tx, listed.id if listed else 0), ctx.l10n),
@@ -106,7 +107,7 @@ def issue_invitation(
 def _offer_other_address(ctx: Context, person: Member | None) -> Button | None:
     """A mailbox is often closed together with the account."""
     if ctx.mails and person and list_closed_accounts(ctx.tx, person.id) and not has_way_in(ctx.tx, person.id):
-        return ctx.button("Use another address", "keep-member", *ask_for_address(person), form=True)
+        return ctx.button("Use another email address", "keep-member", *ask_for_address(person), form=True)
     return None
 
 
@@ -118,7 +119,7 @@ def _mail_invitation(ctx: Context, member_id: int, address: str) -> list[Element
     if not member.mail:
         ctx.tx.people.correct(member.id, mail=address)
     send_invitation(ctx.tx, member.id, ctx.member.id)
-    return [ctx.l10n.text("I am mailing the invitation to {address}.", address=member.mail or address)]
+    return [ctx.l10n.text("The invitation is being sent to {address}.", address=member.mail or address)]
 
 
 def _is_same_person(first: Mapping[str, Any], second: Mapping[str, Any]) -> bool:
@@ -145,7 +146,7 @@ def read_name_and_address(ctx: Context, words: str) -> tuple[str, str]:
     before, _, after = words.partition(mail) if mail else ("", "", "")
     if split_texts(before) and split_texts(after):  # “Tom Weber tom@example.org as delegate”
         raise Refusal(
-            "I do not understand “{words}” here.", words=after.strip(" >)],"), remedy=suggest_example(ctx)
+            "“{words}” was not recognised.", words=after.strip(" >)],"), remedy=suggest_example(ctx)
         )
     return " ".join(Args.from_text(name).tokens), mail
 
@@ -178,12 +179,15 @@ def _find_former(ctx: Context, organisation: Organisation, mail: str) -> Member 
     for member in ctx.tx.people.find_by_address(mail) if mail else ():
         if member.organisation_id is not None:
             refusal = Refusal(
-                "{person} belongs to {organisation}. One person, one organisation at a time.",
+                "{person} already belongs to {organisation}. "
+                "A person can only belong to one organisation at a time.",
                 person=member.name,
                 organisation=ctx.tx.organisations.get(member.organisation_id).name,
-                remedy="If they have left it, say so first.",
+                remedy=(
+                    "If this person has left their current organisation, select “Mark as having left” first."
+                ),
             )
-            raise refusal.offer("They have left it", "left", f"#{member.id}")
+            raise refusal.offer("Mark as having left", "left", f"#{member.id}")
         accounts = ctx.tx.accounts.of_member(member.id)
         if not accounts:  # nobody can act as them before the code is used
             ctx.tx.people.set(member.id, organisation_id=organisation.id)

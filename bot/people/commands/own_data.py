@@ -32,19 +32,19 @@ SOMEBODY = replace(PERSON, optional=True)
     "my data",
     Action.BASICS,
     effect=Effect.READS,
-    summary="Everything that is kept about you, and until when",
+    summary="See what data is stored about you and for how long",
     example="my data",
 )
 def show_own_data(ctx: Context) -> Reply:
-    label = ctx.l10n.words("Everything, to read and to keep")
+    label = ctx.l10n.words("View and download all your data")
     on_web = ctx.identity.key.platform is Platform.WEB
     return ctx.done(
-        "What is kept about you",
+        "Data stored about you",
         cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.l10n),
         *render_own_files(ctx.tx, ctx.member.id, ctx.l10n, ctx.url),
         ctx.l10n.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
         cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
-        *(() if on_web else (ctx.button("See everything", "web", "my-data", style=Style.PRIMARY),)),
+        *(() if on_web else (ctx.button("View all my data", "web", "my-data", style=Style.PRIMARY),)),
         *offer_forgetting(ctx.tx, ctx.member, ctx.l10n),
     )
 
@@ -53,14 +53,14 @@ def show_own_data(ctx: Context) -> Reply:
     "who read",
     Action.BASICS,
     effect=Effect.READS,
-    summary="Who has exported votes of yours",
+    summary="Who has exported your votes",
     example="who read",
 )
 def show_exports(ctx: Context) -> Reply:
     return ctx.done(
-        "Who has exported",
+        "Who has exported your votes",
         cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
-        ctx.button("What is kept", "my data"),
+        ctx.button("View my data", "my data"),
     )
 
 
@@ -68,7 +68,7 @@ def _require_erasable(ctx: Context) -> None:
     person = _find_person(ctx)
     erasure = ctx.tx.erasures.get(person.id)
     if erasure and erasure.done_at:
-        raise Refusal("This person is forgotten already.")
+        raise Refusal("This person’s data has already been erased.")
     if erasure is None:
         refuse_last_secretary(ctx.tx, person)
 
@@ -77,11 +77,11 @@ def _require_erasable(ctx: Context) -> None:
     "forget",
     Action.BASICS,
     Action.ADMINISTER,
-    summary="Have your name, accounts and addresses erased",
+    summary="Erase your name, accounts and email addresses",
     example="forget",
     params=(SOMEBODY, I_AM_SURE),
-    title="Forget me",
-    submit="Go on",
+    title="Erase my data",
+    submit="Continue",
     requires=_require_erasable,
 )
 def forget(ctx: Context) -> Reply:
@@ -92,12 +92,14 @@ def forget(ctx: Context) -> Reply:
         _confirm_erasure(ctx, person)
     due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
-        "The erasure is planned",
+        "Erasure scheduled",
         ctx.l10n.text(
-            "Name, accounts and addresses of {person} are erased {at}.", person=Strong(person.name), at=due
+            "{person}’s name, accounts and email addresses will be erased on {at}.",
+            person=Strong(person.name),
+            at=due,
         ),
-        ctx.l10n.text("Until then you can change your mind."),
-        ctx.button("Keep them", "keep", f"#{person.id}"),
+        ctx.l10n.text("You can cancel the erasure at any time before it takes place."),
+        ctx.button("Cancel erasure", "keep", f"#{person.id}"),
     )
 
 
@@ -111,13 +113,15 @@ def _find_person(ctx: Context) -> Member:
 def _confirm_erasure(ctx: Context, person: Member) -> None:
     ends = leaving.list_endings(ctx.tx, person, ctx.l10n) if person.organisation_id is not None else ()
     ctx.confirm(
-        ctx.l10n.words("Erase the data of {person}?", person=person.name),
+        ctx.l10n.words("Erase {person}’s data?", person=person.name),
         cards.render_consequences(ctx.l10n),
         *cards.render_file_consequences(ctx.tx, person, ctx.l10n),
         ctx.l10n.fields(ends) if ends else None,
-        ctx.muted("This happens {at}. Until then you can undo it.", at=ctx.now + COOLING),
-        ctx.button("What is kept", "my data"),
-        yes=ctx.l10n.words("Yes, erase it"),
+        ctx.muted(
+            "The data will be erased on {at}. You can cancel the erasure until then.", at=ctx.now + COOLING
+        ),
+        ctx.button("View my data", "my data"),
+        yes=ctx.l10n.words("Yes, erase data"),
         erases=True,
     )
 
@@ -126,16 +130,16 @@ def _confirm_erasure(ctx: Context, person: Member) -> None:
     "keep",
     Action.BASICS,
     Action.ADMINISTER,
-    summary="Stay, after you asked to be forgotten",
+    summary="Cancel a request to erase your data",
     example="keep",
     params=(SOMEBODY,),
-    submit="Keep them",
+    submit="Cancel erasure",
     never_asks=True,
 )
 def keep(ctx: Context) -> Reply:
     was_pending = cancel_erasure(ctx.tx, _find_person(ctx), ctx.member.id)
     return ctx.done(
-        gettext_noop("Nothing is erased") if was_pending else gettext_noop("Nothing was to be erased"),
+        gettext_noop("Erasure cancelled") if was_pending else gettext_noop("No erasure was scheduled"),
         ctx.button("My to-do list", "home"),
     )
 
@@ -145,7 +149,7 @@ def keep(ctx: Context) -> Reply:
     Action.ADMINISTER,
     effect=Effect.READS,
     hidden=True,
-    summary="See the files that a former member has left",
+    summary="View the files posted by a former member",
     example="left-files 2",
     title="Files",
     params=(

@@ -26,17 +26,17 @@ router = Router(for_people=True)
 def ask_to_join(ctx: Context) -> Reply:
     """Asks the secretariat. Anybody may, because a single person needs no admitted workspace."""
     if ctx.member.organisation_id is not None:
-        return ctx.done("You are a member already.", ctx.button("See groups", "groups"))
+        return ctx.done("You are already a member.", ctx.button("See groups", "groups"))
     return Reply(make_claim(ctx, find_or_add_own(ctx.tx, ctx.member, Unlisted.NAMED)))
 
 
 @router.command(
     "invite",
     Action.ADMINISTER,
-    summary="Invite somebody with a code",
+    summary="Create an invitation code for someone",
     example="invite Ana Reyes ana@example.org",
-    params=(Param("name", Takes.LINE, "Name, and mail address if you like"),),
-    title="Invite somebody",
+    params=(Param("name", Takes.LINE, "Name, optionally followed by an email address"),),
+    title="Invite a person",
     submit="Invite",
     never_asks=True,
 )
@@ -48,7 +48,7 @@ def invite_person(ctx: Context) -> Reply:
         (chosen.name, chosen.mail) if chosen else read_name_and_address(ctx, ctx.text("name").strip())
     )
     if not name:
-        raise Refusal("An invitation needs the person’s name.", remedy=suggest_example(ctx))
+        raise Refusal("Enter the name of the person you want to invite.", remedy=suggest_example(ctx))
     address = ctx.l10n.paragraph(mail) if mail else None
     ctx.propose(ctx.l10n.words("Invite {person}?", person=name), address, yes=ctx.l10n.words("Invite"))
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)  # people press twice
@@ -77,7 +77,7 @@ def _add_person(ctx: Context, name: str, mail: str) -> Member:
     "people",
     Action.SEE,
     effect=Effect.READS,
-    summary="The members and their groups",
+    summary="Browse members and their groups",
     example="people Ana",
     params=(Param("about", Takes.LINE, "Name", optional=True),),
     title="People",
@@ -89,13 +89,15 @@ def list_members(ctx: Context) -> Reply:
     hits = find_entries(ctx.tx, words, by_address=is_secretary)
     people = [member for entry, _ in hits for member in entry.people]
     if words and not people:
-        raise Refusal("I find nobody called “{words}”.", words=words).offer("People", "people")
+        raise Refusal("No one called “{words}” was found.", words=words).offer("People", "people")
     holders = {seat.holder_id for seat in ctx.tx.seats.all()}  # first, because a long list is cut
     people.sort(key=lambda member: (member.id not in holders, fold_text(member.name)))
     return ctx.show(
-        ctx.l10n.words("People: {words}", words=words) if words else count_people(len(people), ctx.l10n),
+        ctx.l10n.words("People matching “{words}”", words=words)
+        if words
+        else count_people(len(people), ctx.l10n),
         *render_people(ctx.tx, people, ctx.l10n, with_address=is_secretary),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         offer_adding(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not words else None,
-        ctx.button("Download the list", "web", "people.xlsx") if is_secretary and not words else None,
+        ctx.button("Download list", "web", "people.xlsx") if is_secretary and not words else None,
     )

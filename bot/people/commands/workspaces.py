@@ -32,27 +32,33 @@ MOST_NAMED = 5
     Action.ADMINISTER,
     effect=Effect.READS,
     hidden=True,
-    summary="Who has written to me from a Slack workspace or Teams tenant",
+    summary="See who has messaged Plenary from a Slack workspace or Teams tenant",
     example="workspace T012AB3CD",
     params=(Param("tenant", Takes.WORD, "Workspace or tenant"),),
-    title="Who is this?",
+    title="View workspace",
 )
 def show_workspace(ctx: Context) -> Reply:
     tenant = next((entry for entry in ctx.tx.tenants.all() if entry.key == ctx.text("tenant")), None)
     if tenant is None:
-        raise Refusal("No workspace or tenant “{tenant}” has written to me.", tenant=ctx.text("tenant"))
+        raise Refusal(
+            "Plenary has not received any messages from a workspace or tenant called “{tenant}”.",
+            tenant=ctx.text("tenant"),
+        )
     accounts = ctx.tx.accounts.list_ids(tenant.platform, tenant.key)
     keys = (IdentityKey(tenant.platform, tenant.key, account) for account in accounts[:MOST_NAMED])
     people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
     names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
     return ctx.show(
         name_workspace(tenant, tenant.platform, ctx.l10n),
-        ctx.l10n.text("Nobody has written to me from there yet.")
+        ctx.l10n.text("No one from this workspace has messaged Plenary yet.")
         if not people
         else ctx.l10n.text(
-            "From there, I have heard from {names}.", names=ctx.l10n.join_some(names, len(accounts))
+            "People who have messaged Plenary from this workspace: {names}.",
+            names=ctx.l10n.join_some(names, len(accounts)),
         ),
-        ctx.button("Admit", "admit", tenant.key, style=Style.PRIMARY) if tenant.admitted_at is None else None,
+        ctx.button("Connect workspace", "admit", tenant.key, style=Style.PRIMARY)
+        if tenant.admitted_at is None
+        else None,
     )
 
 
@@ -65,7 +71,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "admit",
     Action.ADMINISTER,
-    summary="Admit a Slack workspace or Teams tenant to the community",
+    summary="Connect a Slack workspace or Teams tenant to the community",
     example="admit T012AB3CD of “Blue Ridge Relief”",
     params=(
         Param(
@@ -76,11 +82,16 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
                 (t.key, name_workspace(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_waiting()
             ],
         ),
-        replace(ORGANISATION, label=gettext_noop("Its organisation"), optional=True, after="of"),
+        replace(
+            ORGANISATION,
+            label=gettext_noop("Organisation that owns the workspace"),
+            optional=True,
+            after="of",
+        ),
     ),
-    title="Admit a workspace",
+    title="Connect a workspace",
     form=_build_form,
-    submit="Admit",
+    submit="Connect workspace",
 )
 def admit(ctx: Context) -> Reply:
     """Admits a tenant, so that its people can do more than read the help."""
@@ -90,17 +101,17 @@ def admit(ctx: Context) -> Reply:
         waiting = ctx.tx.tenants.list_waiting()
         names = ", ".join(name_workspace(t, t.platform, ctx.l10n) for t in waiting) or "—"
         raise Refusal(
-            "No workspace or tenant “{tenant}” has written to me.",
+            "Plenary has not received any messages from a workspace or tenant called “{tenant}”.",
             tenant=wanted,
-            remedy=phrase("Waiting: {names}", names=names),
+            remedy=phrase("Pending: {names}", names=names),
         )
     owner = ctx.organisation()
     for tenant in tenants:
         admit_workspace(ctx.tx, (tenant.platform, tenant.key), owner.id if owner else None, ctx.member.id)
     return ctx.done(
-        "Admitted",
+        "Workspace connected",
         ctx.l10n.text(
-            "{tenant} can now take part.",
+            "People in {tenant} can now take part.",
             tenant=Strong(name_workspace(tenants[0], tenants[0].platform, ctx.l10n)),
         ),
     )

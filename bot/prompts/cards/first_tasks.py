@@ -22,23 +22,23 @@ def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         yield task
     if lacks_groups(tx) and tx.meetings.last() is None:  # after a meeting, it is their choice to have none
         create = l10n.button("Create a group", "new group", form=True)
-        yield Task(Need.GROUP, l10n.words("There is no group yet"), buttons=(create,))
+        yield Task(Need.GROUP, l10n.words("No groups have been created yet"), buttons=(create,))
     if tx.meetings.next() is None:
-        plan = l10n.button("Plan a meeting", "plan-meeting", form=True)
-        yield Task(Need.CALENDAR, l10n.words("No meeting is planned"), buttons=(plan,))
+        plan = l10n.button("Schedule a meeting", "plan-meeting", form=True)
+        yield Task(Need.CALENDAR, l10n.words("No meeting is scheduled"), buttons=(plan,))
 
 
 def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
     """How to bring in the first members. The people of a workspace are there already."""
-    load = l10n.button("Load a list", "load")
+    load = l10n.button("Import a list", "load")
     if has_organisations(tx) and not tx.organisations.all():
         add = l10n.button("Add an organisation", "add organisation", form=True)
-        about = l10n.say("A list can also name their people.")
-        return Task(Need.PEOPLE, l10n.words("Bring in the organisations"), about, buttons=(load, add))
+        about = l10n.say("An imported list can also include each organisation’s members.")
+        return Task(Need.PEOPLE, l10n.words("Add your member organisations"), about, buttons=(load, add))
     if _has_workspace(tx) or _has_members(tx):
         return None
     invite = l10n.button("Invite a person", "invite")
-    return Task(Need.PEOPLE, l10n.words("Bring in the people"), buttons=(load, invite))
+    return Task(Need.PEOPLE, l10n.words("Add your members"), buttons=(load, invite))
 
 
 def _has_workspace(tx: Transaction) -> bool:

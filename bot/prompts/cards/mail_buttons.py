@@ -31,7 +31,7 @@ def describe_press(ctx: Context) -> Card:
     """
     l10n = ctx.l10n
     pressed = Button(l10n.words("Send"), ctx.command.name, ctx.request.args.to_button(), Style.PRIMARY)
-    note = ctx.muted("Nothing is sent yet.")
+    note = ctx.muted("Nothing has been sent yet.")
     for card in _list_cards(ctx.tx, pressed, ctx.member, l10n, ctx.url):
         if chosen := next((button for button in card.buttons if _is_same(button, pressed)), None):
             others = (b for b in card.buttons if b is not chosen and b.command == chosen.command)
@@ -56,16 +56,16 @@ def _list_cards(
         yield from _render_ballot(tx, vote, pressed, member, l10n, url)
     yield l10n.card(
         l10n.words("Pause reminders for 3 days?"),
-        l10n.text("I still tell you when a vote opens, and what ends within 24 hours."),
-        l10n.button("Pause 3 days", "snooze", "3d"),
+        l10n.text("You will still be notified when a vote opens or a deadline is less than 24 hours away."),
+        l10n.button("Pause for 3 days", "snooze", "3d"),
     )
     yield l10n.card(
-        l10n.words("Would you like fewer mails?"),
+        l10n.words("Would you like to receive fewer emails?"),
         l10n.text(
-            "I then leave out the week’s news, results, minutes and reminders of calls. "
-            "You still get what needs you."
+            "You will no longer receive the weekly digest, results, minutes or call reminders. "
+            "You will still receive emails that need action from you."
         ),
-        l10n.button("Fewer mails", "fewer"),
+        l10n.button("Receive fewer emails", "fewer"),
     )
     yield l10n.card(
         l10n.words("Stop calendar invitations?"), l10n.button("Stop invitations", "calendar-mails", "off")
@@ -113,4 +113,6 @@ def _render_ballot(
 def _name_ballot(vote: Vote, button: Button, organisation: str, l10n: Localizer) -> str:
     if vote.rule.personal:
         return l10n.words("Vote {choice}", choice=button.label)
-    return l10n.words("Vote {choice} for {organisation}", choice=button.label, organisation=organisation)
+    return l10n.words(
+        "Vote {choice} on behalf of {organisation}", choice=button.label, organisation=organisation
+    )

@@ -41,8 +41,8 @@ def render_news(tx: Transaction, member: Member, at: datetime, l10n: Localizer, 
     new = collect_news(tx, member, at)
     body = render_news_lists(tx, new, l10n, url) or [l10n.text("Nothing new.")]
     return l10n.card(
-        l10n.words(": ").join(filter(None, (l10n.words("What is new"), _count_news(new, l10n)))),
-        l10n.text("Since {at}.", Style.MUTED, at=at),
+        l10n.words(": ").join(filter(None, (l10n.words("What’s new"), _count_news(new, l10n)))),
+        l10n.text("Showing activity since {at}.", Style.MUTED, at=at),
         *body,
         l10n.button("See votes", "votes"),
         l10n.button("Read updates", "updates"),
@@ -59,7 +59,7 @@ def _count_news(new: News, l10n: Localizer) -> str:
     figures = (
         (votes, l10n.count_words("{count} vote", "{count} votes", votes)),
         (decisions, l10n.count_words("{count} decision", "{count} decisions", decisions)),
-        (actions, l10n.count_words("{count} action", "{count} actions", actions)),
+        (actions, l10n.count_words("{count} action item", "{count} action items", actions)),
         (updates, l10n.count_words("{count} update", "{count} updates", updates)),
     )
     return ", ".join(words for count, words in figures if count)
@@ -77,8 +77,8 @@ def render_news_lists(tx: Transaction, new: News, l10n: Localizer, url: str) -> 
         *render(l10n.words("New date for the meeting"), new.moves, _describe_move),
         *render(l10n.words("Votes opened"), new.opened, _describe_opened),
         *render(l10n.words("Votes closed"), new.closed, _describe_closed),
-        *render(l10n.words("Decisions of the room"), new.decisions, _describe_decision),
-        *render(l10n.words("Actions given or done"), new.actions, _describe_action),
+        *render(l10n.words("Decisions made in the room"), new.decisions, _describe_decision),
+        *render(l10n.words("Action items assigned or completed"), new.actions, _describe_action),
         *add_heading(l10n.words("Updates"), updates),
     ]
 
@@ -102,7 +102,7 @@ def render_week(
         *_render_lines(tx, outputs, _describe_output, l10n),
         *_render_lines(tx, closed, _describe_closed, l10n),
         *render_news_of(tx, updates, l10n, url, room, week.group),
-        l10n.button("Show the group", "show", week.group.slug),
+        l10n.button("View group", "show", week.group.slug),
         l10n.button("Fewer messages", "fewer"),
     )
 
@@ -112,7 +112,9 @@ def _render_lines(
 ) -> list[Element]:
     body: list[Element] = [l10n.paragraph(*describe(tx, entry, l10n)) for entry in entries[:MOST]]
     if len(entries) > MOST:
-        body.append(l10n.count_text("{count} more.", "{count} more.", len(entries) - MOST, Style.MUTED))
+        body.append(
+            l10n.count_text("{count} more item", "{count} more items", len(entries) - MOST, Style.MUTED)
+        )
     return body
 
 
@@ -152,9 +154,9 @@ def _describe_decision(_: Transaction, decision: Entry, l10n: Localizer) -> Span
 def _describe_action(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     name = tx.people.member(action.member_id).name
     words = (
-        l10n.say("{owner}, done {at}", owner=name, at=action.done_at)
+        l10n.say("{owner}, completed {at}", owner=name, at=action.done_at)
         if action.done_at
-        else l10n.say("{owner}, until {at}", owner=name, at=action.due_at)
+        else l10n.say("{owner}, due {at}", owner=name, at=action.due_at)
     )
     return (*name_action(action, l10n, _shorten(action.text, l10n)), " — ", *words)
 

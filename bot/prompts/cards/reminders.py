@@ -49,7 +49,7 @@ def _add_menu(card: Card, l10n: Localizer) -> Card:
 def _build_menu(l10n: Localizer) -> tuple[Button, ...]:
     return (
         l10n.button("Why?", "why", "message", style=Style.MUTED),
-        l10n.button("Pause 3 days", "snooze", "3d", style=Style.MUTED),
+        l10n.button("Pause for 3 days", "snooze", "3d", style=Style.MUTED),
     )
 
 
@@ -58,26 +58,28 @@ def render_sent(
 ) -> Card:
     count, waiting = len(arrivals), sum(arrival.stage is Stage.WAITS for arrival in arrivals)
     body: list[Element] = [
-        l10n.count_text("{count} person gets a reminder.", "{count} people get a reminder.", count)
+        l10n.count_text(
+            "{count} person will receive a reminder.", "{count} people will receive a reminder.", count
+        )
     ]
     if waiting:
         body.append(
             l10n.count_text(
-                "{count} of them gets it later, in the daytime.",
-                "{count} of them get it later, in their daytime.",
+                "{count} reminder will be delivered later, after the recipient’s quiet hours.",
+                "{count} reminders will be delivered later, after the recipients’ quiet hours.",
                 waiting,
             )
         )
     body += render_lost(tx, lost, l10n)
-    body.append(Actions((l10n.button("See how far they are", "desk"),)))
+    body.append(Actions((l10n.button("See progress", "desk"),)))
     return l10n.card(l10n.words("Reminders sent"), *body)
 
 
 def render_nobody_reached(tx: Transaction, lost: unreachable.Lost, l10n: Localizer) -> Card:
     return l10n.card(
-        l10n.words("Nobody can be reached"),
+        l10n.words("None of the recipients can be reached"),
         *render_lost(tx, lost, l10n),
-        l10n.button("See what helps", "desk"),
+        l10n.button("See how to reach these people", "desk"),
     )
 
 
@@ -92,8 +94,8 @@ def render_lost(tx: Transaction, lost: unreachable.Lost, l10n: Localizer) -> lis
 
 def render_settings(member: Member, now: datetime, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:
     hours = f"{member.hours.start:%H:%M}-{member.hours.end:%H:%M}"
-    when = hours if member.hours.weekends else l10n.words("{hours}, not at weekends", hours=hours)
-    pairs: list[tuple[str, Spans]] = [(l10n.words("Reminders between"), (when,))]
+    when = hours if member.hours.weekends else l10n.words("{hours}, weekdays only", hours=hours)
+    pairs: list[tuple[str, Spans]] = [(l10n.words("Reminder hours"), (when,))]
     if member.snoozed_until and member.snoozed_until > now:
-        pairs.append((l10n.words("No reminders until"), l10n.say("{at}", at=member.snoozed_until)))
+        pairs.append((l10n.words("Reminders paused until"), l10n.say("{at}", at=member.snoozed_until)))
     return tuple(pairs)

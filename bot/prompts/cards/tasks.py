@@ -97,11 +97,11 @@ def _list_short_votes(tx: Transaction, voting: Sequence[Vote], l10n: Localizer) 
     """Open votes that close soon with too few ballots."""
     soon = [vote for vote in voting if vote.closes_at <= tx.now + CLOSING_SOON]
     short = [vote for vote in soon if facts.count_missing_ballots(tx, vote)]
-    remind = l10n.button("Remind them", "nudge", "for", "vote")
+    remind = l10n.button("Send reminder", "nudge", "for", "vote")
     for meeting_id, votes in _group_by_meeting(short).items():
         line = l10n.count_words(
-            "{count} vote closes soon with too few votes",
-            "{count} votes close soon with too few votes",
+            "{count} vote closes soon and has not reached quorum",
+            "{count} votes close soon and have not reached quorum",
             len(votes),
         )
         names = _name_votes(votes, l10n)
@@ -113,19 +113,21 @@ def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     waiting = tx.claims.list_open()
     if waiting:
         line = l10n.count_words(
-            "{count} person waits to be let in", "{count} people wait to be let in", len(waiting)
+            "{count} person is awaiting confirmation",
+            "{count} people are awaiting confirmation",
+            len(waiting),
         )
         entries = tuple(
             part for claim in waiting[:MOST_CLAIMS] for part in claims.render_claim(tx, claim, l10n)
         )
-        everybody = l10n.button("People to confirm", "claims")
+        everybody = l10n.button("Review pending requests", "claims")
         buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
         yield Task(Need.ADMISSION, line, buttons=buttons, more=entries)
     for tenant in tx.tenants.list_waiting():
         name = workspaces.name_workspace(tenant, tenant.platform, l10n)
-        admit = l10n.button("Admit {tenant}", "admit", tenant.key, tenant=name)
-        who = l10n.button("Who is this?", "workspace", tenant.key)
-        asks = l10n.words("{tenant} asks to take part", tenant=name)
+        admit = l10n.button("Connect {tenant}", "admit", tenant.key, tenant=name)
+        who = l10n.button("View workspace", "workspace", tenant.key)
+        asks = l10n.words("{tenant} has asked to connect", tenant=name)
         yield Task(Need.ADMISSION, asks, buttons=(admit, who))
 
 
@@ -133,7 +135,7 @@ def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> I
     sharing = tx.people.list_sharing_address()
     if pairs := [pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=mails)]:
         line = l10n.count_words(
-            "{count} Teams account waits to be linked", "{count} Teams accounts wait to be linked", len(pairs)
+            "{count} Teams account needs to be linked", "{count} Teams accounts need to be linked", len(pairs)
         )
         shown = pairs[:MOST_CLAIMS]
         entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
@@ -154,9 +156,11 @@ def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     cut = dict(tx.senders.list_broken())
     if mail := cut.pop(BY_MAIL, None):
         more = workspaces.explain_repair(BY_MAIL, mail, l10n)
-        yield Task(Need.UNREACHED, l10n.words("My mail does not go out"), more=more)
+        yield Task(Need.UNREACHED, l10n.words("Emails are not being sent"), more=more)
     if cut:
-        line = l10n.count_words("{count} workspace is cut off", "{count} workspaces are cut off", len(cut))
+        line = l10n.count_words(
+            "{count} workspace is disconnected", "{count} workspaces are disconnected", len(cut)
+        )
         titles = [
             workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], l10n) for workspace in cut
         ]
@@ -200,14 +204,16 @@ def _list_unreached(
 
 def _build_inviting_task(tx: Transaction, absent: Sequence[Member], l10n: Localizer, *, mails: bool) -> Task:
     line = l10n.count_words(
-        "{count} person with a vote or role is not here yet",
-        "{count} people with a vote or role are not here yet",
+        "{count} person with voting rights or a role has not signed in yet",
+        "{count} people with voting rights or a role have not signed in yet",
         len(absent),
     )
     names = join_names([describe_member(tx, member) for member in absent], l10n)
     if mails:
-        return Task(Need.ABSENT, line, names, buttons=(l10n.button("Invite them all", "invitations"),))
-    alone = l10n.say("I cannot invite everybody at once: no mail server is set up. The operator can add one.")
+        return Task(Need.ABSENT, line, names, buttons=(l10n.button("Invite everyone", "invitations"),))
+    alone = l10n.say(
+        "You cannot invite everyone at once because no email server is set up. Ask the operator to add one."
+    )
     invite = l10n.button("Invite a person", "invite")
     return Task(Need.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
 
@@ -230,13 +236,13 @@ def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Challenged results. They hold up the minutes, so the secretariat sees who has to decide."""
     for vote in list_challenged(tx):
-        line = l10n.words("The result of vote {number} is challenged", number=vote.id)
+        line = l10n.words("The result of vote {number} has been challenged", number=vote.id)
         if judges := list_judges(tx, vote):
-            about = l10n.say("{person} decides on it.", person=judges[0].name)
-            button = l10n.button("See result", "result", str(vote.id))
+            about = l10n.say("{person} will decide on the challenge.", person=judges[0].name)
+            button = l10n.button("View result", "result", str(vote.id))
         else:
-            about = l10n.say("Only a chair who has not proposed the vote can decide on it.")
-            button = l10n.button("Name a chair", "office", form=True)
+            about = l10n.say("The challenge must be decided by a chair who did not propose the vote.")
+            button = l10n.button("Appoint chair", "office", form=True)
         yield Task(Need.RESULTS, line, about, buttons=(button,), meeting_id=vote.meeting_id)
 
 
@@ -245,24 +251,28 @@ def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
     ready = [vote for vote in reversed(closed) if waits_for_certifier(tx, vote)]
     for meeting_id, votes in _group_by_meeting(ready).items():
-        line = l10n.count_words("{count} result to make final", "{count} results to make final", len(votes))
+        line = l10n.count_words(
+            "{count} result is ready to be made final",
+            "{count} results are ready to be made final",
+            len(votes),
+        )
         certify = l10n.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
         yield Task(Need.RESULTS, line, _name_votes(votes, l10n), buttons=(certify,), meeting_id=meeting_id)
 
 
 def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
-        line = l10n.words("{host} no longer gets news", host=webhook.host)
+        line = l10n.words("{host} is no longer receiving events", host=webhook.host)
         trouble = tools.explain_trouble(webhook, l10n)
         yield Task(Need.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
     tokens = tx.tokens.list_since(tx.now - SHOWN)
-    see = l10n.button("See tools", "tools")
+    see = l10n.button("See integrations", "tools")
     if ending := [token for token in tokens if token.needs_successor(tx.now)]:
-        line = l10n.count_words("{count} token ends soon", "{count} tokens end soon", len(ending))
+        line = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(ending))
         names = join_names([token.name for token in ending], l10n)
         yield Task(Need.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
     if orphaned := [token.name for token in tokens if tools.has_left(tx, token)]:
-        line = l10n.words("The person who created a token has left the secretariat")
+        line = l10n.words("Someone who created an API token has left the secretariat")
         yield Task(Need.TOOLS, line, join_names(orphaned, l10n), buttons=(see,))
 
 
@@ -274,8 +284,8 @@ def _list_missing_leads(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     sizes = tx.memberships.count_people([group.id for group in groups])
     first, *others = sorted(groups, key=lambda group: -sizes.get(group.id, 0))
     names = plain(join_names([group.name_in(l10n.language) for group in others], l10n)) if others else ""
-    about = l10n.say("Also without a lead: {groups}", groups=names) if others else ()
-    name = l10n.button("Name a lead", "role", first.slug, "as", Role.LEAD.value, form=True)
+    about = l10n.say("Other groups without a lead: {groups}", groups=names) if others else ()
+    name = l10n.button("Appoint lead", "role", first.slug, "as", Role.LEAD.value, form=True)
     yield Task(Need.ROLES, l10n.words("Who leads {group}?", group=first), about, buttons=(name,))
 
 
@@ -283,8 +293,8 @@ def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """The button extends them to the end of a year that leaves time to ask for their renewal."""
     if groups := list_outdated_groups(tx):
         line = l10n.count_words(
-            "{count} mandate had ended before it was loaded",
-            "{count} mandates had ended before they were loaded",
+            "{count} mandate had already ended when it was imported",
+            "{count} mandates had already ended when they were imported",
             len(groups),
         )
         names = join_names([group.name_in(l10n.language) for group in groups], l10n)
@@ -292,21 +302,25 @@ def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         extend = l10n.button(
             "Extend to the end of {year}", "prolong", "until", f"{year}-12-31", year=str(year)
         )
-        about = (*names, ". ", *l10n.say("The groups can work as usual."))
+        about = (*names, ". ", *l10n.say("In the meantime, these groups can continue working as usual."))
         yield Task(Need.ROLES, line, about, buttons=(extend,))
 
 
 def _list_late_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     late = [action for action in tx.actions.list_open() if action.is_overdue(tx.now)]
     if late:
-        line = l10n.count_words("{count} action is late", "{count} actions are late", len(late))
+        line = l10n.count_words(
+            "{count} action item is overdue", "{count} action items are overdue", len(late)
+        )
         texts = join_names([action.text for action in late], l10n, 2)
-        yield Task(Need.ACTIONS, line, texts, buttons=(l10n.button("Actions", "actions"),))
+        yield Task(Need.ACTIONS, line, texts, buttons=(l10n.button("Action items", "actions"),))
 
 
 def _list_ownerless_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     if actions := [action for action in tx.actions.list_open() if not has_owner(tx, action)]:
-        line = l10n.count_words("{count} action has no owner", "{count} actions have no owner", len(actions))
+        line = l10n.count_words(
+            "{count} action item has no owner", "{count} action items have no owner", len(actions)
+        )
         texts = join_names([action.text for action in actions], l10n, 2)
-        give = l10n.button("Give it to somebody", "reassign", str(actions[0].id), form=True)
+        give = l10n.button("Reassign", "reassign", str(actions[0].id), form=True)
         yield Task(Need.ACTIONS, line, texts, buttons=(give,))

@@ -28,28 +28,29 @@ router = Router()
 @router.command(
     "invitations",
     Action.ADMINISTER,
-    summary="Invite them all by email, and see who has come",
+    summary="Invite everyone by email and see who has joined",
     example="invitations",
     params=(replace(I_AM_SURE, after="send"),),
-    title="Invite them all",
+    title="Invite everyone",
     submit="Send invitations",
 )
 def invitations(ctx: Context) -> Reply:
     """Shows who would be invited and how far invitations have come. “send” sends them."""
     if not ctx.mails:
         raise Refusal(
-            "Mail is not set up here.", remedy="Invite people one by one, and give each their code."
+            "Email is not set up for this community.",
+            remedy="Invite people one at a time and give each person their invitation code.",
         ).offer("Invite a person", "invite")
     progress = _find_progress(ctx)
     if progress.ready:
         _confirm_invitations(ctx, progress)
         _send_invitations(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
         progress = _find_progress(ctx)
-    look = (ctx.button("Look again", "invitations"),) if progress.on_the_way or progress.sent else ()
+    look = (ctx.button("Refresh", "invitations"),) if progress.on_the_way or progress.sent else ()
     cut = ctx.tx.senders.list_broken().get(BY_MAIL)
     trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.l10n) if cut and progress.on_the_way else ()
     return ctx.done(
-        "Invite them all", *mail_cards.render_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
+        "Invite everyone", *mail_cards.render_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
     )
 
 

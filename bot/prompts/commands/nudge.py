@@ -55,10 +55,11 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
     own = [vote for vote in list_open_votes(ctx.tx) if offer_lead_reminder(ctx.tx, vote, ctx.actor, ctx.l10n)]
     if own:
         refusal = NotAllowed(
-            "Only the secretariat can remind everybody.", remedy="You can remind your group’s voters once."
+            "Only the secretariat can remind everybody.",
+            remedy="You can send one reminder to your group’s voters.",
         )
         number = [str(own[0].id)] if len(own) == 1 else []
-        refusal.offer("Remind those who have not answered", "remindvote", *number)
+        refusal.offer("Remind non-responders", "remindvote", *number)
     return refusal.offer("Who has not voted", "votes", "missing")
 
 
@@ -66,18 +67,18 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
     "nudge",
     Action.ADMINISTER,
     effect=Effect.REPEATS,
-    summary="Remind everybody who has something to do before the next meeting, or in an open vote",
+    summary="Remind everyone who still needs to vote or has something to do before the next meeting",
     example="nudge",
     params=(
-        Param("vote", Takes.NUMBER, "Only of this vote", optional=True),
+        Param("vote", Takes.NUMBER, "Limit reminder to this vote", optional=True),
         I_AM_SURE,
-        Param("about", Takes.WORD, "Only of this", optional=True, after="for", key=True),
+        Param("about", Takes.WORD, "Type of reminder", optional=True, after="for", key=True),
     ),
     writes_if=_prepare_nudge,
     helps=_offer_missing,
     title="Send reminders",
     submit="Send reminders",
-    labels=("Remind those who have not answered",),
+    labels=("Remind non-responders",),
 )
 def nudge(ctx: Context) -> Reply:
     planned = ctx.prepared if isinstance(ctx.prepared, Nudge) else _calculate_nudge(ctx)
@@ -91,13 +92,15 @@ def _calculate_nudge(ctx: Context) -> Nudge:
     vote_id = find_vote(ctx).id if "vote" in ctx.values else None
     about = "vote" if vote_id else ctx.text("about")
     if about and about not in REMINDERS:
-        raise Refusal("I do not understand “{word}” here.", word=about).offer("See what is missing", "desk")
+        raise Refusal("“{word}” is not a valid option for this command.", word=about).offer(
+            "See what is missing", "desk"
+        )
     only = REMINDERS.get(about)
     prompts = [
         reminder for reminder in list_reminders(ctx.tx, only, vote_id) if reminder.member_id != ctx.member.id
     ]
     if not prompts:
-        why = ctx.l10n.text("Everybody is done, or was reminded in the last 24 hours.")
+        why = ctx.l10n.text("Everyone has either responded or been reminded in the last 24 hours.")
         return Nudge(ctx.done("Nobody to remind", why, ctx.button("See what is missing", "desk")))
     arriving = previews.select_arriving(ctx, prompts)
     reached = {

@@ -51,7 +51,7 @@ def _find_poll(ctx: Context) -> QuickPoll:
 @router.command(
     "remindpoll",
     Action.BASICS,
-    summary="Remind those who have not answered a poll of yours",
+    summary="Remind people who have not answered your poll",
     example="remindpoll 3",
     params=(replace(POLL, options=_list_remindable),),
     title="Send reminders",
@@ -62,13 +62,14 @@ def _find_poll(ctx: Context) -> QuickPoll:
 def remind_of_poll(ctx: Context) -> Reply:
     poll = _find_poll(ctx)
     people = _list_silent(ctx, poll)
-    show = ctx.button("Show the poll", "answers", str(poll.id), "own")
+    show = ctx.button("View poll", "answers", str(poll.id), "own")
     reach = find_reach(ctx.tx, PollReminder, people, None, deadline=poll.closes_at, mails=ctx.mails)
     if not (people if poll.anonymous else reach.arrivals):
         reason = ctx.l10n.text(
-            "Everybody whom I can reach has answered, has paused reminders, or will get the poll soon."
+            "Everyone who can be reached has already answered, has paused reminders or will "
+            "receive the poll soon."
         )
-        return ctx.show(ctx.l10n.words("There is nobody to remind now"), reason, show)
+        return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, show)
     if ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) is None:
         check_daily_limit(ctx)  # these are the poll's first private messages
     readers = _say_readers(ctx, reach, is_secret=poll.anonymous)
@@ -100,7 +101,7 @@ def _find_vote(ctx: Context) -> Vote:
     "remindvote",
     Action.RUN_GROUP,
     Action.OPEN_GROUP_VOTE,
-    summary="Remind those who have not voted in your group’s vote",
+    summary="Remind people who have not voted yet in your group’s vote",
     example="remindvote 12",
     params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN),),
     title="Send reminders",
@@ -122,9 +123,10 @@ def remind_of_vote(ctx: Context) -> Reply:
     details = ctx.button("Details", "vote", str(vote.id))
     if not (people if is_secret else reach.arrivals):
         reason = ctx.l10n.text(
-            "Everybody whom I can reach has voted, was asked in the last 24 hours, or will be asked soon."
+            "Everyone who can be reached has already voted, was notified in the last 24 hours or "
+            "will be notified soon."
         )
-        return ctx.show(ctx.l10n.words("There is nobody to remind now"), reason, details)
+        return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, details)
     readers = _say_readers(ctx, reach, is_secret=is_secret)
     _confirm(ctx, ctx.l10n.paragraph(Strong(name_question(vote.rule, ctx.l10n))), readers)
     ctx.tx.deliveries.plan([replace(one, key=join_key(BY_LEAD, one.key)) for one in reminders])
@@ -135,7 +137,8 @@ def _say_readers(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
     """A secret question gets no numbers: a time zone or an unreachable person would show who is left."""
     if is_secret:
         return ctx.muted(
-            "Those whom I can reach get one reminder, in their daytime. You will not see who they are."
+            "Everyone who can be reached will receive one reminder, outside their quiet hours. "
+            "You will not see their names."
         )
     return render_reach(reach, ctx.l10n, ctx.member.zone, has_names=False)
 
@@ -143,10 +146,10 @@ def _say_readers(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
 def _confirm(ctx: Context, question: Text, readers: Text | None, quotes: str = "") -> None:
     """Call it before the reminders are planned, or the preview would list their readers."""
     ctx.confirm(
-        ctx.l10n.words("Remind those who have not answered?"),
+        ctx.l10n.words("Remind those who have not responded?"),
         question,
         readers,
-        ctx.muted("You can do this once."),
+        ctx.muted("You can only send this reminder once."),
         yes=ctx.l10n.words("Send reminders"),
         quotes=quotes,
     )

@@ -29,11 +29,11 @@ _FEW = 6
 _MOST = 10
 _NAMES = {
     "mandate-expiring": gettext_noop("A mandate ends soon"),
-    "missing": gettext_noop("What the meeting still needs"),
-    "review-due": gettext_noop("A review is due"),
+    "missing": gettext_noop("Outstanding tasks for the meeting"),
+    "review-due": gettext_noop("A mandate review is due"),
     "role-vacant": gettext_noop("A role is vacant"),
-    "update": gettext_noop("A reminder to send the report"),
-    "action-due": gettext_noop("An action is due"),
+    "update": gettext_noop("A report is due"),
+    "action-due": gettext_noop("An action item is due"),
 }
 """For the reminders that have no label or topic that suits this list."""
 
@@ -44,7 +44,7 @@ _Row = tuple[datetime, str, int]
 @router.command(
     "reminders",
     Action.SEE,
-    summary="Which reminders come next",
+    summary="See upcoming reminders",
     example="reminders",
     effect=Effect.READS,
 )
@@ -65,13 +65,15 @@ def show_reminders(ctx: Context) -> Reply:
         ctx.button("Settings", "settings"),
     )
     if not rows:
-        return ctx.show(l10n.words("No reminders are planned"), pause, *buttons)
+        return ctx.show(l10n.words("No reminders are scheduled"), pause, *buttons)
     return ctx.show(
-        l10n.words("The next reminders for everybody") if is_secretary else l10n.words("Your next reminders"),
+        l10n.words("Upcoming reminders for all members")
+        if is_secretary
+        else l10n.words("Your upcoming reminders"),
         pause,
         *_render_days(ctx, rows[:_MOST], has_counts=is_secretary),
-        ctx.muted("More follow after these.") if len(rows) > _MOST else None,
-        ctx.muted("I leave out what is no longer needed by then."),
+        ctx.muted("More reminders are scheduled for later dates.") if len(rows) > _MOST else None,
+        ctx.muted("Reminders that are no longer needed will not be sent."),
         *buttons,
     )
 
@@ -81,8 +83,8 @@ def _describe_pause(ctx: Context) -> Text | None:
     if end is None or end <= ctx.now:
         return None
     return ctx.l10n.text(
-        "Your reminders are paused until {at}. I still tell you when a vote opens, and what ends within "
-        "24 hours.",
+        "Your reminders are paused until {at}. "
+        "You will still be notified when a vote opens or a deadline is less than 24 hours away.",
         at=end,
     )
 
@@ -123,4 +125,8 @@ def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:
         if reader in (None, prompt.member_id):
             times.setdefault(prompt.subject_id, []).append(prompt.due_at)
     for group_id, due in times.items():
-        yield min(due), ctx.l10n.words("Any news for {group}?", group=ctx.tx.groups.get(group_id)), len(due)
+        yield (
+            min(due),
+            ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(group_id)),
+            len(due),
+        )

@@ -25,18 +25,20 @@ router = Router()
 def _require_briefing_to_send(ctx: Context) -> None:
     meeting = find_coming_meeting(ctx)
     if meeting.starts_at <= ctx.now:
-        raise Refusal("The meeting has begun, so I no longer send its briefing.")
+        raise Refusal("The briefing can no longer be sent because the meeting has started.")
     if not ScheduledBriefing.is_switched_on(ctx.tx):
-        raise Refusal("The briefing is switched off.", remedy="The operator can change that.")
+        raise Refusal(
+            "Briefings are turned off.", remedy="Ask the person who runs Plenary to change this setting."
+        )
 
 
 @router.command(
     "brief",
     Action.ADMINISTER,
-    summary="Send the briefing now, or again after a change",
+    summary="Send the briefing now, or resend it after a change",
     example="brief 1",
-    title="Send the briefing",
-    submit="Send the briefing",
+    title="Send briefing",
+    submit="Send briefing",
     params=(MEETING, I_AM_SURE),
     writes_if=lambda ctx: ctx.is_sure,
     requires=_require_briefing_to_send,
@@ -51,11 +53,11 @@ def brief(ctx: Context) -> Reply:
         audience = count_audience(len(readers), channels, ctx.l10n)
         message = previews.Message(render_briefing(tx, meeting, ctx.l10n), ())
         intro = (
-            ctx.muted("Nothing is sent yet."),
-            ctx.l10n.text("It goes {audience}.", audience=audience),
+            ctx.muted("Nothing has been sent yet."),
+            ctx.l10n.text("The briefing will be sent {audience}.", audience=audience),
             *previews.describe_messages(ctx, [message]),
         )
-        ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send the briefing"))
+        ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
     if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
         key = join_key(BriefingCopy.name, meeting.id, write_stamp(ctx.now))
         BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
@@ -63,5 +65,8 @@ def brief(ctx: Context) -> Reply:
     return ctx.done(
         "Briefing",
         ctx.l10n.text("The briefing is on its way."),
-        ctx.muted("Everybody gets it in their daytime. I send it at most once in 10 minutes."),
+        ctx.muted(
+            "Each person will receive the briefing outside their quiet hours. "
+            "It can only be sent once every 10 minutes."
+        ),
     )

@@ -55,7 +55,10 @@ def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
 def _list_mailboxes(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[Address]:
     to = tx.mailboxes.get(member.id).address or member.mail
     if is_address(to):
-        why = l10n.text("You run the secretariat, and somebody is testing Plenary.")
+        why = l10n.text(
+            "You are receiving this message because you are a member of the secretariat and "
+            "someone is testing Plenary."
+        )
         reasons = (why, say_replies_unread(l10n))
         envelope = Envelope(choose_name(tx.community.names, l10n.language), reasons, is_private=True)
         yield replace(build_mail_address(to, member), envelope=envelope)

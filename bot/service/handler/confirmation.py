@@ -70,7 +70,9 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
     if not (shown and ctx.proposals) or shown in map(hash_proposal, ctx.proposals):
         return None
     proposal = max(reversed(ctx.proposals), key=lambda one: one.is_warning)
-    notice = ctx.l10n.text("Something has changed since I asked.", Style.NOTICE)
+    notice = ctx.l10n.text(
+        "The details have changed since you were asked to confirm. Check them again.", Style.NOTICE
+    )
     return replace(proposal, body=(notice, *proposal.body))
 
 
@@ -137,7 +139,7 @@ def _describe_places(ctx: Context) -> Iterator[Element]:
             if ":" in local and zone != own:
                 at = datetime.fromisoformat(local)
                 time = f"{l10n.weekday(at.date())}, {l10n.hour(at, zone)}"
-                yield l10n.text("You wrote {time}.", Style.MUTED, time=time)
+                yield l10n.text("You entered {time}.", Style.MUTED, time=time)
 
 
 def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
@@ -149,7 +151,10 @@ def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
         yield from name_readers(ctx, messages)
     elif count := len({reader for message in messages for reader in message.readers}):
         yield ctx.l10n.count_text(
-            "{count} person gets a message.", "{count} people get a message.", count, Style.MUTED
+            "{count} person will receive a message.",
+            "{count} people will receive a message.",
+            count,
+            Style.MUTED,
         )
 
 

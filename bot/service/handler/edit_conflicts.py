@@ -58,8 +58,8 @@ def _show_both_versions(ctx: Context, saved: Saved, mine: Mapping[str, str], com
     args = Args.from_form({**mine, SEEN: write_seen(saved.values)})
     form = open_form(replace(ctx, request=replace(ctx.request, args=args)), mine)
     versions = (_cut_version(ctx, element) for element in theirs)
-    intro = (_say_who_saved(ctx, saved), *versions, ctx.muted("Your text is kept below."))
-    submit = ctx.l10n.words("Replace it with mine")
+    intro = (_say_who_saved(ctx, saved), *versions, ctx.muted("The text you entered is shown below."))
+    submit = ctx.l10n.words("Save my version")
     keep = offer_other_version(ctx)
     return Reply(replace(form, intro=intro, submit=submit, others=(keep,)), refused=True)
 
@@ -73,6 +73,9 @@ def _cut_version(ctx: Context, element: Element) -> Element:
 def _say_who_saved(ctx: Context, saved: Saved) -> Text:
     if saved.by and saved.at:
         return ctx.l10n.text(
-            "{person} saved it {at}, after you opened it.", Style.NOTICE, person=saved.by, at=saved.at
+            "{person} saved changes on {at}, after you opened this form.",
+            Style.NOTICE,
+            person=saved.by,
+            at=saved.at,
         )
-    return ctx.l10n.text("Somebody has changed this since you opened it.", Style.NOTICE)
+    return ctx.l10n.text("Someone else has made changes since you opened this form.", Style.NOTICE)

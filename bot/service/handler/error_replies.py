@@ -68,7 +68,7 @@ def _read_reason(refusal: View, l10n: Localizer) -> Spans:
 
 
 def answer_unknown(request: Request, similar: Iterable[Command], l10n: Localizer) -> Reply:
-    refusal = Refusal("I do not know “{word}”.", word=l10n.excerpt(request.command, LONGEST_QUOTE))
+    refusal = Refusal("“{word}” was not recognised.", word=l10n.excerpt(request.command, LONGEST_QUOTE))
     for command in similar:
         refusal.offer(phrase("{name}", name=l10n.name("verb", command.name)), command.name)
     return answer_refusal(offer_secretariat(offer_help(refusal), request.args.line), l10n)
@@ -87,37 +87,39 @@ def report_error(error: Exception, request: Request, l10n: Localizer) -> Reply:
 
 def _answer_unsure(request: Request, l10n: Localizer) -> Reply:
     body: tuple[Element, ...] = (
-        l10n.text("My database did not answer in time."),
-        l10n.text("Look again in a minute. If it is missing, do it again: no vote counts twice."),
+        l10n.text("The database did not respond in time."),
+        l10n.text(
+            "Check again in a minute. If your change is missing, try again. A vote is never counted twice."
+        ),
         *_offer_retry(request, l10n),
     )
-    return Reply(l10n.card(l10n.words("I am not sure this was saved"), *body), refused=True)
+    return Reply(l10n.card(l10n.words("Your change may not have been saved"), *body), refused=True)
 
 
 def _answer_failure(request: Request, reference: str, l10n: Localizer) -> Reply:
     """The answer after an unexpected error: only the reference of the log entry."""
     body: tuple[Element, ...] = (
         l10n.text(
-            "Nothing changed. If it happens again, give the operator this reference: {reference}.",
+            "Nothing was changed. If this happens again, give the operator this reference: {reference}.",
             reference=reference,
         ),
         *_offer_retry(request, l10n),
     )
-    return Reply(l10n.card(l10n.words("I could not do this"), *body), refused=True)
+    return Reply(l10n.card(l10n.words("Something went wrong"), *body), refused=True)
 
 
 def ask_to_wait(l10n: Localizer) -> Reply:
     """The first answer if the store needs longer than the platform waits. The real one follows."""
-    body = l10n.text("I will confirm it here. If you hear nothing within a minute, do it again.")
-    return Reply(l10n.card(l10n.words("One moment: I am saving this"), body))
+    body = l10n.text("A confirmation will appear here. If nothing appears within a minute, try again.")
+    return Reply(l10n.card(l10n.words("Saving, one moment…"), body))
 
 
 def answer_busy(request: Request, l10n: Localizer) -> Reply:
     body: tuple[Element, ...] = (
-        l10n.text("Too many people are asking at once. Nothing changed."),
+        l10n.text("Plenary is handling too many requests right now. Nothing was changed."),
         *_offer_retry(request, l10n),
     )
-    return Reply(l10n.card(l10n.words("I could not save this"), *body), refused=True)
+    return Reply(l10n.card(l10n.words("Your change could not be saved"), *body), refused=True)
 
 
 def _offer_retry(request: Request, l10n: Localizer) -> tuple[Actions, ...]:

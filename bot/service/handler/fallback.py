@@ -29,17 +29,18 @@ def build_fallback(reply: Reply, error: Exception, localizers: Localizers) -> Re
 
 def _render_saved(reference: str, l10n: Localizer) -> Card:
     advice = l10n.text(
-        "You need not send it again. Give the operator this reference: {reference}.", reference=reference
+        "You do not need to send it again. Give the operator this reference: {reference}.",
+        reference=reference,
     )
-    return l10n.card(l10n.words("I saved this, but cannot show my answer"), advice)
+    return l10n.card(l10n.words("Your change was saved, but the confirmation could not be shown"), advice)
 
 
 def _render_unsaved(texts: tuple[str, ...], reference: str, l10n: Localizer) -> Card:
     advice = l10n.text(
-        "Nothing changed. If it happens again, give the operator this reference: {reference}.",
+        "Nothing was changed. If this happens again, give the operator this reference: {reference}.",
         reference=reference,
     )
     if not texts:
-        return l10n.card(l10n.words("I could not do this"), advice)
+        return l10n.card(l10n.words("Something went wrong"), advice)
     quotes = [Prose(read_plain(text), l10n.language) for text in texts]
-    return l10n.card(l10n.words("I could not save this"), advice, l10n.text("You wrote:"), *quotes)
+    return l10n.card(l10n.words("Your change could not be saved"), advice, l10n.text("You wrote:"), *quotes)

@@ -172,5 +172,5 @@ def _write_notes(ctx: Context, reply: Reply) -> list[Text]:
     notes = render_outcome(posted, ctx.l10n)
     if unposted := [file for file in files if file not in posted and file.member_id == ctx.member.id]:
         names = join_names(unposted, ctx.l10n)
-        notes.append(ctx.muted("Not kept: {names}, because nothing was posted.", names=names))
+        notes.append(ctx.muted("Your message was not posted, so {names} could not be saved.", names=names))
     return notes

@@ -27,7 +27,7 @@ def show_form(ctx: Context, words: Mapping[str, str], leftover: str) -> Reply:
     intro = describe_vote(ctx, words)
     if leftover:
         excerpt = ctx.l10n.excerpt(leftover, LONGEST_QUOTE)
-        notice = ctx.l10n.text("I do not understand “{words}” here.", Style.NOTICE, words=excerpt)
+        notice = ctx.l10n.text("“{words}” was not recognised.", Style.NOTICE, words=excerpt)
         intro = (notice, *intro)
     return complete_reply(ctx, Reply(_open_form(ctx, words, intro), refused=bool(leftover)))
 

@@ -64,7 +64,9 @@ def show_in_parts(ctx: Context, reply: Reply) -> Reply:
     if place and (read >= len(parts) or place != _write_place(parts[:read])):
         read = 0
         notes.append(
-            ctx.l10n.text("This has changed while you were reading, so I begin again.", Style.NOTICE)
+            ctx.l10n.text(
+                "The content changed while you were reading, so you are back at the beginning.", Style.NOTICE
+            )
         )
     if len(parts) <= 1:
         return replace(reply, view=replace(card, body=(*notes, *card.body)))
@@ -72,7 +74,7 @@ def show_in_parts(ctx: Context, reply: Reply) -> Reply:
     body: list[Element] = [*notes, *parts[read]]
     if read + 1 < len(parts):
         args = Args.from_names({**ctx.words, PLACE: _write_place(parts[: read + 1])}).to_button()
-        body.append(Actions((ctx.button("Read on", ctx.command.name, *args, style=Style.PRIMARY),)))
+        body.append(Actions((ctx.button("Continue reading", ctx.command.name, *args, style=Style.PRIMARY),)))
     return replace(reply, view=replace(card, body=tuple(body)))
 
 

@@ -43,7 +43,7 @@ def offer_help(refusal: Refusal) -> Refusal:
 
 def offer_other_version(ctx: Context) -> Button:
     """The button with which somebody gives up their own edit after a conflict."""
-    return ctx.button("Keep that version", "never mind")
+    return ctx.button("Keep the other version", "never mind")
 
 
 def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
@@ -83,4 +83,4 @@ def require_vote_to_pick(ctx: Context, words: Mapping[str, str]) -> None:
     """Refuses instead of showing a form whose list of votes would be empty."""
     for param in ctx.command.required:
         if param.name == "vote" and not words.get("vote") and param.options and not param.options(ctx):
-            raise Refusal("There is no vote for this right now.").offer("See votes", "votes")
+            raise Refusal("There are no votes to choose from at the moment.").offer("See votes", "votes")

@@ -67,7 +67,11 @@ def _run_without_questions(ctx: Context, service: Service) -> Reply:
 
 
 def _explain_question(ctx: Context, question: str) -> Spans:
-    return ctx.l10n.say("A person must answer this first: “{question}”", question=question)
+    return ctx.l10n.say(
+        "This request cannot be completed automatically because a person must answer this "
+        "question: “{question}”",
+        question=question,
+    )
 
 
 def _refuse(ctx: Context, reason: Spans, about: str = "") -> Rollback:

@@ -43,7 +43,7 @@ def build_channel_message(
         if under:
             address = replace(address, under=under)
         elif split_key(slot.key)[0] != Key.RESULT:
-            raise Refusal("The message that this answers cannot be shown.")
+            raise Refusal("The message that this reply refers to cannot be shown.")
     shown = Shown(digest_card(card))
     drawn_at = tx.now
     if address.conversation.platform is Platform.SLACK:

@@ -86,7 +86,10 @@ class _Pages:
                 yield replace(element, rows=tuple(tuple(map(self._change_spans, row)) for row in rows))
             case Actions(buttons=buttons):
                 if any(button.page == "my-data" for button in buttons):
-                    yield self.l10n.text("To show you all of it, I need a public URL.", Style.MUTED)
+                    yield self.l10n.text(
+                        "The full content cannot be shown because no public URL has been set up for Plenary.",
+                        Style.MUTED,
+                    )
                 if left := tuple(self.change_buttons(buttons)):
                     yield replace(element, buttons=left)
             case _:

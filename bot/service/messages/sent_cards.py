@@ -102,7 +102,7 @@ def _render_over(tx: Transaction, prompts: Sequence[Prompt], reader: Member, l10
     """A message that has nothing left to say shows only its topic."""
     if not reader.is_in_community and not any(kinds.may_read(tx, one, reader) for one in prompts):
         community = choose_name(tx.community.names, l10n.language)
-        title = l10n.words("You are no longer in {community}", community=community)
-        return l10n.card(title, l10n.text("This message was only for members."))
+        title = l10n.words("You are no longer a member of {community}", community=community)
+        return l10n.card(title, l10n.text("This message is only visible to members."))
     topics = dict.fromkeys(kinds.name_topic(tx, prompt, reader, l10n) for prompt in prompts)
-    return l10n.card("; ".join(topics), l10n.text("Nothing is needed from you any more."))
+    return l10n.card("; ".join(topics), l10n.text("You no longer need to do anything."))

@@ -179,7 +179,7 @@ def _explain_rest(pair: Pair, line: Line) -> Understood | None:
         return None
     l10n = line.ctx.l10n
     words = l10n.excerpt(pair.rest.source, _LONGEST_QUOTE)
-    notice = l10n.text("I do not understand “{words}” here.", Style.NOTICE, words=words)
+    notice = l10n.text("“{words}” was not recognised.", Style.NOTICE, words=words)
     card = render_noun_help(line.ctx, pair.noun)
     return Reply(l10n.card(card.title, notice, *card.body), refused=True)
 

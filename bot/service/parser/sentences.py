@@ -208,7 +208,7 @@ def _convert_attempt(line: Line, attempt: Attempt) -> Intent:
         return intent
     args = Args.from_names({"text": text}).to_button()
     previewing = "preview-update" if intent.command in POSTING else intent.command
-    return replace(intent, others=(line.ctx.button("It is all text", previewing, *args),))
+    return replace(intent, others=(line.ctx.button("Use my whole message as the text", previewing, *args),))
 
 
 def _looks_like_prose(line: Line) -> bool:

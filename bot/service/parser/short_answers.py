@@ -116,11 +116,9 @@ def _read_yes_or_no(line: Line, word: str) -> Understood | None:
         return remind_to_press(ctx, vote)
     if question.no and question.proposed:
         erasing = replace(question.proposed, style=Style.DANGER)
-        return Reply(
-            ctx.l10n.card(ctx.l10n.words("Press the button if you are sure"), erasing), is_question=True
-        )
+        return Reply(ctx.l10n.card(ctx.l10n.words("Press the button to confirm"), erasing), is_question=True)
     if question.no:
-        return Reply(ctx.l10n.card(ctx.l10n.words("Send the form if you are sure")), refused=True)
+        return Reply(ctx.l10n.card(ctx.l10n.words("Submit the form to confirm")), refused=True)
     return _ask_which_question(line)
 
 
@@ -135,7 +133,7 @@ def _ask_which_question(line: Line) -> Understood | None:
     others = [card for card in _list_questions(ctx) if not find_question(Reply(card)).vote]
     answers = [question.proposed] if question.proposed else _list_answers(question)
     if answers and not any(answers[0].args == button.args for card in others for button in card.buttons):
-        others.insert(0, ctx.l10n.card(ctx.l10n.words("My last question"), *answers))
+        others.insert(0, ctx.l10n.card(ctx.l10n.words("Most recent question"), *answers))
     if not others:
         return remind_to_press(ctx, vote) if question.no and (vote := find_asked_vote(ctx)) else None
     votes = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
@@ -156,7 +154,7 @@ def _join_questions(ctx: Context, cards: Sequence[Card]) -> Card:
         buttons = tuple(button for button in card.buttons if button.command != NEVER_MIND.command)
         texts = [part for part in card.body if isinstance(part, Text)][:1]
         body += [ctx.l10n.paragraph(Strong(card.title)), *texts, Actions(buttons)]
-    return ctx.l10n.card(ctx.l10n.words("Which question do you mean?"), *body)
+    return ctx.l10n.card(ctx.l10n.words("Which question are you answering?"), *body)
 
 
 def _list_questions(ctx: Context) -> list[Card]:
@@ -241,9 +239,10 @@ def _says_nothing(button: Button, line: Line) -> bool:
 
 
 def _list_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
-    """Its label, and for a way to attend also “remote” or “in person”."""
+    """Its label in every wording, and for a way to attend also “remote” or “in person”."""
     ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
-    return {split_texts(name) for name in (button.label, *ways)} - {("no",), ("in",)}
+    names = (*ctx.l10n.list_wordings(button.label), *ways)
+    return {split_texts(name) for name in names} - {("no",), ("in",)}
 
 
 def read_text_answer(typed: str, line: Line) -> Intent | None:

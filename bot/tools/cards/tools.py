@@ -12,20 +12,24 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Person, Strong, Style
 
 SEES = {
-    TokenScope.PUBLIC: gettext_noop("What everybody may see"),
-    TokenScope.MEMBERS: gettext_noop("What all members see"),
+    TokenScope.PUBLIC: gettext_noop("Public information only"),
+    TokenScope.MEMBERS: gettext_noop("All information visible to members"),
 }
 _WHY = {
-    Trouble.MALFORMED: gettext_noop("I cannot write to its address."),
-    Trouble.INSECURE: gettext_noop("Its address does not begin with https."),
-    Trouble.UNLISTED: gettext_noop("The operator does not allow this host any more."),
-    Trouble.INSIDE: gettext_noop("This address is in a network that the operator does not allow."),
-    Trouble.UNKNOWN: gettext_noop("This address does not exist."),
-    Trouble.UNREACHABLE: gettext_noop("Nobody answers there."),
-    Trouble.CERTIFICATE: gettext_noop("Its secure connection cannot be trusted."),
-    Trouble.SILENT: gettext_noop("It does not answer in time."),
-    Trouble.LOCKED: gettext_noop("Its secret cannot be read any more. Make a new webhook."),
-    Trouble.LEFT: gettext_noop("The person who created it has left. If you try again, it becomes yours."),
+    Trouble.MALFORMED: gettext_noop("The webhook’s URL is not valid."),
+    Trouble.INSECURE: gettext_noop("The webhook’s URL does not start with https."),
+    Trouble.UNLISTED: gettext_noop("The operator no longer allows webhooks to this host."),
+    Trouble.INSIDE: gettext_noop(
+        "This URL points to a network that is blocked by Plenary’s server settings."
+    ),
+    Trouble.UNKNOWN: gettext_noop("The server at this URL was not found."),
+    Trouble.UNREACHABLE: gettext_noop("The server could not be reached."),
+    Trouble.CERTIFICATE: gettext_noop("The secure connection to the server could not be verified."),
+    Trouble.SILENT: gettext_noop("The server did not respond in time."),
+    Trouble.LOCKED: gettext_noop("This webhook’s secret can no longer be read. Create a new webhook."),
+    Trouble.LEFT: gettext_noop(
+        "The person who created this webhook has left. If you try again, you will become its owner."
+    ),
 }
 
 
@@ -38,7 +42,7 @@ def list_tools(tx: Transaction, l10n: Localizer) -> Iterator[Element]:
 
 def explain_trouble(webhook: Webhook, l10n: Localizer) -> str:
     if webhook.trouble.isdecimal():
-        return l10n.words("It answers with error {status}.", status=webhook.trouble)
+        return l10n.words("The server responded with error {status}.", status=webhook.trouble)
     trouble = Trouble(webhook.trouble)
     return l10n.words(_WHY[trouble])
 
@@ -57,7 +61,7 @@ def _render_token(tx: Transaction, token: Token, l10n: Localizer) -> Iterator[El
     ends = (
         l10n.say("Until {at}", at=token.ends_at)
         if token.ends_at > tx.now
-        else l10n.say("Ended {at}", at=token.ends_at)
+        else l10n.say("Expired {at}", at=token.ends_at)
     )
     used = (
         l10n.say("Last used on {day}", day=to_local(token.used_at, tx.community.zone).date())
@@ -69,13 +73,18 @@ def _render_token(tx: Transaction, token: Token, l10n: Localizer) -> Iterator[El
     maker = tx.people.member(token.member_id)
     person = Person(maker.name)
     if token.can_post:
-        yield l10n.text("It posts in the name of {person}.", Style.MUTED, person=person)
-    buttons = [l10n.button("End token {number}", "tools", "stop", "token", number, number=number)]
+        yield l10n.text("This token posts on behalf of {person}.", Style.MUTED, person=person)
+    buttons = [l10n.button("Revoke token {number}", "tools", "stop", "token", number, number=number)]
     if has_left(tx, token) and not token.can_post:
-        yield l10n.text("{person} created it and has left the secretariat.", Style.NOTICE, person=person)
+        yield l10n.text(
+            "This token was created by {person}, who has left the secretariat.", Style.NOTICE, person=person
+        )
         if not maker.is_in_community:
-            yield l10n.text("It reads nothing until you keep it. That person may still know its secret.")
-        keep = l10n.button("Keep token {number}", "tools", "keep", "token", number, number=number)
+            yield l10n.text(
+                "This token is suspended until you take it over. "
+                "The person who created it may still have a copy."
+            )
+        keep = l10n.button("Take over token {number}", "tools", "keep", "token", number, number=number)
         buttons.insert(0, keep)
     yield Actions(tuple(buttons))
 
@@ -85,17 +94,17 @@ def _render_webhook(webhook: Webhook, l10n: Localizer) -> Iterator[Element]:
     yield l10n.text("Webhook {number}: {host}", number=webhook.id, host=Strong(webhook.host))
     news = ", ".join(l10n.name("news", kind.value) for kind in webhook.news)
     at = webhook.heard_at
-    heard = l10n.say("Last heard {at}", at=at) if at else l10n.say("No news so far")
+    heard = l10n.say("Last delivery: {at}", at=at) if at else l10n.say("No events delivered yet")
     yield l10n.paragraph(news, " · ", *heard, style=Style.MUTED)
-    end = l10n.button("End webhook {number}", "tools", "stop", "webhook", number, number=number)
+    end = l10n.button("Delete webhook {number}", "tools", "stop", "webhook", number, number=number)
     if not webhook.trouble:
         test = l10n.words("Test webhook {number}", number=number)
         yield Actions((Button(test, "tools", ("try", "webhook", number)), end))
         return
     next_ = (
-        l10n.say("I try again {at}.", at=webhook.next_at)
+        l10n.say("Next attempt: {at}.", at=webhook.next_at)
         if webhook.next_at
-        else l10n.say("I have stopped trying.")
+        else l10n.say("Automatic retries have stopped.")
     )
     yield l10n.paragraph(explain_trouble(webhook, l10n), " ", *next_, style=Style.NOTICE)
     yield Actions((build_retry_button(webhook, l10n), end))

@@ -43,14 +43,14 @@ class Step(StrEnum):
     Action.ADMINISTER,
     writes_if=lambda ctx: "step" in ctx.values,
     effect=Effect.REPEATS,
-    summary="Other tools that read data or get news from here",
+    summary="Manage integrations (tokens and webhooks)",
     example="tools",
     params=(
         Param("step", Takes.WORD, "Step", optional=True),
         Param("what", Takes.WORD, "Token or webhook", optional=True),
         Param("number", Takes.NUMBER, "Number", optional=True),
     ),
-    submit="Go on",
+    submit="Continue",
 )
 def tools(ctx: Context) -> Reply:
     """Shows the list, or takes a step: “stop token 3”, “keep token 3”, “try webhook 2”."""
@@ -63,14 +63,16 @@ def tools(ctx: Context) -> Reply:
         case (Step.STOP | Step.TRY, "webhook"):
             return _change_webhook(ctx, number, step)
         case _:
-            raise Refusal("I do not understand this here.").offer("See tools", "tools")
+            raise Refusal("This is not a valid command for tokens or webhooks.").offer(
+                "See integrations", "tools"
+            )
 
 
 def _show_tools(ctx: Context) -> Reply:
     lines = tuple(cards.list_tools(ctx.tx, ctx.l10n))
-    none = ctx.l10n.text("No other tool reads data or gets news from here.")
+    none = ctx.l10n.text("There are no tokens or webhooks yet.")
     return ctx.done(
-        "Other tools",
+        "Integrations",
         *(lines or (none,)),
         ctx.button("New token", "token", form=True),
         ctx.button("New webhook", "webhook", form=True),
@@ -82,54 +84,62 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
     if token is None:
         raise _refuse_unknown()
     if step is Step.KEEP and token.can_post:
-        refusal = Refusal("A token that posts cannot be taken over.", remedy="Create your own token.")
-        raise refusal.offer("See tools", "tools")
+        refusal = Refusal(
+            "You cannot take over a token that has permission to post.", remedy="Create a new token instead."
+        )
+        raise refusal.offer("See integrations", "tools")
     if step is Step.KEEP:
         ctx.tx.tokens.set_owner(token.id, ctx.member.id)
         ctx.log("token-kept", Key.TOKEN.of(token.id))
         return _show_tools(ctx)
     ctx.confirm(
-        ctx.l10n.words("End token {number}?", number=token.id),
-        ctx.l10n.text("{name} can then read nothing here. You cannot undo this.", name=Strong(token.name)),
-        yes=ctx.l10n.words("End the token"),
+        ctx.l10n.words("Revoke token {number}?", number=token.id),
+        ctx.l10n.text("{name} will lose access to Plenary. You cannot undo this.", name=Strong(token.name)),
+        yes=ctx.l10n.words("Revoke token"),
         erases=True,
     )
     ctx.tx.tokens.delete(token.id)
     ctx.log("token-ended", Key.TOKEN.of(token.id))
-    headline = ctx.l10n.text("{name} reads nothing here any more.", name=Strong(token.name))
-    return ctx.done("Token ended", headline, ctx.button("See tools", "tools"))
+    headline = ctx.l10n.text("{name} no longer has access to Plenary.", name=Strong(token.name))
+    return ctx.done("Token revoked", headline, ctx.button("See integrations", "tools"))
 
 
 def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
     webhook = ctx.tx.webhooks.get(number)
     if webhook is None:
         raise _refuse_unknown()
-    host, see = Strong(webhook.host), ctx.button("See tools", "tools")
+    host, see = Strong(webhook.host), ctx.button("See integrations", "tools")
     if step is Step.STOP:
         ctx.confirm(
-            ctx.l10n.words("End webhook {number}?", number=webhook.id),
-            ctx.l10n.text("{host} then gets no more news. You cannot undo this.", host=host),
-            yes=ctx.l10n.words("End the webhook"),
+            ctx.l10n.words("Delete webhook {number}?", number=webhook.id),
+            ctx.l10n.text("{host} will no longer receive events. You cannot undo this.", host=host),
+            yes=ctx.l10n.words("Delete webhook"),
             erases=True,
         )
         ctx.tx.webhooks.delete(webhook.id)
         ctx.log("webhook-ended", Key.WEBHOOK.of(webhook.id), host=webhook.host)
-        headline = ctx.l10n.text("{host} gets no more news.", host=host)
-        return ctx.done("Webhook ended", headline, see)
+        headline = ctx.l10n.text("{host} will no longer receive events.", host=host)
+        return ctx.done("Webhook deleted", headline, see)
     if not ctx.tx.people.member(webhook.member_id).is_in_community:
         ctx.tx.webhooks.set_owner(webhook.id, ctx.member.id)
         ctx.log("webhook-kept", Key.WEBHOOK.of(webhook.id), host=webhook.host)
     ctx.tx.webhooks.wake(webhook.id)
     if webhook.trouble:
-        headline = ctx.l10n.text("I send {host} all that waits.", host=host)
-        return ctx.done("Trying again", headline, see)
+        headline = ctx.l10n.text("All pending events are being sent to {host}.", host=host)
+        return ctx.done("Retrying delivery", headline, see)
     ctx.log(TRIED, Key.WEBHOOK.of(webhook.id))
-    headline = ctx.l10n.text("I send {host} a test. The list soon shows whether it arrived.", host=host)
-    return ctx.done("Test on its way", headline, see)
+    headline = ctx.l10n.text(
+        "A test event is being sent to {host}. "
+        "The list of integrations will soon show whether it was delivered.",
+        host=host,
+    )
+    return ctx.done("Sending a test event", headline, see)
 
 
 def _refuse_unknown() -> Refusal:
-    return Refusal("It has ended already.").offer("See tools", "tools")
+    return Refusal("This token or webhook was not found. It may already have been removed.").offer(
+        "See integrations", "tools"
+    )
 
 
 PREFIX = "plenary_"
@@ -138,20 +148,20 @@ PREFIX = "plenary_"
 
 def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
     reading = [(scope.value, ctx.l10n.words(SEES[scope])) for scope in TokenScope]
-    return [*reading, (POSTING, ctx.l10n.words("What all members see, and it can post"))]
+    return [*reading, (POSTING, ctx.l10n.words("Read everything that all members can see, and post"))]
 
 
 @router.command(
     "token",
     Action.ADMINISTER,
-    summary="Let another tool read what is decided here",
+    summary="Create an access token for another tool",
     example="token “Our website” as public",
     params=(
-        Param("name", Takes.LINE, "Name", hint="Which tool is it for?"),
+        Param("name", Takes.LINE, "Name", hint="Which tool will use this token?"),
         Param(
             "sees",
             Takes.WORD,
-            "It can read",
+            "Access",
             optional=True,
             after="as",
             options=_list_scopes,
@@ -162,12 +172,12 @@ def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
             "Until",
             optional=True,
             after="until",
-            hint="A year at most. Without a date, 90 days.",
+            hint="Up to one year from now. If you leave this empty, the token will expire in 90 days.",
             day=True,
         ),
     ),
     title="New token",
-    submit="Create the token",
+    submit="Create token",
 )
 def token(ctx: Context) -> Reply:
     """Makes a token. Its secret is shown only here."""
@@ -180,19 +190,19 @@ def token(ctx: Context) -> Reply:
     added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at, can_post=can_post)
     ctx.log("token-made", Key.TOKEN.of(added.id), sees=scope)
     posts = ctx.l10n.text(
-        "It posts updates, announcements and polls in your name, up to {most} a day. "
-        "It ends if you leave the secretariat.",
+        "This token can post updates, announcements and polls in your name, up to {most} a day. "
+        "It will stop working if you leave the secretariat.",
         most=MOST_POSTS,
     )
     return ctx.done(
         "New token",
-        ctx.l10n.text("Pass this on privately, for {name}:", name=Strong(name)),
+        ctx.l10n.text("Here is the token for {name}. Do not share it publicly:", name=Strong(name)),
         ctx.l10n.paragraph(Code(secret)),
-        ctx.l10n.text("I show it only once.", Style.NOTICE),
-        ctx.l10n.text("{sees}, until {at}.", sees=ctx.l10n.words(SEES[sees]), at=ends_at),
+        ctx.l10n.text("Copy this secret now. It will not be shown again.", Style.NOTICE),
+        ctx.l10n.text("Access: {sees}. Valid until {at}.", sees=ctx.l10n.words(SEES[sees]), at=ends_at),
         posts if can_post else None,
-        ctx.l10n.text("How to read here: {url}", Style.MUTED, url=ctx.page("/api/v1/openapi.json")),
-        ctx.button("See tools", "tools"),
+        ctx.l10n.text("API reference: {url}", Style.MUTED, url=ctx.page("/api/v1/openapi.json")),
+        ctx.button("See integrations", "tools"),
     )
 
 
@@ -200,7 +210,7 @@ def token(ctx: Context) -> Reply:
 def _read_token_name(ctx: Context) -> str:
     name = " ".join(ctx.text("name").split())
     if len(name) > LONGEST_NAME:
-        shorter = phrase("Use at most {most} characters.", most=LONGEST_NAME)
+        shorter = phrase("Use {most} characters or fewer.", most=LONGEST_NAME)
         raise Refusal("The name is too long.", remedy=shorter)
     return name
 
@@ -208,7 +218,7 @@ def _read_token_name(ctx: Context) -> str:
 @name_parameter("sees")
 def _read_scope(ctx: Context) -> str:
     word = fold_text(ctx.text("sees"))
-    unknown = gettext_noop("I do not know “{word}” here.")
+    unknown = gettext_noop("“{word}” is not one of the available options.")
     return str(ctx.choose("sees", (*TokenScope, POSTING), word, unknown) if word else TokenScope.PUBLIC)
 
 
@@ -217,7 +227,9 @@ def _read_end(ctx: Context) -> datetime:
     words, latest = ctx.text("until"), ctx.now + LONGEST_LIFE
     ends_at = read_instant(words, ctx.now, ctx.member.zone) if words else ctx.now + USUAL
     if ends_at > latest:
-        raise Refusal("A token lasts a year at most.", remedy=phrase("Choose a day before {at}.", at=latest))
+        raise Refusal(
+            "A token can be valid for up to one year.", remedy=phrase("Choose a date before {at}.", at=latest)
+        )
     return ends_at
 
 
@@ -229,22 +241,22 @@ def _list_news(ctx: Context) -> list[tuple[str, str]]:
 @router.command(
     "webhook",
     Action.ADMINISTER,
-    summary="Tell another tool when something happens here",
+    summary="Add a webhook",
     example="webhook https://tools.example.org/news opened closed",
     params=(
-        Param("address", Takes.WORD, "Address", hint="It begins with https://"),
+        Param("address", Takes.WORD, "URL", hint="The URL must start with https://"),
         Param(
             "news",
             Takes.TEXT,
-            "When something is…",
+            "Events",
             optional=True,
-            hint="If you choose nothing, it gets all news.",
+            hint="If you select none, the webhook will receive all events.",
             options=_list_news,
             several=True,
         ),
     ),
     title="New webhook",
-    submit="Create the webhook",
+    submit="Create webhook",
 )
 def webhook(ctx: Context) -> Reply:
     address, news = _read_address(ctx), _read_news(ctx)
@@ -253,11 +265,11 @@ def webhook(ctx: Context) -> Reply:
     ctx.log("webhook-made", Key.WEBHOOK.of(added.id), host=added.host)
     return ctx.done(
         "New webhook",
-        ctx.l10n.text("I now send news to {host}, signed with this secret:", host=Strong(added.host)),
+        ctx.l10n.text("Events will now be sent to {host}, signed with this secret:", host=Strong(added.host)),
         ctx.l10n.paragraph(Code(secret)),
-        ctx.l10n.text("I show it only once.", Style.NOTICE),
-        ctx.button("Send a test", "tools", "try", "webhook", str(added.id)),
-        ctx.button("See tools", "tools"),
+        ctx.l10n.text("Copy this secret now. It will not be shown again.", Style.NOTICE),
+        ctx.button("Send test event", "tools", "try", "webhook", str(added.id)),
+        ctx.button("See integrations", "tools"),
     )
 
 
@@ -271,20 +283,22 @@ def _read_address(ctx: Context) -> str:
         case Trouble.UNLISTED:
             operator = choose_name(ctx.tx.community.operator, ctx.language)
             raise Refusal(
-                "I may not write to {host}.",
+                "Webhooks to {host} are not allowed.",
                 host=address.split("/")[2],
-                remedy=phrase("The operator, {operator}, can allow it in the settings.", operator=operator),
+                remedy=phrase(
+                    "The operator, {operator}, can allow this host in the server settings.", operator=operator
+                ),
             )
         case _:
-            remedy = phrase("It must begin with https:// and have no blanks.")
-            raise Refusal("I cannot write to this address.", remedy=remedy)
+            remedy = phrase("The URL must start with https:// and cannot contain spaces.")
+            raise Refusal("This URL cannot be used for a webhook.", remedy=remedy)
     if any(webhook.address == address for webhook in ctx.tx.webhooks.all()):
-        raise Refusal("This address already gets the news.").offer("See tools", "tools")
+        raise Refusal("There is already a webhook for this URL.").offer("See integrations", "tools")
     return address
 
 
 @name_parameter("news")
 def _read_news(ctx: Context) -> list[News]:
     words = filter(None, re.split(r"[,;\s]+", fold_text(ctx.text("news"))))
-    unknown = gettext_noop("I do not know “{word}” here.")
+    unknown = gettext_noop("“{word}” is not one of the available options.")
     return [ctx.choose("news", News, word, unknown) for word in words] or list(News)

@@ -44,7 +44,7 @@ def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> li
     excerpt = text.cut(lines=3, characters=300)
     elements: list[Element] = [*([excerpt] if background.text else []), *papers[:MOST_BRIEF]]
     if (excerpt != text or len(papers) > MOST_BRIEF) and vote.state is not VoteState.DRAFT:
-        elements.append(l10n.paragraph(Link(l10n.words("Read all"), f"{url}/votes/{vote.id}")))
+        elements.append(l10n.paragraph(Link(l10n.words("Read more"), f"{url}/votes/{vote.id}")))
     return elements
 
 

@@ -61,12 +61,12 @@ def build_ballot_form(
         current = _find_current_choice(tx, vote, unit, rank)
         inputs += _build_inputs(mark_withdrawn(tx, vote, l10n), unit, current, l10n, alone=alone)
     if not alone:
-        intro.append(l10n.text("You can leave some empty and vote on them later."))
+        intro.append(l10n.text("You can leave questions blank and vote on them later."))
     return views.Form(
         title,
         "cast",
         tuple(inputs),
-        l10n.words("Send my vote"),
+        l10n.words("Submit vote"),
         l10n.language,
         args=((stamps.FIELD, " ".join(stamps.stamp_number(vote) for vote, _, _ in ballots)),),
         intro=tuple(intro),
@@ -80,7 +80,7 @@ def name_look(form: views.Form, l10n: Localizer) -> str:
     if form.command != "cast" or not rankings:
         return ""
     choices = [field for field in form.inputs if not isinstance(field, views.Line | views.Paragraph)]
-    return l10n.words("Look at my ranking") if rankings == choices else l10n.words("Look at my votes")
+    return l10n.words("Review my ranking") if rankings == choices else l10n.words("Review my votes")
 
 
 def build_confirmation_form(
@@ -98,7 +98,8 @@ def build_confirmation_form(
         if shared := _name_shared_rank(rule, ballot.choice, l10n):
             intro.append(
                 l10n.text(
-                    "{options} share a rank. From there on, your ranking does not count in this vote.",
+                    "You gave {options} the same rank. "
+                    "In this vote, that rank and any ranks below it will not be counted.",
                     views.Style.NOTICE,
                     options=shared,
                 )
@@ -109,7 +110,7 @@ def build_confirmation_form(
         l10n.words("Your ranking") if orders else l10n.words("Your votes"),
         "cast",
         (),
-        l10n.words("Send my vote"),
+        l10n.words("Submit vote"),
         l10n.language,
         args=tuple((name, value) for name, value in fields.items() if name != LOOK),
         intro=(*intro, l10n.text("You have not voted yet.", views.Style.NOTICE)),
@@ -128,7 +129,7 @@ def _describe_choice(rule: Rule, choice: str, l10n: Localizer) -> Iterator[tuple
         yield l10n.words("No opinion"), (name_options(rule, sorted(ranking.no_opinion), l10n),)
     ranked = {key for place in ranking.places for key in place} | ranking.no_opinion
     if unranked := [option.key for option in rule.options if option.key not in ranked]:
-        yield l10n.words("No rank"), (name_options(rule, unranked, l10n),)
+        yield l10n.words("Not ranked"), (name_options(rule, unranked, l10n),)
 
 
 def _name_shared_rank(rule: Rule, choice: str, l10n: Localizer) -> str:
@@ -156,12 +157,15 @@ def build_veto_form(facts: CastingFacts, l10n: Localizer) -> views.Form:
         (stamps.FIELD, stamps.stamp_number(vote)),
     )
     return views.Form(
-        name_vote(vote, l10n), "vote", (reason,), l10n.words("Send my vote"), l10n.language, args, intro
+        name_vote(vote, l10n), "vote", (reason,), l10n.words("Submit vote"), l10n.language, args, intro
     )
 
 
 def _explain_veto(l10n: Localizer) -> str:
-    return l10n.words("A vote against is a veto and needs its reason: everybody reads it after the close.")
+    return l10n.words(
+        "A vote against counts as a veto, so you must give a reason. "
+        "Everyone will see your reason after voting closes."
+    )
 
 
 def _render_intro(vote: Vote, unit: Unit, l10n: Localizer) -> list[views.Element]:
@@ -209,8 +213,8 @@ def render_reason(markdown: str, l10n: Localizer) -> tuple[views.Prose, ...]:
 
 def _ask_for_ranking(vote: Vote, unit: Unit, l10n: Localizer) -> str:
     if vote.rule.personal:
-        return l10n.words("How do you rank them?")
-    return l10n.words("How does {organisation} rank them?", organisation=unit.name)
+        return l10n.words("How do you rank the options?")
+    return l10n.words("How does {organisation} rank the options?", organisation=unit.name)
 
 
 def _add_abstention(
@@ -229,13 +233,13 @@ def _build_ranking_input(
     ranked = ((key, str(at)) for at, place in enumerate(ranking.places, 1) for key in place)
     hint = (
         l10n.words(
-            "1 is your favourite. Give each option its own rank. If two share a rank, that rank and "
-            "all later ones do not count."
+            "Use 1 for your first choice, and give each option a different rank. "
+            "If two options have the same rank, that rank and any ranks below it will not be counted."
         )
         if vote.rule.kind is Kind.STV_SCOTTISH
         else l10n.words(
-            "1 is your favourite. Two options can share a rank. An option without a rank comes after all "
-            "others."
+            "Use 1 for your first choice. Options can have the same rank. "
+            "Any option that you do not rank is placed last."
         )
     )
     return views.Ranking(

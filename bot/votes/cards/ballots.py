@@ -57,7 +57,7 @@ def render_seat_count(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text
     """How many people a vote elects, if it elects several. A run-off has the same question for fewer."""
     if vote.rule.seats == 1 or tx.elections.of_vote(vote.id) is None:
         return []
-    return [l10n.paragraph(Strong(l10n.words("Elect {number} people.", number=vote.rule.seats)))]
+    return [l10n.paragraph(Strong(l10n.words("{number} people will be elected.", number=vote.rule.seats)))]
 
 
 def _has_option_buttons(rule: Rule) -> bool:

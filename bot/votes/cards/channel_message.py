@@ -60,7 +60,7 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
     who = questions.say_how_decided(tx, vote, l10n)
     turnout = votes.say_turnout(tx.ballots.turnout(vote.id), l10n)
     until = (
-        l10n.say("until {at}, or until all have", at=vote.closes_at)
+        l10n.say("open until {at}, or until everyone has voted", at=vote.closes_at)
         if closes_when_all_voted(tx, vote)
         else l10n.say("until {at}", at=vote.closes_at)
     )
@@ -101,11 +101,11 @@ def render_announcement(tx: Transaction, vote: Vote, l10n: Localizer, url: str) 
 
 
 _ENDED = {
-    Result.PASSED: gettext_noop("Passed: vote {number}"),
-    Result.NOT_PASSED: gettext_noop("Rejected: vote {number}"),
-    Result.NO_QUORUM: gettext_noop("Too few votes: vote {number}"),
-    Result.TIED: gettext_noop("Tie: vote {number}"),
-    Result.DECIDED: gettext_noop("Decided: vote {number}"),
+    Result.PASSED: gettext_noop("Vote {number} passed"),
+    Result.NOT_PASSED: gettext_noop("Vote {number} was rejected"),
+    Result.NO_QUORUM: gettext_noop("Vote {number} did not reach quorum"),
+    Result.TIED: gettext_noop("Vote {number} ended in a tie"),
+    Result.DECIDED: gettext_noop("Vote {number} has been decided"),
 }
 
 
@@ -123,13 +123,13 @@ def _name_news(tx: Transaction, vote: Vote, ended: Result, l10n: Localizer) -> s
     if settled := endorsements.name_endorsement(tx, vote, l10n):
         return settled
     if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
-        return l10n.words("Passed, not final yet: vote {number}", number=vote.id)
+        return l10n.words("Vote {number} passed but is not final yet", number=vote.id)
     return l10n.words(_ENDED[ended], number=vote.id)
 
 
 def _name_result(vote: Vote, l10n: Localizer) -> str:
     if vote.result is Result.VOID:
-        return l10n.words("{vote} has no result", vote=questions.name_vote(vote, l10n))
+        return l10n.words("{vote} ended without a result", vote=questions.name_vote(vote, l10n))
     if vote.rule.kind is Kind.CONSENSUS:
         return l10n.words("Result of consensus call {number}", number=vote.id)
     if vote.rule.straw:

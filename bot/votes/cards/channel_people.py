@@ -40,7 +40,7 @@ def _read_channel_name(request: Request) -> str:
 
 
 def _build_button(channel_id: int, name: str, l10n: Localizer) -> Button:
-    label = l10n.words("Add the people in {channel}", channel=name_channel(name, l10n))
+    label = l10n.words("Add people from {channel}", channel=name_channel(name, l10n))
     return Button(label, ADD_PEOPLE, (str(channel_id),), form=True)
 
 
@@ -48,11 +48,11 @@ def render_undecided(channel: ClubChannel, count: int, l10n: Localizer) -> Text:
     name = name_channel(channel.name, l10n)
     if channel.is_loading:
         return l10n.text(
-            "I am still looking up the people in {channel}. Only members can vote.", channel=name
+            "The list of people in {channel} is still loading. Only members can vote.", channel=name
         )
     return l10n.count_text(
-        "{count} more person in {channel} is not a member yet, and cannot vote.",
-        "{count} more people in {channel} are not members yet, and cannot vote.",
+        "{count} other person in {channel} is not a member yet and cannot vote.",
+        "{count} other people in {channel} are not members yet and cannot vote.",
         count,
         channel=name,
     )
@@ -71,6 +71,6 @@ def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], l1
         l10n.words("People in {channel}", channel=name_channel(channel.name, l10n)),
         tuple(options),
         tuple(person.code for person in people),
-        l10n.words("Remove anybody who is not a member. They can still ask to join."),
+        l10n.words("Deselect anyone who is not a member. They can still ask to join later."),
         optional=True,
     )

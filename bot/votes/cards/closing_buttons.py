@@ -17,5 +17,5 @@ def build_closing_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Itera
         label = l10n.words("Close vote {number}", number=vote.id)
         yield Button(label, "close", (str(vote.id), l10n.words("Everybody has voted.")))
     elif can_give_notice(tx, vote):
-        label = l10n.words("End vote {number} in 1 min", number=vote.id)
-        yield Button(label, "close", (str(vote.id), l10n.words("The meeting goes on.")))
+        label = l10n.words("Close vote {number} in 1 min", number=vote.id)
+        yield Button(label, "close", (str(vote.id), l10n.words("The meeting needs to move on.")))

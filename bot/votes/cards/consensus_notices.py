@@ -47,7 +47,7 @@ class ConsensusCallOpened(ExpiringVoteNotice):
         if minutes := tx.minutes.find_by_call(vote.id):
             meeting = read_meeting(tx, minutes.meeting_id)
             month = l10n.month(to_local(meeting.starts_at, meeting.zone))
-            title = l10n.words("{month}’s minutes are ready", month=month)
+            title = l10n.words("The {month} minutes are ready", month=month)
             card = render_minutes_call(tx, vote, minutes.meeting_id, title, ctx.reader, l10n)
             return add_corrections(card, meeting, minutes.list_opening_changes(vote.id), l10n)
         call = facts.find_call(tx, vote)
@@ -58,7 +58,7 @@ class ConsensusCallOpened(ExpiringVoteNotice):
             render_clock(call, l10n),
             *render_speaker(tx, vote, ctx.reader, l10n),
             Actions(buttons),
-            l10n.text("If you agree, there is nothing to do.", Style.MUTED),
+            l10n.text("If you agree, you do not need to do anything.", Style.MUTED),
         )
         return _render_message(tx, vote, l10n, ctx.url, *body)
 
@@ -102,12 +102,14 @@ class ObjectionRaised(ObjectionNotice):
         if may_withdraw(tx, vote, state, ctx.reader):
             buttons.insert(0, build_retract_button(vote, l10n))
         if ctx.reader.id in facts.list_possible_movers(tx, vote):
-            buttons.insert(0, l10n.button("Put it to a vote", "move", str(vote.id), style=Style.PRIMARY))
+            buttons.insert(
+                0, l10n.button("Put proposal to a vote", "move", str(vote.id), style=Style.PRIMARY)
+            )
         objection = quote_objection(tx, vote, standing[0], l10n)
         clock = render_stopped_clock(state, l10n)
         card = _render_message(tx, vote, l10n, ctx.url, objection, clock, *buttons)
         if tx.minutes.find_by_call(vote.id):
-            return replace(card, title=l10n.words("Somebody objects to the minutes"))
+            return replace(card, title=l10n.words("Someone has objected to the minutes"))
         return card
 
 
@@ -135,7 +137,9 @@ class ObjectionWithdrawn(ObjectionNotice):
 
 def _name_end(l10n: Localizer, *, has_lapsed: bool) -> str:
     if has_lapsed:
-        return l10n.words("An objection counts as settled, because there was no answer to the corrections.")
+        return l10n.words(
+            "An objection is considered resolved because the objector did not respond to the corrections."
+        )
     return l10n.words("An objection was withdrawn.")
 
 

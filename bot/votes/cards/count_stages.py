@@ -22,16 +22,16 @@ def render_count(rule: Rule, contest: Contest, l10n: Localizer) -> list[Element]
     elements: list[Element] = [*_render_quota(contest, l10n)]
     if contest.kept:
         kept = name_options(rule, contest.kept, l10n)
-        elements.append(l10n.text("Elected before the recount, and kept: {names}.", names=kept))
+        elements.append(l10n.text("Already elected and not affected by the recount: {names}.", names=kept))
     staged = len(count.stages) > 1
     if staged:
         stages = (_describe_stage(rule, at, stage, l10n) for at, stage in enumerate(count.stages, 1))
-        elements.append(l10n.text("Every stage of the count", Style.HEADING))
+        elements.append(l10n.text("Stages of the count", Style.HEADING))
         elements.append(l10n.paragraph("\n".join(stages)))
     if count.ties:
         elements.append(l10n.paragraph("\n".join(_describe_tie(rule, tie, l10n) for tie in count.ties)))
     if count.lot:
-        elements.append(l10n.text("Key of the lot (RFC 3797): {key}", Style.MUTED, key=count.lot))
+        elements.append(l10n.text("Random draw key (RFC 3797): {key}", Style.MUTED, key=count.lot))
     if staged:
         elements += _render_totals(rule, count, l10n)
     if count.pairs:
@@ -43,14 +43,14 @@ def _render_quota(contest: Contest, l10n: Localizer) -> Iterator[Text]:
     count = contest.count
     if count.quota is not None and count.valid:
         yield l10n.count_text(
-            "Quota: {quota}, from {valid} ballots for {count} seat.",
-            "Quota: {quota}, from {valid} ballots for {count} seats.",
+            "Quota: {quota}, based on {valid} ballots for {count} seat.",
+            "Quota: {quota}, based on {valid} ballots for {count} seats.",
             count.seats,
             quota=count.quota,
             valid=count.valid,
         )
     if contest.unusable:
-        yield l10n.text("Ballots without a usable ranking: {number}.", number=contest.unusable)
+        yield l10n.text("Ballots without a valid ranking: {number}.", number=contest.unusable)
 
 
 def _describe_stage(rule: Rule, number: int, stage: Stage, l10n: Localizer) -> str:
@@ -67,8 +67,10 @@ def _describe_transfer(rule: Rule, stage: Stage, l10n: Localizer) -> str:
     option = name_options(rule, [transfer.candidate], l10n)
     votes = _write_votes(transfer.votes, l10n)
     if transfer.why is TransferReason.SURPLUS:
-        return l10n.words("the surplus of {option}, {votes}, is transferred.", option=option, votes=votes)
-    return l10n.words("{option} is excluded. Votes transferred: {votes}.", option=option, votes=votes)
+        return l10n.words(
+            "the surplus votes for {option} ({votes}) are transferred.", option=option, votes=votes
+        )
+    return l10n.words("{option} is eliminated. Votes transferred: {votes}.", option=option, votes=votes)
 
 
 def _describe_tie(rule: Rule, tie: Tie, l10n: Localizer) -> str:
@@ -76,21 +78,23 @@ def _describe_tie(rule: Rule, tie: Tie, l10n: Localizer) -> str:
     match tie.settled:
         case SettledBy.STAGE:
             return l10n.words(
-                "Tie at stage {stage} between {options}: settled by stage {by}, where they differed.",
+                "The tie between {options} at stage {stage} was broken using their totals at stage {by}.",
                 stage=tie.stage,
                 options=tied,
                 by=tie.by_stage or 0,
             )
         case SettledBy.LOT if tie.over is TieOver.EXCLUSION:
             return l10n.words(
-                "Tie at stage {stage} between {options}: the lot excluded {chosen}.",
+                "The tie between {options} at stage {stage} was broken by a random draw, which "
+                "eliminated {chosen}.",
                 stage=tie.stage,
                 options=tied,
                 chosen=name_options(rule, tie.chosen, l10n),
             )
         case SettledBy.LOT:
             return l10n.words(
-                "Tie at stage {stage} between {options}: settled by lot, {chosen}.",
+                "The tie between {options} at stage {stage} was broken by a random draw, with "
+                "this result: {chosen}.",
                 stage=tie.stage,
                 options=tied,
                 chosen=name_options(rule, tie.chosen, l10n),
@@ -109,12 +113,15 @@ def _render_totals(rule: Rule, count: Count, l10n: Localizer) -> list[Table]:
         for key in count.ranking
     ]
     nobody = (_write_votes(stage.non_transferable, l10n) for stage in count.stages)
-    return _split_table(header, [*rows, (l10n.words("Not transferable"), *nobody)], l10n)
+    return _split_table(header, [*rows, (l10n.words("Non-transferable"), *nobody)], l10n)
 
 
 def _render_pairs(rule: Rule, ranking: tuple[str, ...], pairs: Pairs, l10n: Localizer) -> list[Table]:
     """How many ballots prefer the option of the row to that of the column."""
-    header = (l10n.words("Preferred to"), *(key.upper() for key in ranking))
+    header = (
+        l10n.words("Ballots ranking the row’s option above the column’s"),
+        *(key.upper() for key in ranking),
+    )
     rows = (
         (
             name_with_letter(rule, row, l10n.language),

@@ -42,13 +42,15 @@ def build_vote_form(choices: Choices, values: Mapping[str, str], l10n: Localizer
     if choices.has_secrecy or values.get("secret"):
         short.append(_build_box("secret", l10n.words("Secret"), values))
     more = [
-        _build_closes(l10n.words("If you leave this empty, the rules decide."), values, l10n),
+        _build_closes(
+            l10n.words("Leave blank to use the default deadline for this type of vote."), values, l10n
+        ),
         _build_choice("profile", l10n.words("Rules"), choices.rules, values),
     ]
     if choices.has_two_thirds or values.get("two_thirds"):
-        more.append(_build_box("two_thirds", l10n.words("Needs two thirds"), values))
+        more.append(_build_box("two_thirds", l10n.words("Two-thirds majority required"), values))
     if choices.has_options or values.get("seats"):
-        more.append(Line("seats", l10n.words("How many win"), values.get("seats", ""), optional=True))
+        more.append(Line("seats", l10n.words("Number of winners"), values.get("seats", ""), optional=True))
     if choices.subjects is not None or any(map(values.get, ENDORSING)):
         more += _build_endorsement(choices.subjects or (), values, l10n)
     return Form(
@@ -65,25 +67,31 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
     """Asks the people of a group, without a draft."""
     asked = [(group.slug, group.title_in(l10n.language)) for group in groups]
     return Form(
-        l10n.words("Ask quickly"),
+        l10n.words("New poll"),
         "askgroup",
         (
-            _build_group(l10n.words("Who is asked"), asked, values),
+            _build_group(l10n.words("Group to ask"), asked, values),
             _build_question(values, l10n),
             _build_options(values, l10n),
-            _build_closes(plain(l10n.say("Otherwise open for {time}.", time=OPEN_FOR)), values, l10n),
-            _build_box("several", l10n.words("Several answers allowed"), values),
-            Line("limit", l10n.words("Most answers per person"), values.get("limit", ""), optional=True),
-            _build_box("anonymous", l10n.words("Show no names"), values),
-            _build_box("additions", l10n.words("Anybody may add an option"), values),
+            _build_closes(
+                plain(
+                    l10n.say("If you leave this blank, the poll will stay open for {time}.", time=OPEN_FOR)
+                ),
+                values,
+                l10n,
+            ),
+            _build_box("several", l10n.words("Allow multiple answers"), values),
+            Line("limit", l10n.words("Maximum answers per person"), values.get("limit", ""), optional=True),
+            _build_box("anonymous", l10n.words("Hide voters’ names"), values),
+            _build_box("additions", l10n.words("Allow anyone to add options"), values),
         ),
-        l10n.words("Ask"),
+        l10n.words("Ask question"),
         l10n.language,
         intro=(
             l10n.text(
-                "The group sees it in its channels and on the web. "
-                "If anybody gets a message, you see a preview first. "
-                "For a decision, ask the lead or the secretariat.",
+                "The group will see the poll in its channels and on the website. You will see a preview "
+                "before any private messages are sent. "
+                "If you need a formal decision, ask the lead or the secretariat.",
                 Style.MUTED,
             ),
         ),
@@ -98,7 +106,7 @@ def _build_question(values: Mapping[str, str], l10n: Localizer) -> Input:
 
 
 def _build_options(values: Mapping[str, str], l10n: Localizer) -> Input:
-    hint = l10n.words("One per line. Without any: Yes or No.")
+    hint = l10n.words("Enter one option per line. Leave blank for a yes/no question.")
     return Paragraph("options", l10n.words("Options"), values.get("options", ""), hint, optional=True)
 
 
@@ -130,9 +138,9 @@ def _build_choice(name: str, label: str, options: Pairs, values: Mapping[str, st
 
 def _build_endorsement(subjects: Pairs, values: Mapping[str, str], l10n: Localizer) -> Sequence[Input]:
     return (
-        _build_choice("on", l10n.words("Endorsement of"), subjects, values),
+        _build_choice("on", l10n.words("Document to endorse"), subjects, values),
         Line("until", l10n.words("Endorsed until"), values.get("until", ""), optional=True, holds="day"),
-        _build_box("withdrawing", l10n.words("Withdraw the endorsement"), values),
+        _build_box("withdrawing", l10n.words("Withdraw endorsement"), values),
     )
 
 
@@ -146,16 +154,16 @@ def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]]
         "putvote",
         (
             Paragraph("question", l10n.words("Question"), text, limit=max(room, len(text))),
-            Choice("asked", l10n.words("Asked as"), tuple(ways), ways[0][0]),
+            Choice("asked", l10n.words("Type of vote"), tuple(ways), ways[0][0]),
             Paragraph(
                 "options",
                 l10n.words("Options"),
                 options,
-                l10n.words("One per line, at least two"),
+                l10n.words("Enter at least two options, one per line."),
                 optional=True,
             ),
         ),
-        l10n.words("Ask"),
+        l10n.words("Ask question"),
         l10n.language,
         (("link", link),) if link else (),
     )

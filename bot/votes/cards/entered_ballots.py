@@ -64,9 +64,11 @@ class BallotEntered(ExpiringVoteNotice):
     def _render_ballot(self, tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element | Button]:
         ballot = next((one for one in tx.ballots.of_unit(vote.id, self.unit_id) if one.is_recorded), None)
         if ballot is None:
-            return [l10n.text("Your own answer has replaced it.")]
+            return [l10n.text("Your own vote has replaced the ballot that was entered for you.")]
         entered = l10n.paragraph(*say_entered_choice(vote, ballot, l10n))
         if not facts.is_open(tx, vote):
-            return [entered, l10n.text("If that is wrong, tell the chair or the secretariat.")]
-        replace = l10n.text("If you vote by {at}, your own ballot will replace it.", at=vote.closes_at)
+            return [entered, l10n.text("If this is a mistake, contact the chair or the secretariat.")]
+        replace = l10n.text(
+            "If you vote by {at}, your own ballot will replace the one entered for you.", at=vote.closes_at
+        )
         return [entered, replace, *build_ballot_buttons(tx, vote, l10n).buttons]

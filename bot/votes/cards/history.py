@@ -20,32 +20,32 @@ from bot.votes.cards.ballots import name_option
 
 _STEPS = {
     history.StepKind.DRAFTED: gettext_noop("drafted"),
-    history.StepKind.SCHEDULED: gettext_noop("set to open with the meeting"),
+    history.StepKind.SCHEDULED: gettext_noop("scheduled to open with the meeting"),
     history.StepKind.OPENED: gettext_noop("opened"),
-    history.StepKind.RECUSED: gettext_noop("{unit} stays out"),
+    history.StepKind.RECUSED: gettext_noop("{unit} recused (conflict of interest)"),
     history.StepKind.RECORDED: gettext_noop("vote for {unit} recorded by the secretariat"),
-    history.StepKind.VETOED: gettext_noop("{unit} vetoed"),
+    history.StepKind.VETOED: gettext_noop("vetoed by {unit}"),
     history.StepKind.OBJECTED: gettext_noop("{unit} objected"),
-    history.StepKind.WITHDREW: gettext_noop("{unit} took its objection back"),
-    history.StepKind.ANSWERED: gettext_noop("corrections sent for this objection: {unit}"),
-    history.StepKind.ASKED: gettext_noop("question about the corrections delivered: {unit}"),
+    history.StepKind.WITHDREW: gettext_noop("objection withdrawn by {unit}"),
+    history.StepKind.ANSWERED: gettext_noop("corrections sent in response to the objection from {unit}"),
+    history.StepKind.ASKED: gettext_noop("{unit} was asked whether the corrections resolve the objection"),
     history.StepKind.KEPT: gettext_noop("{unit} still objects"),
     history.StepKind.MOVED: gettext_noop("put to a vote"),
-    history.StepKind.SUSPENDED: gettext_noop("paused: restored from a backup"),
-    history.StepKind.RESUMED: gettext_noop("goes on"),
-    history.StepKind.EXTENDED: gettext_noop("given more time"),
-    history.StepKind.SHORTENED: gettext_noop("given one last minute"),
+    history.StepKind.SUSPENDED: gettext_noop("paused after a backup was restored"),
+    history.StepKind.RESUMED: gettext_noop("resumed"),
+    history.StepKind.EXTENDED: gettext_noop("deadline extended"),
+    history.StepKind.SHORTENED: gettext_noop("one-minute warning given"),
     history.StepKind.CLOSED: gettext_noop("closed"),
-    history.StepKind.TIE_BROKEN: gettext_noop("tie decided"),
-    history.StepKind.LOT_DRAWN: gettext_noop("lot drawn"),
-    history.StepKind.STRUCK: gettext_noop("counted without those who have withdrawn"),
-    history.StepKind.RECOUNTED: gettext_noop("counted again after a withdrawal"),
+    history.StepKind.TIE_BROKEN: gettext_noop("tie broken"),
+    history.StepKind.LOT_DRAWN: gettext_noop("random draw held"),
+    history.StepKind.STRUCK: gettext_noop("counted without the candidates who withdrew"),
+    history.StepKind.RECOUNTED: gettext_noop("recounted after a withdrawal"),
     history.StepKind.CHALLENGED: gettext_noop("{unit} challenged the result"),
-    history.StepKind.UPHELD: gettext_noop("challenge accepted: cancelled"),
+    history.StepKind.UPHELD: gettext_noop("cancelled after a successful challenge"),
     history.StepKind.DISMISSED: gettext_noop("challenge rejected"),
-    history.StepKind.CERTIFIED: gettext_noop("final"),
+    history.StepKind.CERTIFIED: gettext_noop("result made final"),
     history.StepKind.VOIDED: gettext_noop("cancelled"),
-    history.StepKind.RUN_AGAIN: gettext_noop("run again"),
+    history.StepKind.RUN_AGAIN: gettext_noop("rerun"),
 }
 
 
@@ -60,13 +60,17 @@ def render_reruns(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element
     after = tx.vote_history.rerun_as(vote.id)
     if after is None or read_vote(tx, after).state is VoteState.DRAFT:
         return origin
-    return (*origin, l10n.text("Run again as vote {number}.", Style.MUTED, number=after))
+    return (*origin, l10n.text("This vote was rerun as vote {number}.", Style.MUTED, number=after))
 
 
 def render_erasure(vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
     if not vote.has_erased_name:
         return ()
-    return (l10n.text("A name was erased from this vote, so its code may have changed.", Style.MUTED),)
+    return (
+        l10n.text(
+            "A name was erased from this vote, so its verification code may have changed.", Style.MUTED
+        ),
+    )
 
 
 def render_origin(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
@@ -75,8 +79,8 @@ def render_origin(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, .
     if before is None:
         return ()
     if read_vote(tx, before).result is Result.PUT_TO_VOTE:
-        return (l10n.text("Somebody objected, so it was put to this vote.", Style.MUTED),)
-    return (l10n.text("This is vote {number}, run again.", Style.MUTED, number=before),)
+        return (l10n.text("This question was put to a vote because someone objected.", Style.MUTED),)
+    return (l10n.text("This is a rerun of vote {number}.", Style.MUTED, number=before),)
 
 
 def _say_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
@@ -85,21 +89,25 @@ def _say_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return _say_why_void(steps, l10n)
     if vote.state is VoteState.CERTIFIED:
         at = max(step.at for step in steps if step.kind is history.StepKind.CERTIFIED)
-        return l10n.say("Final since {at}.", at=at)
+        return l10n.say("The result became final on {at}.", at=at)
     decides_until, until = history.find_chair_deadline(vote), history.find_challenge_deadline(vote, steps)
     match history.determine_certificate(vote, steps, tx.now):
         case history.Certificate.NOT_NEEDED:
             return ()
         case history.Certificate.UNSETTLED if decides_until and history.awaits_chair(vote):
             return l10n.say(
-                "The chair decides until {at}. Without an answer, it is rejected.", at=decides_until
+                "The chair must decide by {at}, or the proposal will be rejected.", at=decides_until
             )
         case history.Certificate.UNSETTLED if decides_until:
             return _say_lot(tx, vote, decides_until, l10n)
         case history.Certificate.CHALLENGED:
-            return l10n.say("The result is challenged. It is not final until that is decided.")
+            return l10n.say(
+                "The result has been challenged. It cannot become final until the challenge has been decided."
+            )
         case history.Certificate.CHALLENGEABLE if until:
-            return l10n.say("The result can be challenged until {at}. Then it becomes final.", at=until)
+            return l10n.say(
+                "The result can be challenged until {at}. After that, it will become final.", at=until
+            )
         case _:
             return l10n.say("The result is not final yet.")
 
@@ -109,7 +117,7 @@ def _say_why_void(steps: Sequence[history.Step], l10n: Localizer) -> Spans:
     if ended is None or ended.member_id is None:
         return ()
     if ended.kind is history.StepKind.UPHELD:
-        return l10n.say("A challenge was accepted: {reason}", reason=ended.reason)
+        return l10n.say("A challenge to the result was upheld. Reason: {reason}", reason=ended.reason)
     return l10n.say("Reason: {reason}", reason=ended.reason)
 
 
@@ -119,8 +127,8 @@ def _say_lot(tx: Transaction, vote: Vote, until: datetime, l10n: Localizer) -> S
     tied = counts.drawn_options if isinstance(counts, Contest) else ()
     names = ", ".join(sorted(name_option(vote.rule, key, l10n.language) for key in tied))
     return l10n.say(
-        "A lot decides between {options}. The chair enters a number until {at}. It is combined "
-        "with a number that was fixed when the vote opened.",
+        "The tie between {options} will be broken by a random draw. The chair must enter a number by {at}. "
+        "The draw will combine that number with another that was set when the vote opened.",
         options=names,
         at=until,
     )
@@ -135,7 +143,7 @@ def render_steps(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """All steps, for those who may see who took them."""
     names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
     steps = (_render_step(tx, vote, step, names, l10n) for step in tx.vote_history.steps(vote.id))
-    return [l10n.text("The life of this vote", Style.HEADING), *steps]
+    return [l10n.text("Vote history", Style.HEADING), *steps]
 
 
 def _render_step(
@@ -148,9 +156,9 @@ def _render_step(
         who = ()  # the step itself names them
     what = l10n.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
     if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
-        what = l10n.words("counted, after an outage")
+        what = l10n.words("votes counted late because of an outage")
     if is_lapse(step):
-        what = l10n.words("no answer, so the objection counts as settled: {unit}", unit=names[step.unit])
+        what = l10n.words("objection from {unit} considered resolved (no response)", unit=names[step.unit])
     why = (step.reason,) if step.reason else ()
     if follows_outage(step):
         why = (l10n.words("after an outage"),)
@@ -160,7 +168,7 @@ def _render_step(
 def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     return [
         render_restored(tx, l10n),
-        l10n.text("You cannot vote until those who open such votes say if it goes on or is cancelled."),
+        l10n.text("Voting is paused until someone with permission to open this vote resumes or cancels it."),
         *render_reruns(tx, vote, l10n),
     ]
 
@@ -168,7 +176,7 @@ def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Eleme
 def render_restored(tx: Transaction, l10n: Localizer) -> Text:
     backed_up_at = expect(tx.epochs.current().backed_up_at)
     return l10n.text(
-        "I was restored from a backup of {at}. Votes that arrived after that are missing.",
+        "Plenary was restored from a backup made on {at}. Any votes cast after that time were lost.",
         Style.NOTICE,
         at=backed_up_at,
     )
@@ -179,6 +187,8 @@ def render_vetoes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
         return []
     against = {b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO}
     return [
-        l10n.text("Veto of {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason)
+        l10n.text(
+            "Vetoed by {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason
+        )
         for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), against).items()
     ]

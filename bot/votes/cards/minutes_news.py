@@ -25,15 +25,15 @@ _CHANGES = {
     Change.REPORT: gettext_noop("a group’s report"),
     Change.DISCUSSION: gettext_noop("the discussion"),
     Change.NEW_DECISION: gettext_noop("a new decision"),
-    Change.DECISION: gettext_noop("a changed decision"),
+    Change.DECISION: gettext_noop("an edited decision"),
     Change.WITHDRAWN_DECISION: gettext_noop("a withdrawn decision"),
-    Change.NEW_ACTION: gettext_noop("a new action"),
-    Change.ACTION: gettext_noop("a changed action"),
-    Change.WITHDRAWN_ACTION: gettext_noop("a withdrawn action"),
+    Change.NEW_ACTION: gettext_noop("a new action item"),
+    Change.ACTION: gettext_noop("an edited action item"),
+    Change.WITHDRAWN_ACTION: gettext_noop("a withdrawn action item"),
     Change.RESULTS: gettext_noop("the votes and elections"),
     Change.ATTENDANCE: gettext_noop("the list of participants"),
     Change.CHAIR: gettext_noop("the name of the chair"),
-    Change.MEETING: gettext_noop("the date or the place"),
+    Change.MEETING: gettext_noop("the date or venue"),
     Change.LAYOUT: gettext_noop("the layout and the order of the items"),
 }
 
@@ -55,8 +55,8 @@ def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correcti
     if not corrections:
         return card
     title = l10n.count(
-        "{month}’s minutes have {count} correction",
-        "{month}’s minutes have {count} corrections",
+        "The {month} minutes have {count} correction",
+        "The {month} minutes have {count} corrections",
         len(corrections),
         month=l10n.month(to_local(meeting.starts_at, meeting.zone)),
     )
@@ -84,9 +84,9 @@ class MinutesCommented(Notification):
             return None
         meeting = read_meeting(tx, minutes.meeting_id)
         return l10n.card(
-            l10n.words("{person} comments on the minutes", person=tx.people.member(remark.member_id).name),
+            l10n.words("{person} commented on the minutes", person=tx.people.member(remark.member_id).name),
             remarks.render_text(remark, l10n),
             l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
-            l10n.button("Correct it", "edit-minutes", str(meeting.id)),
+            l10n.button("Correct minutes", "edit-minutes", str(meeting.id)),
             l10n.button("Read the minutes", "web", f"notes/{meeting.id}"),
         )

@@ -87,4 +87,4 @@ def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     if call and call.objections:
         return [render_stopped_clock(call, l10n)]
     ends_at = call.ends_at if call else vote.closes_at
-    return [l10n.text("It needs nothing from you now, and closes {at}.", at=ends_at)]
+    return [l10n.text("You do not need to do anything now. The vote closes on {at}.", at=ends_at)]

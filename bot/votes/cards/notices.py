@@ -42,18 +42,19 @@ class AlternateVoted(VoteNotice):
         body: tuple[Element | Button, ...]
         if own and own.member_id == ctx.reader.id:
             counts = l10n.text(
-                "The alternate of {organisation} has voted. Your own vote counts.", organisation=organisation
+                "The alternate for {organisation} has also voted, but your vote is the one that counts.",
+                organisation=organisation,
             )
             body = (counts, l10n.button("Change", "change", stamp_number(vote)))
         else:
             replaces = l10n.text(
-                "The alternate of {organisation} has voted. "
-                "Your vote replaces that one if you vote until {at}.",
+                "The alternate for {organisation} has voted. "
+                "If you vote by {at}, your vote will replace theirs.",
                 organisation=organisation,
                 at=vote.closes_at,
             )
             body = (replaces, build_ballot_buttons(tx, vote, l10n))
-        title = l10n.words("Your alternate has voted: vote {number}", number=vote.id)
+        title = l10n.words("Your alternate has voted in vote {number}", number=vote.id)
         question = questions.render_question(tx, vote, l10n, ctx.url)[1:]
         return questions.render_news(vote, title, l10n, *question, *body)
 
@@ -87,9 +88,9 @@ class VoteExtended(ExpiringVoteNotice):
         see = l10n.button("Details", "vote", str(vote.id))
         return questions.render_news(
             vote,
-            l10n.words("Vote {number} closes later", number=vote.id),
+            l10n.words("Vote {number} has been extended", number=vote.id),
             l10n,
-            l10n.text("It now closes {at}.", at=vote.closes_at),
+            l10n.text("The new deadline is {at}.", at=vote.closes_at),
             l10n.text("Reason: {reason}", Style.MUTED, reason=step.reason),
             *questions.render_question(tx, vote, l10n, ctx.url)[1:],
             *(own_ballots.render_own_ballot(tx, vote, *acting, ctx.reader, l10n) if acting else ()),
@@ -109,9 +110,9 @@ class VoteClosedInOutage(VoteNotice):
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None or not vote.was_counted_late:
             return None
-        title = l10n.words("Vote {number} closed while I was out of service", number=vote.id)
-        line = l10n.text("It closed {at}. No vote of yours had arrived.", at=vote.ended_at)
-        see = l10n.button("See result", "result", str(vote.id))
+        title = l10n.words("Vote {number} closed while Plenary was unavailable", number=vote.id)
+        line = l10n.text("Voting closed on {at}. No vote was received from you.", at=vote.ended_at)
+        see = l10n.button("View result", "result", str(vote.id))
         return questions.render_news(vote, title, l10n, line, see)
 
 
@@ -128,9 +129,9 @@ class ChallengeDecided(VoteNotice):
         step = expect(find_last_step(ctx.tx.vote_history.steps(vote.id), RULINGS))
         upheld = step.kind is StepKind.UPHELD
         title = (
-            l10n.words("Challenge accepted: vote {number} is cancelled", number=vote.id)
+            l10n.words("Vote {number} was cancelled after a successful challenge", number=vote.id)
             if upheld
-            else l10n.words("Challenge rejected: vote {number}", number=vote.id)
+            else l10n.words("The challenge to vote {number} was rejected", number=vote.id)
         )
         # The state of a cancelled vote gives the reason.
         reason = () if upheld else (l10n.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
@@ -148,8 +149,10 @@ class VoteCancelled(VoteNotice):
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None or vote.state is not VoteState.VOID:
             return None
-        title = l10n.words("Vote {number} is cancelled", number=vote.id)
-        hint = l10n.text("No vote in it counts. If it is run again, I ask the voters again.")
+        title = l10n.words("Vote {number} has been cancelled", number=vote.id)
+        hint = l10n.text(
+            "None of the votes cast will count. If the vote is rerun, voters will be asked to vote again."
+        )
         button = l10n.button("Details", "vote", str(vote.id))
         return render_with_state(ctx.tx, vote, l10n, title, hint, button)
 
@@ -166,9 +169,11 @@ class VoteResumed(Notification):
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None or vote.state is not VoteState.OPEN:
             return None
-        hint = l10n.text("Check that your vote is there. If not, vote again until {at}.", at=vote.closes_at)
+        hint = l10n.text(
+            "Check that your vote is still recorded. If it is missing, vote again by {at}.", at=vote.closes_at
+        )
         button = l10n.button("Details", "vote", str(vote.id), style=Style.PRIMARY)
-        title = l10n.words("Vote {number} goes on: check your vote", number=vote.id)
+        title = l10n.words("Vote {number} has resumed. Check your ballot", number=vote.id)
         return render_with_state(
             ctx.tx, vote, l10n, title, history.render_restored(ctx.tx, l10n), hint, button
         )
@@ -187,9 +192,10 @@ class BallotRecorded(ExpiringVoteNotice):
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None or vote.state is not VoteState.OPEN:
             return None
-        title = l10n.words("The secretariat recorded your vote: vote {number}", number=vote.id)
+        title = l10n.words("The secretariat recorded your ballot in vote {number}", number=vote.id)
         line = l10n.text(
-            "It follows your organisation’s written instruction. You can change it until {at}.",
+            "The ballot was recorded according to your organisation’s written instructions. "
+            "You can change it until {at}.",
             at=vote.closes_at,
         )
         button = l10n.button("Details", "vote", str(vote.id))
@@ -216,13 +222,13 @@ class VoteQuestionUnclear(ExpiringVoteNotice):
         remark = tx.remarks.get(self.remark_id)
         if vote is None or remark is None or not remark.stands or not is_discussed(vote):
             return None
-        buttons = [l10n.button("Write an answer", "comment", stamp_number(vote), form=True)]
+        buttons = [l10n.button("Write a reply", "comment", stamp_number(vote), form=True)]
         if vote.state in LIVE_STATES and facts.find_opener(tx, vote) == ctx.reader.id:
-            cancel = l10n.words("Cancel the vote")
+            cancel = l10n.words("Cancel vote")
             buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))
         return questions.render_news(
             vote,
-            l10n.words("Question unclear: vote {number}", number=vote.id),
+            l10n.words("The question in vote {number} has been flagged as unclear", number=vote.id),
             l10n,
             l10n.text(
                 "{person}: “{text}”", person=Strong(name_author(tx, remark)), text=quote_doubt(remark, l10n)
@@ -245,7 +251,7 @@ class VoteRemarkHidden(ExpiringVoteNotice):
             return None
         edit = l10n.button("Edit", "reword", str(remark.id), form=True)
         return l10n.card(
-            l10n.words("Your text is hidden: vote {number}", number=self.vote_id),
+            l10n.words("Your comment on vote {number} has been hidden", number=self.vote_id),
             l10n.text("Hidden by the secretariat: {reason}", reason=remark.hidden),
             l10n.prose(remark.markdown),
             Actions((edit,)),

@@ -33,7 +33,10 @@ class ObjectorQuestion(ExpiringVoteNotice):
     """Asks those who may withdraw an objection whether the corrections settle it."""
 
     timing = Timing.ALONE_IN_WORKING_HOURS
-    reason = gettext_noop("You get this because you can withdraw an objection to the minutes.")
+    reason = gettext_noop(
+        "You are receiving this message because you objected to the minutes or can withdraw the objection "
+        "on the objector’s behalf."
+    )
 
     step_number: int
     """the place of the secretary's step in the history of the vote, from 1"""
@@ -58,7 +61,7 @@ class ObjectorQuestion(ExpiringVoteNotice):
         meeting = read_meeting(tx, expect(tx.minutes.find_by_call(vote.id)).meeting_id)
         is_own = answer.objection.member_id == ctx.reader.id
         return l10n.card(
-            l10n.words("Does this settle your objection?"),
+            l10n.words("Does this resolve your objection?"),
             l10n.text("“{reason}”", reason=answer.objection.reason)
             if is_own
             else consensus.quote_objection(tx, vote, answer.objection, l10n),
@@ -84,9 +87,9 @@ class ObjectorQuestion(ExpiringVoteNotice):
 
 
 _REACTIONS = {
-    Reaction.KEPT: gettext_noop("The corrections have not settled the objection."),
-    Reaction.WITHDRAWN: gettext_noop("The objection is settled."),
-    Reaction.LAPSED: gettext_noop("There was no answer, so the objection counts as settled."),
+    Reaction.KEPT: gettext_noop("The corrections have not resolved the objection."),
+    Reaction.WITHDRAWN: gettext_noop("The objection has been resolved."),
+    Reaction.LAPSED: gettext_noop("No response was received, so the objection is considered resolved."),
 }
 
 
@@ -96,7 +99,9 @@ def _say_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
     if answer.lapses_at is None and not (address and is_notifying(address.connection)):
         return ()
     deadline = answer.lapses_at or ctx.sent_at + ANSWERING
-    return ctx.l10n.say("If you do not answer by {at}, your objection counts as settled.", at=deadline)
+    return ctx.l10n.say(
+        "If you do not respond by {at}, your objection will be considered resolved.", at=deadline
+    )
 
 
 class ObjectorAsked(ObjectorQuestion):
@@ -132,7 +137,9 @@ class ObjectorReminded(ObjectorQuestion):
     name = "objection-lapsing"
 
     def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
-        return join_sentences(ctx.l10n.say("This is the only reminder."), super().say_news(ctx, answer))
+        return join_sentences(
+            ctx.l10n.say("This is the only reminder you will receive."), super().say_news(ctx, answer)
+        )
 
 
 class ObjectionStands(ExpiringVoteNotice):
@@ -158,7 +165,7 @@ class ObjectionStands(ExpiringVoteNotice):
             *consensus.render_unasked(tx, vote, call, l10n),
             consensus.render_stopped_clock(call, l10n),
             l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
-            l10n.button("Correct it", "edit-minutes", str(meeting.id)),
-            l10n.button("Put it to a vote", "move", str(vote.id)),
+            l10n.button("Correct minutes", "edit-minutes", str(meeting.id)),
+            l10n.button("Put proposal to a vote", "move", str(vote.id)),
             questions.build_details_button(vote, l10n),
         )

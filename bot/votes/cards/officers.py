@@ -54,7 +54,7 @@ class VoteTied(OfficerRequest, ExpiringVoteNotice):
             Button(ctx.l10n.name("choice", key).capitalize(), "tiebreak", (str(vote.id), key))
             for key in (YES, NO)
         )
-        title = ctx.l10n.words("Tie: you decide, vote {number}", number=vote.id)
+        title = ctx.l10n.words("Vote {number} is tied and needs your casting vote", number=vote.id)
         return render_with_state(ctx.tx, vote, ctx.l10n, title, *choices)
 
 
@@ -69,7 +69,7 @@ class VoteNeedsLot(OfficerRequest, ExpiringVoteNotice):
         if vote is None or not awaits_lot(vote) or not is_among(ctx.reader, list_lot_drawers(ctx.tx, vote)):
             return None
         button = ctx.l10n.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
-        title = ctx.l10n.words("A lot decides: your number, vote {number}", number=vote.id)
+        title = ctx.l10n.words("Enter a number for the random draw in vote {number}", number=vote.id)
         return render_with_state(ctx.tx, vote, ctx.l10n, title, button)
 
 
@@ -84,10 +84,10 @@ class VoteWithoutResult(OfficerRequest, ExpiringVoteNotice):
         vote = tx.votes.get(self.vote_id)
         if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
             return None
-        title = l10n.words("No result: vote {number}", number=vote.id)
-        buttons = [l10n.button("See result", "result", str(vote.id))]
+        title = l10n.words("Vote {number} ended without a result", number=vote.id)
+        buttons = [l10n.button("View result", "result", str(vote.id))]
         if self.is_asked and is_among(ctx.reader, list_openers(tx, vote)):
-            buttons.insert(0, l10n.button("Run it again", "rerun", str(vote.id), style=Style.PRIMARY))
+            buttons.insert(0, l10n.button("Rerun vote", "rerun", str(vote.id), style=Style.PRIMARY))
         return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), *buttons)
 
 
@@ -104,8 +104,8 @@ class ResultToCertify(OfficerRequest, ExpiringVoteNotice):
         vote = tx.votes.get(self.vote_id)
         if vote is None or not facts.is_ready_to_certify(tx, vote):
             return None
-        button = l10n.button("Make it final", "certify", str(vote.id), style=Style.PRIMARY)
-        title = l10n.words("Result to make final: vote {number}", number=vote.id)
+        button = l10n.button("Make result final", "certify", str(vote.id), style=Style.PRIMARY)
+        title = l10n.words("The result of vote {number} is ready to be made final", number=vote.id)
         return render_with_state(tx, vote, l10n, title, _render_outcome(tx, vote, l10n), button)
 
 
@@ -122,12 +122,12 @@ class ResultChallenged(OfficerRequest, ExpiringVoteNotice):
         if vote is None or not waiting:
             return None
         ruling = (
-            l10n.button("Accept the challenge", "ruling", str(vote.id), "upheld"),
-            l10n.button("Reject the challenge", "ruling", str(vote.id), "dismissed"),
+            l10n.button("Uphold challenge", "ruling", str(vote.id), "upheld"),
+            l10n.button("Reject challenge", "ruling", str(vote.id), "dismissed"),
         )
         is_asked = self.is_asked and is_among(ctx.reader, list_judges(tx, vote))
-        buttons = (*(ruling if is_asked else ()), l10n.button("See result", "result", str(vote.id)))
-        title = l10n.words("The result of vote {number} is challenged", number=vote.id)
+        buttons = (*(ruling if is_asked else ()), l10n.button("View result", "result", str(vote.id)))
+        title = l10n.words("The result of vote {number} has been challenged", number=vote.id)
         reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in waiting]
         return render_with_state(tx, vote, l10n, title, *reasons, *buttons)
 
@@ -155,15 +155,15 @@ class VoteSuspended(OfficerRequest):
         ):
             return None
         buttons = (
-            l10n.button("Let it go on", "resume", str(vote.id)),
+            l10n.button("Resume vote", "resume", str(vote.id)),
             l10n.button("Cancel a vote", "void", str(vote.id)),
         )
         hint = l10n.text(
-            "Let it go on if people have time until {at} to vote again. "
-            "Otherwise cancel it and run it again.",
+            "Resume the vote if people have enough time to vote again by {at}. "
+            "Otherwise, cancel and rerun it.",
             at=vote.closes_at,
         )
-        title = l10n.words("You decide whether vote {number} goes on", number=vote.id)
+        title = l10n.words("Decide whether to resume vote {number}", number=vote.id)
         return render_with_state(tx, vote, l10n, title, history.render_restored(tx, l10n), hint, *buttons)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -195,9 +195,11 @@ class VoteSuggested(ExpiringVoteNotice):
         return l10n.card(
             name_question(vote.rule, l10n),
             l10n.text(
-                "{person} suggests this vote for {group}.", person=person, group=tx.groups.get(vote.group_id)
+                "{person} has suggested this vote for {group}.",
+                person=person,
+                group=tx.groups.get(vote.group_id),
             ),
-            l10n.button("Prepare the vote", "drafts", str(vote.id), style=Style.PRIMARY),
+            l10n.button("Prepare vote", "drafts", str(vote.id), style=Style.PRIMARY),
             l10n.button("Discard", "discard", str(vote.id)),
         )
 
@@ -237,27 +239,38 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
         cast = tx.ballots.turnout(vote.id).cast
         likely = list_usual_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
         usual = l10n.count(
-            "Of those missing, {count} usually votes.", "Of those missing, {count} usually vote.", len(likely)
+            "{count} regular voter has not voted yet.",
+            "{count} regular voters have not voted yet.",
+            len(likely),
         )
         body: list[Element] = [
             l10n.text(
-                "Vote {number} has {cast} of the {needed} votes it needs. Closes {at}.",
+                "Vote {number} has received {cast} of the {needed} ballots needed for a quorum. "
+                "It closes on {at}.",
                 needed=cast + missing,
                 number=vote.id,
                 cast=cast,
                 at=vote.closes_at,
             ),
-            l10n.paragraph(*usual) if likely else l10n.text("Ask those who have not voted.", Style.NOTICE),
+            l10n.paragraph(*usual)
+            if likely
+            else l10n.text("Contact those who have not voted yet.", Style.NOTICE),
         ]
         if likely and "secretary" in ctx.reader.community_roles:
             names = ", ".join(unit.name for unit in likely)
-            body.append(l10n.text("Usually voting: {names}.", names=names))
+            body.append(l10n.text("Regular voters who have not voted yet: {names}.", names=names))
         if 0 < len(likely) < missing:
-            body.append(l10n.text("That is not enough. Contact the others too.", Style.NOTICE))
+            body.append(
+                l10n.text(
+                    "Those who usually vote are not enough to reach the quorum. "
+                    "Contact the other voters too.",
+                    Style.NOTICE,
+                )
+            )
         title = self._write_title(l10n)
         buttons = [l10n.button("Details", "vote", str(vote.id))]
         if is_among(ctx.reader, list_openers(tx, vote)):
-            buttons.append(l10n.button("Extend the vote", "extend", str(vote.id)))
+            buttons.append(l10n.button("Extend vote", "extend", str(vote.id)))
         return render_news(vote, title, l10n, *body, *buttons)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -269,10 +282,15 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
         return render_news(vote, self._write_title(ctx.l10n), ctx.l10n, *state.body)
 
     def _write_title(self, l10n: Localizer) -> str:
-        return l10n.words("Quorum at half-time: vote {number}", number=self.vote_id)
+        return l10n.words(
+            "Vote {number} is halfway to its deadline and has not reached quorum", number=self.vote_id
+        )
 
     def explain(self, ctx: RenderContext) -> Text:
-        return ctx.l10n.text("You opened vote {number}, which had too few votes.", number=self.vote_id)
+        return ctx.l10n.text(
+            "You are receiving this message because you opened vote {number} and it had not reached quorum.",
+            number=self.vote_id,
+        )
 
 
 def _list_past_votes(tx: Transaction) -> list[Past]:
@@ -291,10 +309,11 @@ class VoteKeyLost(OfficerRequest, VoteNotice):
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None:
             return None
-        title = l10n.words("Vote {number} is cancelled", number=vote.id)
+        title = l10n.words("Vote {number} has been cancelled", number=vote.id)
         remedy = l10n.text(
-            "Ask the operator where the key went: every server needs the same keys folder, and "
-            "nothing may tidy it up. Then have the vote run again."
+            "Ask the operator what happened to the encryption key. All servers must use the same folder "
+            "for keys, and clean-up jobs must not delete files from it. "
+            "Once this is fixed, arrange for the vote to be rerun."
         )
         return render_news(vote, title, l10n, votes.render_lost_key(l10n), remedy)
 
@@ -315,10 +334,10 @@ class VoteNotOpened(OfficerRequest, ExpiringVoteNotice):
         ):
             return None
         return l10n.card(
-            l10n.words("I could not open vote {number}", number=vote.id),
+            l10n.words("Vote {number} could not be opened automatically", number=vote.id),
             l10n.paragraph(name_question(vote.rule, l10n)),
-            l10n.text("Open it yourself. If it still cannot open, I tell you why."),
-            l10n.button("See the draft", *facts.find_draft_command(ctx.tx, vote), style=Style.PRIMARY),
+            l10n.text("Try opening the vote manually. If that also fails, you will see the reason."),
+            l10n.button("View draft", *facts.find_draft_command(ctx.tx, vote), style=Style.PRIMARY),
         )
 
 
@@ -330,4 +349,4 @@ def offer_challenge(tx: Transaction, vote: Vote, member_id: int, l10n: Localizer
     acting = tx.voters.find_unit_of(vote, member_id) if until and tx.now < until else None
     if acting is None or acting[1] is not Rank.DELEGATE:
         return ()
-    return (Actions((l10n.button("Challenge it", "challenge", str(vote.id), form=True),)),)
+    return (Actions((l10n.button("Challenge result", "challenge", str(vote.id), form=True),)),)

@@ -43,19 +43,21 @@ def render_own_ballot(
 
 
 def _render_staying_out(unit: Unit, l10n: Localizer) -> Text:
-    return l10n.text("{organisation} stays out of this vote.", organisation=unit.name)
+    return l10n.text(
+        "{organisation} is recused from this vote because of a conflict of interest.", organisation=unit.name
+    )
 
 
 def _render_inherited(vote: Vote, ballot: Ballot, before: Member, l10n: Localizer) -> Text:
     if vote.rule.secrecy is not Secrecy.OPEN:
         return l10n.text(
-            "{person} has voted. That vote counts unless you vote by {closes}.",
+            "{person} has already voted. Their vote will count unless you vote by {closes}.",
             Style.NOTICE,
             person=before.name,
             closes=vote.closes_at,
         )
     return l10n.text(
-        "{person} has voted: {choice}. That vote counts unless you vote by {closes}.",
+        "{person} has already voted {choice}. Their vote will count unless you vote by {closes}.",
         Style.NOTICE,
         person=before.name,
         choice=Strong(name_choice(vote.rule, ballot.choice, l10n)),
@@ -74,9 +76,9 @@ def render_ballot(
         elements.append(l10n.paragraph(*say_entered_choice(vote, own, l10n)))
     elif vote.rule.secrecy is Secrecy.OPEN:
         label = Strong(name_choice(vote.rule, own.choice, l10n))
-        elements.append(l10n.text("You voted {choice}, {at}.", choice=label, at=own.cast_at))
+        elements.append(l10n.text("You voted {choice} on {at}.", choice=label, at=own.cast_at))
     else:
-        elements.append(l10n.text("Your vote arrived {at}.", at=own.cast_at))
+        elements.append(l10n.text("Your vote was received on {at}.", at=own.cast_at))
     if own is not None:
         elements += receipts.render_receipt(own, l10n)
     if rank is Rank.ALTERNATE:
@@ -87,12 +89,14 @@ def render_ballot(
 def render_reserve(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) -> Text:
     if facts.find_own_ballot(tx, vote, unit, Rank.DELEGATE):
         return l10n.text(
-            "The delegate has voted, and that vote counts. Yours is kept in reserve.", Style.NOTICE
+            "The delegate has voted, so their vote is the one that counts. Yours will be kept as a backup.",
+            Style.NOTICE,
         )
     if all(rank is Rank.ALTERNATE for _, rank in tx.voters.of_unit(vote, unit.id)):
-        return l10n.text("There is no delegate, so your vote counts.")
+        return l10n.text("Your vote counts because no delegate has been appointed.")
     return l10n.text(
-        "You are the alternate: your vote counts only if the delegate does not vote.", Style.NOTICE
+        "As the alternate, you can vote, but your vote will only count if the delegate does not vote.",
+        Style.NOTICE,
     )
 
 
@@ -128,8 +132,10 @@ def render_request(tx: Transaction, vote: Vote, words: Spans, l10n: Localizer, u
 def say_not_voted(vote: Vote, unit: Unit, l10n: Localizer) -> Spans:
     end = say_end(vote, l10n)
     if vote.rule.personal:
-        return l10n.say("You have not voted yet. Until {at}.", at=end)
-    return l10n.say("{organisation} has not voted yet. Until {at}.", organisation=Strong(unit.name), at=end)
+        return l10n.say("You have not voted yet. Voting is open until {at}.", at=end)
+    return l10n.say(
+        "{organisation} has not voted yet. Voting is open until {at}.", organisation=Strong(unit.name), at=end
+    )
 
 
 def say_voted(
@@ -140,9 +146,9 @@ def say_voted(
     who = Strong(unit.name)
     if vote.rule.secrecy is not Secrecy.OPEN:
         if vote.rule.personal:
-            return l10n.say("Your vote is in.")
+            return l10n.say("Your vote has been recorded.")
         if own:
-            return l10n.say("Your vote for {organisation} is in.", organisation=who)
+            return l10n.say("Your vote on behalf of {organisation} has been recorded.", organisation=who)
         return l10n.say("{organisation} has voted.", organisation=who)
     if ballot.is_recorded and vote.rule.entered_in_room:
         return say_entered_choice(vote, ballot, l10n)
@@ -150,10 +156,10 @@ def say_voted(
     if vote.rule.personal:
         return l10n.say("You voted {choice}.", choice=choice)
     if own:
-        return l10n.say("You voted {choice} for {organisation}.", choice=choice, organisation=who)
+        return l10n.say("You voted {choice} on behalf of {organisation}.", choice=choice, organisation=who)
     person = tx.people.member(ballot.member_id).name if ballot.member_id else l10n.words("the secretariat")
     return l10n.say(
-        "{person} voted {choice} for {organisation}.", person=person, choice=choice, organisation=who
+        "{person} voted {choice} on behalf of {organisation}.", person=person, choice=choice, organisation=who
     )
 
 

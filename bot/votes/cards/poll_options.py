@@ -88,7 +88,7 @@ def render_note(
         body = (l10n.explain(refusal), *choice)
     else:
         title = l10n.words("Your answer")
-        body = choice or (l10n.text("You have not chosen any option."),)
+        body = choice or (l10n.text("You have not selected an option."),)
     return views.Card(title, body, l10n.language, is_step=True, is_headed=False)
 
 

@@ -33,16 +33,16 @@ def render_result(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer)
     winners = poll.list_winners(tally.counts, now)
     if len(winners) > 1:
         line = l10n.count(
-            "{options}, with {most} of {count} answer each.",
-            "{options}, with {most} of {count} answers each.",
+            "Tie between {options}, each with {most} of {count} response.",
+            "Tie between {options}, each with {most} of {count} responses.",
             tally.people,
             options=join_options(poll, winners, ", "),
             most=max(tally.counts),
         )
     else:
         line = l10n.count(
-            "{options}, with {most} of {count} answer.",
-            "{options}, with {most} of {count} answers.",
+            "Top choice: {options}, with {most} of {count} response.",
+            "Top choice: {options}, with {most} of {count} responses.",
             tally.people,
             options=join_options(poll, winners, ", "),
             most=max(tally.counts),
@@ -53,20 +53,20 @@ def render_result(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer)
 def _say_chosen_dates(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer) -> views.Spans:
     winners = poll.list_winners(tally.counts, now)
     if not winners:
-        return l10n.say("The dates that people chose have passed.")
+        return l10n.say("All the dates that people chose have already passed.")
     dates = join_options(poll, winners, " / ")
     if favourites := poll.list_passed_favourites(tally.counts, now):
         passed = l10n.count(
-            "The favourite date has passed: {dates}.",
-            "The favourite dates have passed: {dates}.",
+            "The most popular date ({dates}) has already passed.",
+            "The most popular dates ({dates}) have already passed.",
             len(favourites),
             dates=join_options(poll, favourites, " / "),
         )
-        return views.join_sentences(passed, l10n.say("Of the remaining options, most chose {at}.", at=dates))
+        return views.join_sentences(passed, l10n.say("Most popular of the remaining dates: {at}.", at=dates))
     question = split_link(poll.question)[0].strip(" \u00a0\u202f¿?.:")
     if len(winners) > 1:
-        return l10n.say("{question}: a tie between {options}.", question=question, options=dates)
-    return l10n.say("{question}: most chose {at}.", question=question, at=dates)
+        return l10n.say("{question}: there is a tie between {options}.", question=question, options=dates)
+    return l10n.say("{question}: the top choice is {at}.", question=question, at=dates)
 
 
 def may_plan(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
@@ -109,7 +109,7 @@ def _offer_call(
 ) -> list[views.Button]:
     """A button for each date that is not past. After a tie, the buttons name their options."""
     group = [] if group_id is None else [tx.groups.get(group_id).slug]
-    plan = l10n.words("Plan the call")
+    plan = l10n.words("Schedule call")
     buttons = []
     for name, at in dates.items():
         label = l10n.words("{label}: {text}", label=plan, text=name) if len(dates) > 1 else plan

@@ -29,7 +29,9 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> R
         old = name_choice(vote.rule, ballot.choice, l10n)
         title = l10n.words("Change your vote from {old} to {new}?", old=old, new=new)
     elif acting and not vote.rule.personal:
-        title = l10n.words("Vote {choice} for {organisation}?", choice=new, organisation=acting[0].name)
+        title = l10n.words(
+            "Vote {choice} on behalf of {organisation}?", choice=new, organisation=acting[0].name
+        )
     else:
         title = l10n.words("Vote {choice}?", choice=new)
     is_repeated = ctx.question.no is not None and ctx.question.vote == stamp_number(vote)
@@ -42,8 +44,8 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> R
         l10n.text("Reason: {reason}", reason=reason) if is_kept else None,
         _explain_pressing(ctx, typed) if is_repeated else None,
         l10n.button("Vote {choice}", "vote", *args, style=Style.PRIMARY, choice=new),
-        l10n.button("Vote with reason", "vote", *args, "because", reason) if is_kept else None,
-        l10n.button("Not a vote", "never mind"),
+        l10n.button("Vote and include reason", "vote", *args, "because", reason) if is_kept else None,
+        l10n.button("I did not mean to vote", "never mind"),
     )
     return Reply(card, is_question=True)
 
@@ -58,7 +60,7 @@ def propose_ballots(ctx: Context, choices: Sequence[tuple[Vote, str]], reason: s
         question = plain(say_question(vote.rule, l10n))
         label = f"{name_choice(vote.rule, choice, l10n)}{l10n.words(': ')}{question}"
         buttons.append(Button(label, "vote", (stamp_number(vote), choice)))
-    return Reply(l10n.card(l10n.words("In which vote?"), *buttons), refused=True)
+    return Reply(l10n.card(l10n.words("Which vote do you mean?"), *buttons), refused=True)
 
 
 def remind_to_press(ctx: Context, vote: Vote) -> Reply:

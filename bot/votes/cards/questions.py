@@ -42,7 +42,7 @@ def _find_question(rule: Rule, l10n: Localizer) -> tuple[str, Spans]:
         return "", ()
     original = rule.question[0][1]
     version = endorsements.say_missing_version(rule, original, l10n)
-    return original, (*version, " ", *l10n.say("(not translated; the original counts)"))
+    return original, (*version, " ", *l10n.say("(not translated, so the original wording applies)"))
 
 
 def say_numbered_question(vote: Vote, l10n: Localizer) -> Spans:
@@ -65,7 +65,7 @@ def render_link(question: str, l10n: Localizer) -> tuple[Text, ...]:
     if not url:
         return ()
     site = url.split("/")[2]
-    return (l10n.text("More: {link}", Style.MUTED, link=Link(site, url)),)
+    return (l10n.text("More information: {link}", Style.MUTED, link=Link(site, url)),)
 
 
 def render_question(
@@ -122,7 +122,7 @@ def render_room_end(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text,
         return ()
     moved = find_last_step(tx.vote_history.steps(vote.id), (StepKind.SHORTENED, StepKind.EXTENDED))
     if moved and moved.kind is StepKind.SHORTENED:
-        return (l10n.text("This is the last minute to vote.", Style.NOTICE),)
+        return (l10n.text("Voting closes in less than a minute.", Style.NOTICE),)
     return (l10n.paragraph(*say_room_end(vote.rule, l10n)),)
 
 
@@ -134,14 +134,14 @@ def say_who_decides(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """“Training decides”, or who asks in a straw poll."""
     group = tx.groups.get(vote.group_id).title_in(l10n.language)
     if vote.rule.straw:
-        return l10n.say("{group} asks", group=group)
+        return l10n.say("Question from {group}", group=group)
     if is_for_whole_club(tx, vote):
         members = tx.rolls.count(vote.id) or count_voting_members(tx)
-        return l10n.count("{count} member decides", "The {count} members decide", members)
+        return l10n.count("{count} member can vote", "All {count} members can vote", members)
     if vote.rule.roll is Roll.EVERYBODY:
-        return l10n.say("Everybody decides")
+        return l10n.say("All members can vote")
     if vote.rule.roll is Roll.PRESENT:
-        return l10n.say("The room decides")
+        return l10n.say("Those present decide")
     return l10n.say("{group} decides", group=group)
 
 
@@ -149,27 +149,27 @@ def say_how_decided(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """“The 5 members decide, in secret”."""
     who = say_who_decides(tx, vote, l10n)
     if needs_two_thirds(tx, vote):
-        who = l10n.say("{who}, by two thirds", who=who)
-    return who if vote.rule.secrecy is Secrecy.OPEN else l10n.say("{who}, in secret", who=who)
+        who = l10n.say("{who} (two-thirds majority required)", who=who)
+    return who if vote.rule.secrecy is Secrecy.OPEN else l10n.say("{who} (secret vote)", who=who)
 
 
 def say_voters(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     """The same as a sentence, if the vote reaches people whether or not they have signed up."""
     if vote.rule.roll is Roll.SIGNED_UP:
-        return l10n.say("It needs two thirds.") if needs_two_thirds(tx, vote) else ()
+        return l10n.say("A two-thirds majority is required.") if needs_two_thirds(tx, vote) else ()
     return (*say_how_decided(tx, vote, l10n), ".")
 
 
 def say_end(vote: Vote, l10n: Localizer, at: Spans = ()) -> Spans:
     """When a vote closes, for a sentence that has “until” before it. `at` can word the time differently."""
     end = at or l10n.say("{at}", at=vote.closes_at)
-    return l10n.say("{at}, or until all have voted", at=end) if vote.rule.closes_when_all_voted else end
+    return l10n.say("{at}, or until everyone has voted", at=end) if vote.rule.closes_when_all_voted else end
 
 
 def say_until_when_changeable(vote: Vote, l10n: Localizer) -> Spans:
     if vote.rule.closes_when_all_voted:
-        return l10n.say("You can change it until {at}.", at=say_end(vote, l10n))
-    return l10n.say("Until {at} you can change it.", at=vote.closes_at)
+        return l10n.say("You can change your vote until {at}.", at=say_end(vote, l10n))
+    return l10n.say("You can change your vote until {at}.", at=vote.closes_at)
 
 
 def build_details_button(vote: Vote, l10n: Localizer) -> Button:

@@ -73,7 +73,7 @@ def _describe_own_view(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> vie
     """Everybody gets a view of their own, because a list of readers would show who has answered."""
     if not (poll.dates or (poll.confirms_answers and poll.is_open(tx.now))):
         return None
-    label = l10n.words("In my time zone") if poll.dates else ""
+    label = l10n.words("Show in my time zone") if poll.dates else ""
     return views.Own("answers", (str(poll.id), "own"), is_for_all=True, label=label)
 
 
@@ -85,7 +85,7 @@ def render_wording(poll: QuickPoll, l10n: Localizer) -> views.Card:
     """The question and the options. It has no numbers, so that only a correction changes it."""
     if poll.withdrawn_at:
         return render_deleted(l10n)
-    show = l10n.button("Show the poll", "answers", str(poll.id), "own")
+    show = l10n.button("View poll", "answers", str(poll.id), "own")
     return l10n.card(
         split_link(poll.question)[0], *render_link(poll.question, l10n), render_options(poll, l10n), show
     )
@@ -124,7 +124,7 @@ def offer_reminder(
     """Only the author's own views have this button, because the menu of a shared card is full."""
     if reader is None or not poll.is_open(tx.now) or not may_remind(tx, poll, reader):
         return ()
-    return (l10n.button("Remind those who have not answered", "remindpoll", str(poll.id)),)
+    return (l10n.button("Remind non-responders", "remindpoll", str(poll.id)),)
 
 
 def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool:
@@ -146,21 +146,21 @@ def _build_menu(
     may_end = reader is None or may_end_poll(tx, poll, reader)
     buttons = []
     if not poll.anonymous:
-        buttons.append(l10n.button("Who answered", "answers", number, style=muted))
+        buttons.append(l10n.button("See who answered", "answers", number, style=muted))
     elif is_open and reader is None:
         buttons.append(l10n.button("Show my answer", "answers", number, "own", style=muted))
     if is_open:
-        buttons.append(l10n.button("Take back my answer", "unanswer", number, style=muted))
+        buttons.append(l10n.button("Withdraw my answer", "unanswer", number, style=muted))
     if not is_open and _can_repeat(tx, poll, reader):
-        buttons.append(l10n.button("Ask again", "repoll", number, style=muted))
+        buttons.append(l10n.button("Repeat poll", "repoll", number, style=muted))
     if not is_open and may_reopen(tx, poll, reader):
         buttons.append(l10n.button("Reopen", "reopenpoll", number, style=muted, form=True))
     if is_open and (reader is None or reader.id == poll.asker_id):
         buttons.append(l10n.button("Edit", "editpoll", number, style=muted, form=True))
     if is_open and may_end:
-        buttons.append(l10n.button("Close the poll", "endpoll", number, style=muted))
+        buttons.append(l10n.button("Close poll", "endpoll", number, style=muted))
     if may_end:
-        buttons.append(l10n.button("Delete the poll", "deletepoll", number, style=muted))
+        buttons.append(l10n.button("Delete poll", "deletepoll", number, style=muted))
     return tuple(buttons)
 
 
@@ -175,26 +175,26 @@ def is_in_channel(tx: Transaction, poll: QuickPoll) -> bool:
 def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Localizer) -> views.Spans:
     """Who asks whom. Without a channel or private messages, only people on the web see the poll."""
     if poll.group_id is None:
-        return l10n.say("{person} asks", person=asker)
+        return l10n.say("Asked by {person}", person=asker)
     group = tx.groups.get(poll.group_id).name_in(l10n.language)
     private_kinds = (POLL_OPENED_KIND, POLL_REMINDER_KIND)
     if is_in_channel(tx, poll) or tx.deliveries.find_first_planned(private_kinds, poll.id):
-        return l10n.say("{person} asks {group}", person=asker, group=group)
-    return l10n.say("{person} asks {group}, on the web only", person=asker, group=group)
+        return l10n.say("Asked by {person} in {group}", person=asker, group=group)
+    return l10n.say("Asked by {person} in {group} (on the web only)", person=asker, group=group)
 
 
 def _name_secrecy(poll: QuickPoll, l10n: Localizer) -> str:
-    return l10n.words("Anonymous") if poll.anonymous else l10n.words("Names are shown")
+    return l10n.words("Names are hidden") if poll.anonymous else l10n.words("Names are visible")
 
 
 def _say_answers(people: int, l10n: Localizer) -> views.Spans:
-    return l10n.count("{count} answer", "{count} answers", people) if people else ()
+    return l10n.count("{count} response", "{count} responses", people) if people else ()
 
 
 def _say_how_many(poll: QuickPoll, l10n: Localizer) -> views.Spans:
     if poll.limit:
         return l10n.say("Choose up to {most}", most=poll.limit)
-    return l10n.say("Choose all that suit you") if poll.several else ()
+    return l10n.say("Select all that apply") if poll.several else ()
 
 
 def _render_footer(

@@ -31,7 +31,7 @@ def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text
     if witness is None:
         return ()
     root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_SHOWN])
-    return (l10n.text("Root of the record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
+    return (l10n.text("Root hash of the voting record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
 
 
 def render_record_link(tx: Transaction, vote_id: int, l10n: Localizer, url: str) -> tuple[Text, ...]:
@@ -40,7 +40,7 @@ def render_record_link(tx: Transaction, vote_id: int, l10n: Localizer, url: str)
     if witness is None:
         return ()
     address = f"{url}/votes/{vote_id}#record={witness.size}:{witness.root}:{witness.key[:KEY_SHOWN]}"
-    return (l10n.paragraph(Link(l10n.words("Check the result"), address), style=Style.MUTED),)
+    return (l10n.paragraph(Link(l10n.words("Verify result"), address), style=Style.MUTED),)
 
 
 def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
@@ -53,7 +53,11 @@ def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
 def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, l10n: Localizer) -> list[Element]:
     """Where a ballot is in the record. Only its voters see its content."""
     lines: list[Element] = [
-        l10n.text("It is entry {entry} of the record, in vote {number}.", entry=entry.number, number=vote.id)
+        l10n.text(
+            "This ballot was cast in vote {number} and is entry {entry} in the voting record.",
+            entry=entry.number,
+            number=vote.id,
+        )
     ]
     if not is_own(tx, vote, entry, member):
         return lines
@@ -61,12 +65,12 @@ def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, l10n
     unit = tx.rolls.get_unit(vote.id, payload["unit"])
     own = next((b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None)
     if unit:
-        lines.append(l10n.text("It is the vote of {organisation}.", organisation=unit.name))
+        lines.append(l10n.text("This ballot was cast on behalf of {organisation}.", organisation=unit.name))
     if own is None:
-        lines.append(l10n.text("It does not count any more."))
+        lines.append(l10n.text("This ballot no longer counts."))
     elif vote.rule.secrecy is Secrecy.OPEN:
         choice = name_choice(vote.rule, own.choice, l10n)
-        lines.append(l10n.text("It says: {choice}", choice=choice))
+        lines.append(l10n.text("Recorded choice: {choice}", choice=choice))
     return lines
 
 

@@ -16,7 +16,7 @@ def build_reason_field(l10n: Localizer) -> Paragraph:
 
 
 def _explain_reason(l10n: Localizer) -> str:
-    return l10n.words("Everybody who sees the vote reads it, with your name.")
+    return l10n.words("Your text and your name will be visible to everyone who can see this vote.")
 
 
 def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str = "") -> Form:
@@ -25,23 +25,29 @@ def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str 
             "reason",
             l10n.words("Your reason"),
             l10n.words("Your reason"),
-            l10n.words("Save the reason"),
+            l10n.words("Save reason"),
         ),
         RemarkKind.COMMENT: (
             "comment",
             l10n.words("Comment"),
             l10n.words("Your comment"),
-            l10n.words("Post the comment"),
+            l10n.words("Post comment"),
         ),
         RemarkKind.UNCLEAR: (
             "unclear",
-            l10n.words("Question unclear"),
+            l10n.words("Flag as unclear"),
             l10n.words("What is unclear?"),
             l10n.words("Ask the author"),
         ),
     }[kind]
     doubts = kind is RemarkKind.UNCLEAR
-    hint = l10n.words("Everybody can read it, and the author gets a message.") if doubts else ""
+    hint = (
+        l10n.words(
+            "Your message will be visible to everyone, and the author of the question will be notified."
+        )
+        if doubts
+        else ""
+    )
     field = Paragraph("text", label, value, hint or _explain_reason(l10n), limit=LONGEST[kind], shaped=True)
     args = (("vote", stamp_number(vote)),)
     return Form(title, command, (field,), submit, l10n.language, args)
@@ -53,4 +59,4 @@ def build_rewording_form(remark: Remark, subject: Element, l10n: Localizer, valu
     hint = "" if remark.update_id else _explain_reason(l10n)
     field = Paragraph("text", label, value, hint, limit=LONGEST[remark.kind], shaped=True)
     args = (("remark", str(remark.id)),)
-    return Form(label, "reword", (field,), l10n.words("Save the text"), l10n.language, args, (subject,))
+    return Form(label, "reword", (field,), l10n.words("Save text"), l10n.language, args, (subject,))

@@ -28,11 +28,11 @@ from bot.votes.cards.ballots import name_choice
 
 _LABELS = {
     RemarkKind.REASON: gettext_noop("Reason"),
-    RemarkKind.UNCLEAR: gettext_noop("Finds the question unclear"),
+    RemarkKind.UNCLEAR: gettext_noop("Flagged the question as unclear"),
 }
 _PREFIXES = {
     RemarkKind.REASON: gettext_noop("Reason: {reason}"),
-    RemarkKind.UNCLEAR: gettext_noop("Finds the question unclear: {reason}"),
+    RemarkKind.UNCLEAR: gettext_noop("Flagged the question as unclear: {reason}"),
 }
 
 
@@ -62,14 +62,15 @@ def render_remark(tx: Transaction, remark: Remark, l10n: Localizer) -> Card:
 
 def render_gone(l10n: Localizer) -> Card:
     return l10n.card(
-        l10n.words("No longer posted"), l10n.text("The reply or its update was withdrawn or hidden.")
+        l10n.words("This post is no longer available"),
+        l10n.text("This reply, or the original update, has been withdrawn or hidden."),
     )
 
 
 def render_text(remark: Remark, l10n: Localizer) -> Text | Prose:
     """What a remark says, or why it is gone."""
     if remark.withdrawn_at is not None or not remark.text:
-        return l10n.text("Taken back.", Style.MUTED)
+        return l10n.text("Withdrawn.", Style.MUTED)
     if remark.hidden and remark.update_id:
         return l10n.text("Hidden: {reason}", Style.MUTED, reason=remark.hidden)
     if remark.hidden:
@@ -156,7 +157,9 @@ def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, l10n:
         return (who, " · ", *when)
     now = name_choice(vote.rule, choice, l10n)
     first = name_choice(vote.rule, remark.given.choice, l10n)
-    choices = now if now == first else l10n.words("first {before}, then {choice}", before=first, choice=now)
+    choices = (
+        now if now == first else l10n.words("changed from {before} to {choice}", before=first, choice=now)
+    )
     return (who, " · ", choices, " · ", *when)
 
 
@@ -188,5 +191,5 @@ def build_comment_buttons(vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
     number = (stamp_number(vote),)
     return (
         l10n.button("Comment", "comment", *number, form=True),
-        l10n.button("Question unclear", "unclear", *number, form=True),
+        l10n.button("Flag as unclear", "unclear", *number, form=True),
     )

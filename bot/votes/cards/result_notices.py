@@ -51,9 +51,10 @@ class VoteResult(ResultNotice):
     def explain(self, ctx: RenderContext) -> Text:
         vote = read_vote(ctx.tx, self.vote_id)
         if ctx.tx.voters.find_unit_of(vote, ctx.reader.id):
-            return ctx.l10n.text("You get this because you could vote.")
+            return ctx.l10n.text("You are receiving this message because you were eligible to vote.")
         return ctx.l10n.text(
-            "You get this because you take part in {community}.", community=ctx.tx.groups.get(vote.group_id)
+            "You are receiving this because you are part of {community}.",
+            community=ctx.tx.groups.get(vote.group_id),
         )
 
     @classmethod
@@ -65,5 +66,5 @@ class OwnVoteResult(ResultNotice):
     """Tells the opener of a vote how it has ended."""
 
     name = "own-result"
-    reason = gettext_noop("You get this because you opened the vote.")
+    reason = gettext_noop("You are receiving this message because you opened the vote.")
     timing = Timing.IN_WORKING_HOURS

@@ -41,7 +41,7 @@ def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Elem
         return []
     stages = count_stages.render_count(vote.rule, figures, l10n) if isinstance(figures, Contest) else []
     return [
-        l10n.text("How it was counted", Style.HEADING),
+        l10n.text("How the votes were counted", Style.HEADING),
         l10n.paragraph(*join_sentences(*say_arithmetic(vote.rule, figures, l10n))),
         *stages,
     ]
@@ -49,7 +49,7 @@ def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Elem
 
 def _render_rule(vote: Vote, l10n: Localizer) -> list[Element]:
     return [
-        l10n.text("The rule", Style.HEADING),
+        l10n.text("Voting rules", Style.HEADING),
         l10n.paragraph(*say_rule(vote.rule, len(vote.rule.units), l10n)),
         l10n.paragraph(*say_secrecy(vote.rule, l10n), style=Style.MUTED),
     ]
@@ -59,7 +59,7 @@ def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     units = tx.rolls.of_vote(vote.id)
     if vote.rule.secrecy is not Secrecy.OPEN or vote.rule.kind.ballot_form is BallotForm.NOTHING:
         names = ", ".join(unit.name for unit in units)
-        heading = l10n.text("Who could vote ({count})", Style.HEADING, count=len(units))
+        heading = l10n.text("Eligible voters ({count})", Style.HEADING, count=len(units))
         return [heading, l10n.paragraph(names)]
     ballots, recused = facts.find_counted_ballots(tx, vote), tx.ballots.recused_units(vote.id)
     rows = tuple(
@@ -67,20 +67,24 @@ def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
         for unit in units
     )
     return [
-        l10n.text("Who voted how", Style.HEADING),
+        l10n.text("How everyone voted", Style.HEADING),
         Table((name_unit_kind(vote.rule, l10n), l10n.words("Ballot")), rows, l10n.language),
     ]
 
 
 def _name_ballot(vote: Vote, ballot: Ballot | None, l10n: Localizer, *, recused: bool) -> str:
     if recused:
-        return l10n.words("stays out")
+        return l10n.words("recused (conflict of interest)")
     if ballot is None:
-        return l10n.words("no ballot")
+        return l10n.words("did not vote")
     label = name_choice(vote.rule, ballot.choice, l10n)
     if ballot.is_recorded:
         return l10n.words("{choice} (recorded by the secretariat)", choice=label)
-    return label if ballot.rank is Rank.DELEGATE else l10n.words("{choice} (alternate)", choice=label)
+    return (
+        label
+        if ballot.rank is Rank.DELEGATE
+        else l10n.words("{choice} (cast by the alternate)", choice=label)
+    )
 
 
 def _render_discussion(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
@@ -92,18 +96,18 @@ def _render_discussion(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Ele
 def _render_record(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """What connects the result with the record: the rule's code and the record's root hashes."""
     size, _, root = vote.root.partition(":")
-    pairs: list[tuple[str, Cell]] = [(l10n.words("Code of the rules"), Code(vote.code))]
+    pairs: list[tuple[str, Cell]] = [(l10n.words("Verification code for the rules"), Code(vote.code))]
     if root:
-        words = l10n.say("{root}, after {size} entries", root=Code(root), size=size)
-        pairs.append((l10n.words("Root of the record at the opening"), words))
+        words = l10n.say("{root} (after {size} entries)", root=Code(root), size=size)
+        pairs.append((l10n.words("Root hash of the record when voting opened"), words))
     if witness := tx.record.witness(vote.id):
-        words = l10n.say("{root}, after {size} entries", root=Code(witness.root), size=str(witness.size))
-        pairs.append((l10n.words("Root of the record at the close"), words))
+        words = l10n.say("{root} (after {size} entries)", root=Code(witness.root), size=str(witness.size))
+        pairs.append((l10n.words("Root hash of the record when voting closed"), words))
     lot = tx.vote_history.lot(vote.id)
     if lot and not awaits_lot(vote):
         numbers = ", ".join(map(str, lot.numbers))
-        pairs.append((l10n.words("Numbers of the lot"), Code(numbers)))
+        pairs.append((l10n.words("Numbers used in the random draw"), Code(numbers)))
         pairs.append(
-            (l10n.words("Hash shown at the opening"), Code(hash_commitment(vote.code, lot.committed)))
+            (l10n.words("Hash shown when voting opened"), Code(hash_commitment(vote.code, lot.committed)))
         )
     return [l10n.fields(pairs), *history.render_erasure(vote, l10n)]

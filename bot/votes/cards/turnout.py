@@ -31,7 +31,7 @@ def render_missing(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
     if not names:
         return render_turnout(tx, vote, l10n)
     return l10n.card(
-        l10n.words("No vote yet: {names}", names=l10n.join_some(names[:_NAMES_IN_TITLE], len(names))),
+        l10n.words("Not yet voted: {names}", names=l10n.join_some(names[:_NAMES_IN_TITLE], len(names))),
         *_describe_vote(tx, vote, l10n, has_names=len(names) > _NAMES_IN_TITLE),
     )
 
@@ -44,7 +44,7 @@ def render_turnouts(tx: Transaction, votes: Sequence[Vote], l10n: Localizer, *, 
 def _describe_vote(tx: Transaction, vote: Vote, l10n: Localizer, *, has_names: bool) -> list[Element]:
     line = render_vote_line(vote, _say_progress(tx, vote, l10n), l10n)
     names = ", ".join(unit.name for unit in list_silent_units(tx, vote)) if has_names else ""
-    return [line, l10n.text("No vote yet: {names}", names=names)] if names else [line]
+    return [line, l10n.text("Not yet voted: {names}", names=names)] if names else [line]
 
 
 def _say_progress(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:

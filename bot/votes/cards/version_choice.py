@@ -73,12 +73,12 @@ def name_choice(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
     item = find_vote_item(list_agenda_items(tx, meeting), vote) if meeting else None
     if meeting is None or item is None:
-        return l10n.words("Draft {number} is about version {version}", number=vote.id, version=version)
+        return l10n.words("Draft {number} refers to version {version}", number=vote.id, version=version)
     is_scheduled = vote.state is VoteState.SCHEDULED
     opens_at = expect(vote.opens_at) if is_scheduled else find_item_time(tx, meeting, item.id)
     day = to_local(opens_at, meeting.zone)
     return l10n.words(
-        "The vote on {day} {month} is about version {version}",
+        "The vote on {day} {month} refers to version {version}",
         day=day.day,
         month=l10n.month(day),
         version=version,
@@ -101,7 +101,7 @@ def render_latest(tx: Transaction, latest: Subject, l10n: Localizer) -> Text:
     group = find_subject_group(tx, latest)
     if latest.kind is SubjectKind.MANDATE:
         return l10n.text(
-            "Version {version} of the mandate of {group} is in force.", version=latest.version, group=group
+            "Version {version} of the {group} mandate is now in force.", version=latest.version, group=group
         )
     title = name_subject(tx, latest, l10n)
     return l10n.text(
@@ -140,7 +140,8 @@ def _warn_of_missing_file(tx: Transaction, vote: Vote, l10n: Localizer) -> Itera
     newer = expect(find_newer_version(tx, vote))
     if find_subject_file(tx, Subject.parse(vote.rule.subject)) and not find_subject_file(tx, newer):
         yield l10n.text(
-            "Version {version} has no file. Nobody can add one after you switch.",
+            "Version {version} has no attachment. "
+            "Once you switch the vote to this version, no one will be able to attach a file to it.",
             Style.NOTICE,
             version=newer.version,
         )
@@ -150,11 +151,13 @@ def render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
     """What has become of the question."""
     version = Subject.parse(vote.rule.subject).version
     if vote.opened_at is not None:
-        return l10n.text("Vote {number} has opened on version {version}.", number=vote.id, version=version)
+        return l10n.text(
+            "Vote {number} has already opened with version {version}.", number=vote.id, version=version
+        )
     if vote.state not in UNOPENED_STATES:
-        return l10n.text("This vote is cancelled.")
+        return l10n.text("This vote has been cancelled.")
     if not waits_to_open(tx, vote):
-        return l10n.text("Draft {number} is no longer on an agenda.", number=vote.id)
+        return l10n.text("Draft {number} is no longer on any meeting’s agenda.", number=vote.id)
     if needs_version_choice(tx, vote):
         return render_latest(tx, expect(find_newer_version(tx, vote)), l10n)
-    return l10n.text("The vote is about version {version}.", version=version)
+    return l10n.text("The vote is on version {version}.", version=version)

@@ -33,7 +33,7 @@ def render_version_file(
 
 
 def render_removal(l10n: Localizer) -> Text:
-    return l10n.text("The file of this version has been removed.", Style.NOTICE)
+    return l10n.text("The file for this version has been removed.", Style.NOTICE)
 
 
 def find_reading_url(tx: Transaction, subject: Subject, url: str) -> str:
@@ -54,7 +54,8 @@ def warn_of_public_file(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Te
 
 def render_publicity(l10n: Localizer) -> Text:
     return l10n.text(
-        "If this version is endorsed, its file becomes public: anybody can download it.", Style.NOTICE
+        "If this version is endorsed, its file will become public and anyone will be able to download it.",
+        Style.NOTICE,
     )
 
 

@@ -13,7 +13,9 @@ from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, join_sentences
 from bot.votes.cards.ballots import name_option
 
-SECRET_RANKING = gettext_noop("With so few votes the ranking stays secret, so there is no runner-up.")
+SECRET_RANKING = gettext_noop(
+    "Because so few votes were cast, the ranking remains secret and there is no runner-up."
+)
 
 
 def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
@@ -24,10 +26,10 @@ def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element
     sentences = (*_say_struck(tx, vote, l10n), *_say_seats(tx, election, vote, l10n))
     lines: list[Element] = [l10n.paragraph(*words) for words in sentences]
     if election.state is not ElectionState.VOTING:
-        return lines or [l10n.text("It fills no seat.")]
+        return lines or [l10n.text("No seat was filled by this vote.")]
     caveat = l10n.text(
-        "The seats are taken once this is final. Withdrawals, and the limit for one "
-        "organisation, can still change who gets them.",
+        "The seats will be filled once the result is final. "
+        "Withdrawals and the limit on seats per organisation may still affect who is elected.",
         Style.MUTED,
     )
     return [*lines, caveat]
@@ -46,9 +48,11 @@ def _say_struck(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
     names = [Strong(name_option(vote.rule, key, l10n.language)) for key in find_withdrawals(tx, vote).keys]
     if not names:
         return []
-    gone = (l10n.say("{candidate} has withdrawn and takes no seat.", candidate=name) for name in names)
+    gone = (l10n.say("{candidate} has withdrawn and will not take a seat.", candidate=name) for name in names)
     how = l10n.count(
-        "The votes were counted without that name.", "The votes were counted without these names.", len(names)
+        "The votes were counted without this candidate.",
+        "The votes were counted without these candidates.",
+        len(names),
     )
     return [join_sentences(*gone, how)]
 
@@ -72,11 +76,14 @@ def say_seat(tx: Transaction, candidate: Candidate, l10n: Localizer) -> Spans:
     name = Strong(facts.name_candidate(tx, candidate))
     if candidate.seat:
         seat = facts.name_seat(tx, candidate.seat, l10n)
-        return l10n.say("{candidate} takes the seat {seat}.", candidate=name, seat=seat)
+        return l10n.say("{candidate} is elected to the seat “{seat}”.", candidate=name, seat=seat)
     if facts.has_withdrawn(tx, candidate):
-        return l10n.say("{candidate} has withdrawn, so the next in the ranking comes in.", candidate=name)
+        return l10n.say(
+            "{candidate} has withdrawn, so the next-ranked candidate takes their place.", candidate=name
+        )
     return l10n.say(
-        "{candidate}: the organisation has all its seats already. The next in the ranking comes in.",
+        "{candidate}’s organisation already holds the maximum number of seats, so the next-ranked "
+        "candidate takes their place.",
         candidate=name,
     )
 
@@ -84,12 +91,14 @@ def say_seat(tx: Transaction, candidate: Candidate, l10n: Localizer) -> Spans:
 def _say_no_seat(tx: Transaction, winner: Candidate, l10n: Localizer) -> Spans:
     name = Strong(facts.name_candidate(tx, winner))
     if facts.has_withdrawn(tx, winner):
-        return l10n.say("{candidate} has withdrawn and takes no seat.", candidate=name)
-    return l10n.say("{candidate} takes no seat because of the limit on seats.", candidate=name)
+        return l10n.say("{candidate} has withdrawn and will not take a seat.", candidate=name)
+    return l10n.say(
+        "{candidate} cannot take a seat because of the limit on seats per organisation.", candidate=name
+    )
 
 
 def _say_vacancies(tx: Transaction, election: Election, l10n: Localizer) -> list[Spans]:
     slugs = list_unfilled_seats(election, tx.elections.candidates(election.id))
     names = (facts.name_seat(tx, slug, l10n) for slug in slugs)
-    vacancies = [l10n.say("The seat {seat} stays vacant.", seat=name) for name in names]
+    vacancies = [l10n.say("The seat “{seat}” remains vacant.", seat=name) for name in names]
     return [*vacancies, l10n.say(SECRET_RANKING)] if facts.has_secret_ranking(tx, election) else vacancies

@@ -46,14 +46,18 @@ def say_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return l10n.count("{names} has withdrawn.", "{names} have withdrawn.", count, names=names)
     if not is_secret or count_ballots_to_quorum(rule.quorum, voters, 0) >= FULL_FROM:
         return l10n.count(
-            "{names} has withdrawn; those votes go to the next choice.",
-            "{names} have withdrawn; those votes go to the next choice.",
+            "{names} has withdrawn. Votes for this candidate will be transferred to each "
+            "voter’s next choice.",
+            "{names} have withdrawn. Votes for these candidates will be transferred to each "
+            "voter’s next choice.",
             count,
             names=names,
         )
     return l10n.count(
-        "{names} has withdrawn; those votes go to the next choice if there are at least {least} votes.",
-        "{names} have withdrawn; those votes go to the next choice if there are at least {least} votes.",
+        "{names} has withdrawn. Votes for this candidate will be transferred to each voter’s next choice, "
+        "provided that at least {least} votes are cast in total.",
+        "{names} have withdrawn. Votes for these candidates will be transferred to each voter’s next "
+        "choice, provided that at least {least} votes are cast in total.",
         count,
         names=names,
         least=FULL_FROM,

@@ -43,7 +43,7 @@ _BALLOT = re.compile(rf"{cards.BALLOT}(\d{{1,9}})")
     Action.SEE,
     Action.CAST,
     effect=Effect.READS,
-    summary="Fill in one vote, or all that wait for you",
+    summary="Fill in your ballot for one vote, or for all your pending votes",
     example="fill 12",
     params=(replace(VOTE, optional=True),),
     is_part_of_ballot=True,
@@ -59,7 +59,7 @@ def fill(ctx: Context) -> Reply:
     if ctx.text("vote"):
         eligibility.refuse_call(wanted[0])
         raise eligibility.build_not_voter_refusal(ctx, wanted[0])
-    raise Refusal("No vote is waiting for you.").offer("See votes", "votes")
+    raise Refusal("You have no pending votes.").offer("See votes", "votes")
 
 
 def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
@@ -83,7 +83,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     Action.CAST,
     effect=Effect.REPEATS,
     hidden=True,
-    summary="Send the votes of a form",
+    summary="Submit the votes you entered in a form",
     example="cast",
     never_asks=True,
     is_part_of_ballot=True,
@@ -163,5 +163,5 @@ def _cast(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> 
 def _read_facts(ctx: Context, number: int) -> CastingFacts:
     facts = eligibility.read_casting_facts(ctx, number)
     if facts is None:
-        raise Refusal("I cannot find vote {word}.", word=str(number))
+        raise Refusal("Vote {word} was not found.", word=str(number))
     return facts

@@ -38,7 +38,7 @@ def _require_challengeable(ctx: Context) -> None:
     unit = _find_delegate_unit(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
     if any(step.unit == unit.id for step in history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
-        raise Refusal("{organisation} has challenged this result already.", organisation=unit.name)
+        raise Refusal("{organisation} has already challenged this result.", organisation=unit.name)
 
 
 @router.command(
@@ -48,7 +48,7 @@ def _require_challengeable(ctx: Context) -> None:
     example="challenge 12 An organisation that had signed up could not vote.",
     params=(_RESULT, REASON),
     title="Challenge a result",
-    submit="Challenge it",
+    submit="Challenge result",
     never_asks=True,
     requires=_require_challengeable,
 )
@@ -66,19 +66,30 @@ def challenge(ctx: Context) -> Reply:
     return ctx.done(
         "Challenged",
         ctx.l10n.text(
-            "{organisation} challenges the result of vote {number}.", organisation=unit.name, number=vote.id
+            "{organisation} has challenged the result of vote {number}.",
+            organisation=unit.name,
+            number=vote.id,
         ),
-        ctx.l10n.text("The result is not final until this is decided. I have told those who decide.")
+        ctx.l10n.text(
+            "The result will not be final until the challenge has been decided. "
+            "The people responsible for the decision have been notified."
+        )
         if officers.list_judges(ctx.tx, vote)
-        else ctx.l10n.text("The result is not final until this is decided. I have told the secretariat."),
-        ctx.button("See result", "result", str(vote.id)),
+        else ctx.l10n.text(
+            "The result will not be final until the challenge has been decided. "
+            "The secretariat has been notified."
+        ),
+        ctx.button("View result", "result", str(vote.id)),
     )
 
 
 def _find_delegate_unit(ctx: Context, vote: Vote) -> Unit:
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
     if acting is None or acting[1] is not Rank.DELEGATE:
-        raise NotAllowed("Only delegates in vote {number} can challenge it.", number=vote.id)
+        raise NotAllowed(
+            "Only delegates who were eligible to take part in vote {number} can challenge the result.",
+            number=vote.id,
+        )
     return acting[0]
 
 
@@ -86,12 +97,15 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
     until = history.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
     if not vote.rule.certified or not vote.rule.challenge or until is None:
         raise Refusal(
-            "Vote {number} cannot be challenged. Its result is not settled, or its rules do not allow it.",
+            "Vote {number} cannot be challenged. Challenges are only possible if the rules allow them and "
+            "the vote has a result that is not yet final. Any tie must be broken first.",
             number=vote.id,
         )
     if ctx.now >= until:
         raise Refusal(
-            "It is too late for that. Vote {number} could be challenged until {at}.", number=vote.id, at=until
+            "The deadline for challenges has passed. Vote {number} could be challenged until {at}.",
+            number=vote.id,
+            at=until,
         )
 
 
@@ -103,26 +117,26 @@ def _require_challenge_to_judge(ctx: Context) -> None:
     else:
         ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=body))
     if vote.mover_id == ctx.member.id:
-        raise NotAllowed("You proposed this vote, so somebody else decides on the challenge.")
+        raise NotAllowed("You proposed this vote, so someone else must decide on the challenge.")
     vote = lock_vote(ctx.tx, vote.id)
     waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     if vote.state is not VoteState.CLOSED or not waiting:
-        raise Refusal("No challenge to vote {number} waits to be decided.", number=vote.id)
+        raise Refusal("Vote {number} has no pending challenge.", number=vote.id)
 
 
 @router.command(
     "ruling",
     Action.RULE_ON_CHALLENGE,
     Action.RULE_AS_CHAIR,
-    summary="Say how a challenge was decided",
+    summary="Record the decision on a challenge",
     example="ruling 12 rejected Everybody who had signed up could vote.",
     params=(
         _RESULT,
         Param("decision", Takes.WORD, "Decision", options=offer_names("ruling", _RULINGS)),
         REASON,
     ),
-    title="Decide a challenge",
-    submit="Record the decision",
+    title="Decide on a challenge",
+    submit="Record decision",
     requires=_require_challenge_to_judge,
 )
 def ruling(ctx: Context) -> Reply:
@@ -144,13 +158,13 @@ def ruling(ctx: Context) -> Reply:
 def _confirm_ruling(ctx: Context, vote: Vote, reason: str, *, is_upheld: bool) -> None:
     l10n = ctx.l10n
     if is_upheld:
-        title = l10n.words("Accept the challenge to vote {number}?", number=vote.id)
-        effect = l10n.text("This cancels the vote. You cannot undo this.")
-        yes = l10n.words("Accept the challenge")
+        title = l10n.words("Uphold the challenge to vote {number}?", number=vote.id)
+        effect = l10n.text("The vote will be cancelled. You cannot undo this.")
+        yes = l10n.words("Uphold challenge")
     else:
         title = l10n.words("Reject the challenge to vote {number}?", number=vote.id)
         effect = l10n.text("You cannot undo this.")
-        yes = l10n.words("Reject the challenge")
+        yes = l10n.words("Reject challenge")
     why = l10n.text("Reason: {reason}", reason=reason)
     ctx.confirm(title, quote_question(vote, l10n), why, effect, yes=yes, erases=is_upheld)
 
@@ -159,9 +173,9 @@ def _is_upheld(ctx: Context) -> bool:
     if decision := ctx.find_spelled("ruling", _RULINGS, ctx.text("decision")):
         return decision == "upheld"
     raise Refusal(
-        "“{word}” is not a decision on a challenge.",
+        "“{word}” is not a valid decision on a challenge.",
         word=ctx.text("decision"),
-        remedy="Write “accepted” or “rejected”, then the reason.",
+        remedy="Type “upheld” or “rejected”, followed by the reason.",
     )
 
 
@@ -184,11 +198,11 @@ def _require_certifiable(ctx: Context) -> None:
     "certify",
     Action.CERTIFY,
     Action.CERTIFY_AS_CHAIR,
-    summary="Make the result of a vote final once nobody can challenge it any more",
+    summary="Make the result of a vote final once it can no longer be challenged",
     example="make final 12",
     params=(choose_vote(VoteState.CLOSED, key=False),),
     title="Make a result final",
-    submit="Make it final",
+    submit="Make result final",
     requires=_require_certifiable,
 )
 def certify(ctx: Context) -> Reply:
@@ -198,7 +212,7 @@ def certify(ctx: Context) -> Reply:
         ctx.l10n.words("Make the result of vote {number} final?", number=vote.id),
         quote_question(vote, ctx.l10n),
         ctx.l10n.text("A final result can no longer be challenged or changed."),
-        yes=ctx.l10n.words("Make it final"),
+        yes=ctx.l10n.words("Make result final"),
     )
     make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
     return show_outcome(ctx, vote)
@@ -210,17 +224,19 @@ def _build_not_ready_refusal(why: history.Certificate, vote: Vote, tx: Transacti
             return Refusal("Vote {number} has no final result yet.", number=vote.id)
         case history.Certificate.CHALLENGED:
             return Refusal(
-                "A challenge to vote {number} waits to be decided.",
+                "Vote {number} has a pending challenge.",
                 number=vote.id,
-                remedy="It can be made final once that is done.",
+                remedy="The result can be made final once the challenge has been decided.",
             )
         case history.Certificate.CHALLENGEABLE:
             until = history.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
             return Refusal(
-                "Vote {number} cannot be final yet. It can be challenged until {at}. "
-                "Make it final after that.",
+                "The result of vote {number} cannot be made final yet. It can be challenged until {at}. "
+                "Try again after that.",
                 number=vote.id,
                 at=until or vote.closes_at,
             )
         case _:
-            return Refusal("Vote {number} has nothing to make final.", number=vote.id)
+            return Refusal(
+                "Vote {number} does not have a result that needs to be made final.", number=vote.id
+            )

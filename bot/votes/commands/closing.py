@@ -47,7 +47,7 @@ from bot.votes.opening import build_quorum_refusal, read_profile
 
 router = Router()
 
-REASON = Param("reason", Takes.TEXT, "Reason", hint="Everybody who can vote can read it.")
+REASON = Param("reason", Takes.TEXT, "Reason", hint="All eligible voters will be able to read your reason.")
 
 
 def _require_closable(ctx: Context) -> None:
@@ -60,10 +60,10 @@ def _require_closable(ctx: Context) -> None:
         raise _build_no_sooner_refusal(vote)
     if is_show_of_hands(ctx.tx, vote):
         raise Refusal(
-            "Vote {number} can close once everybody has voted. Missing: {count}.",
+            "Vote {number} can be closed once everyone has voted. Votes outstanding: {count}.",
             number=vote.id,
             count=count_awaited(ctx.tx, vote),
-            remedy=phrase("It closes {at}.", at=vote.closes_at),
+            remedy=phrase("Voting closes {at}.", at=vote.closes_at),
         )
     if meeting := find_ending_meeting(ctx.tx, vote):
         raise _build_room_refusal(ctx.tx, vote, meeting)
@@ -79,8 +79,8 @@ def _can_close_now(tx: Transaction, vote: Vote) -> bool:
 
 
 def _build_no_sooner_refusal(vote: Vote) -> Refusal:
-    closes = phrase("It closes {at}.", at=vote.closes_at)
-    return Refusal("Vote {number} cannot end any sooner.", number=vote.id, remedy=closes)
+    closes = phrase("Voting closes {at}.", at=vote.closes_at)
+    return Refusal("Vote {number} cannot be closed any earlier.", number=vote.id, remedy=closes)
 
 
 def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
@@ -88,19 +88,19 @@ def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusa
     if max(tx.now, earliest) + LAST_MINUTE >= vote.closes_at:
         return _build_no_sooner_refusal(vote)
     if tx.now < earliest:
-        wait = phrase("You can end it from {at}.", at=earliest)
-        return Refusal("Vote {number} cannot end yet.", number=vote.id, remedy=wait)
+        wait = phrase("You will be able to close the vote from {at}.", at=earliest)
+        return Refusal("Vote {number} cannot be closed yet.", number=vote.id, remedy=wait)
     return build_quorum_refusal(meeting, count_present(tx, meeting))
 
 
 @router.command(
     "close",
     *OPENING,
-    summary="Close a vote early, where its rules allow it",
+    summary="Close a vote early, if its rules allow it",
     example="close 12 Everybody has voted.",
     params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN), REASON),
     title="Close a vote early",
-    submit="Close the vote",
+    submit="Close voting",
     requires=_require_closable,
 )
 def close(ctx: Context) -> Reply:
@@ -113,8 +113,10 @@ def close(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Close vote {number} now?", number=vote.id),
         quote_question(vote, ctx.l10n),
-        ctx.l10n.text("Nobody can change their vote after that. You cannot undo this."),
-        yes=ctx.l10n.words("Close the vote"),
+        ctx.l10n.text(
+            "Once voting is closed, no one will be able to change their vote. You cannot undo this."
+        ),
+        yes=ctx.l10n.words("Close voting"),
     )
     closed = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, reason))
     return Reply(channel_message.render_result(ctx.tx, closed, ctx.l10n, ctx.url))
@@ -128,11 +130,16 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     missing = count_awaited(tx, vote)
     lacks_votes = count_missing_ballots(tx, vote) > 0
     ctx.confirm(
-        l10n.words("End vote {number} in one minute?", number=vote.id),
+        l10n.words("Close vote {number} in one minute?", number=vote.id),
         quote_question(vote, l10n),
-        l10n.text("The screen announces the last minute. Missing: {count}.", count=missing),
-        l10n.text("So far, too few have voted for a result.", Style.NOTICE) if lacks_votes else None,
-        yes=l10n.words("End in one minute"),
+        l10n.text(
+            "The room display will show that there is one minute left to vote. Votes outstanding: {count}.",
+            count=missing,
+        ),
+        l10n.text("There are not yet enough votes for a valid result.", Style.NOTICE)
+        if lacks_votes
+        else None,
+        yes=l10n.words("Close in one minute"),
     )
     closes_at = ctx.now + LAST_MINUTE
     tx.votes.extend(vote.id, closes_at)
@@ -140,7 +147,7 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
     details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
     tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
-    title = l10n.words("Vote {number} ends in one minute", number=vote.id)
+    title = l10n.words("Vote {number} closes in one minute", number=vote.id)
     return ctx.show(title, ctx.button("Details", "vote", str(vote.id)))
 
 
@@ -148,13 +155,16 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
     """Says how many have not voted but not who, which only the secretariat may see."""
     if not vote.rule.early_close:
         return Refusal(
-            "Vote {number} cannot close early.",
+            "Vote {number} cannot be closed early.",
             number=vote.id,
-            remedy=phrase("It closes {at}. To stop it, cancel it with a reason.", at=vote.closes_at),
+            remedy=phrase(
+                "Voting closes {at}. To stop the vote before then, cancel it and give a reason.",
+                at=vote.closes_at,
+            ),
         )
     return Refusal(
-        "Vote {number} cannot close yet. It can from {at} on, once every delegate has voted. "
-        "Missing: {count}.",
+        "Vote {number} cannot be closed yet. You can close it from {at}, once every delegate has voted. "
+        "Votes outstanding: {count}.",
         number=vote.id,
         at=expect(vote.opened_at) + OPEN_AT_LEAST,
         count=missing,
@@ -164,21 +174,23 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
 def _require_cancellable(ctx: Context) -> None:
     vote = lock_as_opener(ctx)
     if vote.state is VoteState.VOID:
-        raise Refusal("Vote {number} is already cancelled.", number=vote.id)
+        raise Refusal("Vote {number} has already been cancelled.", number=vote.id)
     if is_final(vote):
         raise Refusal(
-            "The result of vote {number} is final.", number=vote.id, remedy="A new vote can decide otherwise."
+            "The result of vote {number} is final.",
+            number=vote.id,
+            remedy="To change the decision, start a new vote.",
         )
 
 
 @router.command(
     "void",
     *OPENING,
-    summary="Stop a vote, or set its result aside before it is final",
+    summary="Cancel a vote that is still open or whose result is not yet final",
     example="void 12 The question names the wrong version.",
     params=(choose_vote(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=MAY_OPEN), REASON),
     title="Cancel a vote",
-    submit="Cancel the vote",
+    submit="Cancel vote",
     requires=_require_cancellable,
 )
 def void(ctx: Context) -> Reply:
@@ -192,15 +204,15 @@ def void(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Cancel vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n) if vote.opened_at else None,
-        ctx.l10n.text("What people have voted will be lost. You cannot undo this.") if has_ballots else None,
+        ctx.l10n.text("All votes cast will be discarded. You cannot undo this.") if has_ballots else None,
         *lost_files,
-        yes=ctx.l10n.words("Cancel the vote"),
+        yes=ctx.l10n.words("Cancel vote"),
         erases=True,
     )
     if vote.mover_id != ctx.member.id and is_private(ctx.tx, vote):
         return ctx.show(ctx.l10n.words("Draft discarded"), ctx.button("See votes", "votes"))
     card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.l10n, ctx.url)
-    again = (ctx.button("Run it again", "rerun", str(vote.id)),) if vote.opened_at else ()
+    again = (ctx.button("Rerun vote", "rerun", str(vote.id)),) if vote.opened_at else ()
     return ctx.show(card.title, *card.body, *again)
 
 
@@ -208,12 +220,15 @@ def _require_repeatable(ctx: Context) -> None:
     vote = lock_as_opener(ctx)
     before = ctx.tx.vote_history.rerun_as(vote.id)
     if before is not None:
-        refusal = Refusal("Vote {number} is run again as vote {other} already.", number=vote.id, other=before)
+        refusal = Refusal(
+            "Vote {number} has already been rerun as vote {other}.", number=vote.id, other=before
+        )
         raise offer_vote(ctx, refusal, read_vote(ctx.tx, before))
     if not may_run_again(vote, is_rerun=ctx.tx.vote_history.rerun_of(vote.id) is not None):
         raise Refusal(
-            "This vote cannot be run again. Only a cancelled vote can, or one with too few votes, once.",
-            remedy="Prepare a new vote for anything else.",
+            "This vote cannot be rerun. You can only rerun a vote that was cancelled or had too few votes. "
+            "A vote with too few votes can only be rerun once.",
+            remedy="Prepare a new vote instead.",
         )
     refuse_moot(ctx.tx, vote.rule, but=vote.id)
 
@@ -221,11 +236,11 @@ def _require_repeatable(ctx: Context) -> None:
 @router.command(
     "rerun",
     *OPENING,
-    summary="Run a cancelled vote, or one with too few votes, again",
+    summary="Rerun a vote that was cancelled or had too few votes",
     example="rerun 12 Too few had voted.",
     params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=MAY_OPEN), REASON),
-    title="Run a vote again",
-    submit="Run it again",
+    title="Rerun a vote",
+    submit="Rerun vote",
     requires=_require_repeatable,
 )
 def rerun(ctx: Context) -> Reply:

@@ -61,7 +61,7 @@ CHANGING = (*DRAFTING, *OPENING)
     Action.SEE,
     *CHANGING,
     effect=Effect.READS,
-    summary="Your drafts of votes",
+    summary="See your draft votes",
     example="drafts",
     params=(replace(VOTE, optional=True), EVERYTHING),
 )
@@ -89,7 +89,7 @@ def _require_lead(ctx: Context) -> None:
 @router.command(
     "suggest",
     Action.TAKE_PART,
-    summary="Send a question for a formal vote to the lead of a group",
+    summary="Suggest a question to a group’s lead for a formal vote",
     example="suggest {group} “Adopt the common vocabulary?”",
     params=(
         GROUP,
@@ -103,7 +103,7 @@ def _require_lead(ctx: Context) -> None:
     ),
     title="Suggest a vote",
     hidden=True,
-    submit="Send the question",
+    submit="Send question",
     requires=_require_lead,
 )
 def suggest(ctx: Context) -> Reply:
@@ -114,28 +114,28 @@ def suggest(ctx: Context) -> Reply:
     rule = motions.read_rule(ctx, group, profile)
     drafts, opened = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.open_in(group.id)
     if same := next((vote for vote in opened if _asks_same(vote.rule, rule)), None):
-        raise Refusal("Vote {number} asks this already.", number=same.id).offer(
+        raise Refusal("Vote {number} already asks this question.", number=same.id).offer(
             "Details", "vote", str(same.id)
         )
     if not any(vote.group_id == group.id and _asks_same(vote.rule, rule) for vote in drafts):
         if sum(_was_sent_by(ctx, vote) for vote in drafts) >= MOST_SENT:
             raise Refusal(
-                "{person} has not answered your last {count} questions yet.",
+                "{person} has not yet responded to the last {count} questions that you suggested.",
                 person=lead.name,
                 count=MOST_SENT,
-                remedy="You can send another one after that.",
+                remedy="You can suggest another question once you have received a response.",
             )
         vote = create_draft(ctx, group, profile, rule, lead.id)
         VoteSuggested(vote.id).send(ctx.tx, [lead.id], key=join_key(VoteSuggested.name, vote.id))
         ctx.propose(
-            ctx.l10n.words("Send this to {person}?", person=lead.name),
+            ctx.l10n.words("Send this question to {person}?", person=lead.name),
             questions.quote_question(vote, ctx.l10n),
             *render_options(vote, ctx.l10n),
-            yes=ctx.l10n.words("Send the question"),
+            yes=ctx.l10n.words("Send question"),
         )
     return ctx.show(
         questions.name_question(rule, ctx.l10n),
-        ctx.l10n.text("I have sent it to {person}.", person=lead.name),
+        ctx.l10n.text("Your question has been sent to {person}.", person=lead.name),
     )
 
 
@@ -173,7 +173,7 @@ def _require_changeable(ctx: Context) -> None:
 @router.command(
     "redraft",
     *CHANGING,
-    summary="Change a draft of a vote",
+    summary="Edit a draft vote",
     example="redraft 12 “Adopt the common vocabulary?” closes in 5d",
     params=(
         replace(motions.DRAFT, key=True),
@@ -186,8 +186,8 @@ def _require_changeable(ctx: Context) -> None:
         TWO_THIRDS,
         *(replace(param, moves=param.takes is Takes.MOMENT) for param in PARAMS),
     ),
-    title="Change a draft",
-    submit="Save the draft",
+    title="Edit draft",
+    submit="Save draft",
     stored=_read_draft,
     form=_build_draft_form,
     requires=_require_changeable,
@@ -233,7 +233,9 @@ def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
 
 def _refuse_rerun(ctx: Context, vote: Vote) -> None:
     if ctx.tx.vote_history.rerun_of(vote.id) is not None:
-        raise Refusal("Vote {number} repeats another, so its text stays as it was.", number=vote.id)
+        raise Refusal(
+            "Vote {number} is a rerun of an earlier vote, so its text cannot be changed.", number=vote.id
+        )
 
 
 def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
@@ -256,22 +258,23 @@ def _require_place_on_agenda(ctx: Context) -> None:
     vote = _lock_draft(ctx)
     if not (may_hand_in(ctx, vote) or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
-            "Draft {number} cannot go on an agenda: it is for no meeting, or the agenda is closed.",
+            "Draft {number} cannot be added to an agenda. "
+            "Either it is not linked to a meeting, or the agenda is closed.",
             number=vote.id,
-        ).offer("See the draft", "drafts", str(vote.id))
+        ).offer("View draft", "drafts", str(vote.id))
     is_second = vote.rule.subject and is_handed_in(ctx.tx, Subject.parse(vote.rule.subject))
     if is_second and not was_on_agenda(ctx.tx, vote):
-        raise Refusal("A vote on this version is on the agenda already.").offer("Agenda", "agenda")
+        raise Refusal("A vote on this version is already on the agenda.").offer("Agenda", "agenda")
 
 
 @router.command(
     "hand in",
     *CHANGING,
-    summary="Put a draft on the agenda of a meeting",
+    summary="Add a draft vote to a meeting’s agenda",
     example="hand in 12",
     params=(motions.DRAFT,),
-    title="Hand in a draft",
-    submit="Put it on the agenda",
+    title="Add a vote to the agenda",
+    submit="Add vote to agenda",
     requires=_require_place_on_agenda,
 )
 def hand_in(ctx: Context) -> Reply:
@@ -293,9 +296,9 @@ def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
     reply = preview_draft(ctx, vote, read_profile(ctx.tx, vote))
     item = find_vote_item(list_agenda_items(ctx.tx, meeting), vote)
     news = (
-        ctx.l10n.words("It is proposed for the agenda of {meeting}.", meeting=meeting)
+        ctx.l10n.words("The vote has been proposed for the agenda of {meeting}.", meeting=meeting)
         if item and item.is_waiting
-        else ctx.l10n.words("It is on the agenda of {meeting}.", meeting=meeting)
+        else ctx.l10n.words("The vote is on the agenda of {meeting}.", meeting=meeting)
     )
     card = reply.view
     if isinstance(card, Form):
@@ -313,11 +316,11 @@ def _lock_draft(ctx: Context) -> Vote:
 @router.command(
     "discard",
     *CHANGING,
-    summary="Discard a draft of a vote",
+    summary="Discard a draft vote",
     example="discard 12",
     params=(motions.DRAFT,),
     title="Discard a draft",
-    submit="Discard the draft",
+    submit="Discard draft",
     requires=_lock_draft,
 )
 def discard(ctx: Context) -> Reply:
@@ -326,14 +329,14 @@ def discard(ctx: Context) -> Reply:
         ctx.l10n.words("Discard draft {number}?", number=vote.id),
         questions.quote_question(vote, ctx.l10n),
         *backgrounds.warn_of_lost_files(ctx.tx, vote, ctx.l10n),
-        yes=ctx.l10n.words("Discard the draft"),
+        yes=ctx.l10n.words("Discard draft"),
         erases=True,
     )
     void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
     return ctx.show(
         ctx.l10n.words("Draft discarded"),
         ctx.l10n.paragraph(*questions.say_question(vote.rule, ctx.l10n)),
-        ctx.button("Write it again", "reuse", str(vote.id), form=True),
+        ctx.button("Reuse draft", "reuse", str(vote.id), form=True),
         ctx.button("My drafts", "drafts"),
     )
 
@@ -347,7 +350,7 @@ def _build_form_from_template(ctx: Context) -> Form:
     form = build(ctx.tx, ctx.actor, fields, ctx.l10n)
     if form is None or not new_votes.can_be_repeated(ctx.tx, vote):
         raise Refusal(
-            "Vote {number} cannot be used for another one.",
+            "Vote {number} cannot be used as a template.",
             number=vote.id,
             remedy="Start a new vote instead.",
         ).offer("Start a vote", "motion")
@@ -358,11 +361,11 @@ def _build_form_from_template(ctx: Context) -> Form:
     "reuse",
     *DRAFTING,
     effect=Effect.READS,
-    summary="Start a vote like an earlier one",
+    summary="Start a new vote based on an earlier one",
     example="reuse 12",
     params=(choose_vote(*COUNTED_STATES, rights=MAY_DRAFT, key=False),),
-    title="Start a vote like it",
-    submit="Go on",
+    title="Start a similar vote",
+    submit="Continue",
     requires=_build_form_from_template,
 )
 def reuse(ctx: Context) -> Reply:
@@ -379,10 +382,10 @@ def _find_draft(ctx: Context) -> Vote:
 
 def _refuse_begun(ctx: Context, vote: Vote) -> None:
     if vote.state is not VoteState.DRAFT:
-        raise Refusal("Vote {number} is not a draft any more.", number=vote.id).offer(
+        raise Refusal("Vote {number} is no longer a draft.", number=vote.id).offer(
             "Details", "vote", str(vote.id)
         )
     if ctx.tx.elections.of_vote(vote.id) is not None:
-        raise Refusal("Vote {number} belongs to an election.", number=vote.id).offer(
-            "See the election", "election"
+        raise Refusal("Vote {number} is part of an election.", number=vote.id).offer(
+            "View election", "election"
         )

@@ -39,20 +39,20 @@ def _require_running(ctx: Context) -> None:
 @router.command(
     "extend",
     *OPENING,
-    summary="Give an open vote more time",
+    summary="Extend the deadline of an open vote",
     example="extend 12 by 2 days because Two delegates are travelling.",
     params=(
         choose_vote(VoteState.OPEN, rights=MAY_OPEN),
         Param(
             "until",
             Takes.MOMENT,
-            "By how long, or to when",
+            "Extra time or new deadline",
             moves=True,
         ),
         Param("reason", Takes.TEXT, "Reason", after="because", hint=REASON.hint),
     ),
     title="Extend a vote",
-    submit="Extend the vote",
+    submit="Extend vote",
     stored=_read_close,
     requires=_require_running,
 )
@@ -68,18 +68,19 @@ def extend(ctx: Context) -> Reply:
     ask(
         ctx.l10n.words("Extend vote {number}?", number=vote.id),
         ctx.l10n.text(
-            "Vote {number} closes {was}. It would close {at}.",
+            "Vote {number} currently closes {was}. The new deadline will be {at}.",
             number=vote.id,
             was=vote.closes_at,
             at=closes_at,
         ),
         ctx.l10n.text("Reason: {reason}", reason=reason),
-        yes=ctx.l10n.words("Extend the vote"),
+        yes=ctx.l10n.words("Extend vote"),
     )
     return ctx.show(
-        ctx.l10n.words("Vote {number} closes later", number=vote.id),
+        ctx.l10n.words("Vote {number} has been extended", number=vote.id),
         ctx.l10n.text(
-            "It now closes {at} instead of {was}. Everybody who was asked gets a message.",
+            "The vote now closes {at} instead of {was}. "
+            "Everyone who was asked to take part will be notified.",
             was=vote.closes_at,
             at=closes_at,
         ),
@@ -90,14 +91,14 @@ def extend(ctx: Context) -> Reply:
 def _refuse_stopped(ctx: Context, vote: Vote) -> None:
     if not facts.is_open(ctx.tx, vote):
         refusal = Refusal(
-            "Vote {number} is not open.", number=vote.id, remedy="Only an open vote gets more time."
+            "Vote {number} is not open.", number=vote.id, remedy="Only open votes can be extended."
         )
         raise offer_vote(ctx, refusal, vote)
     if facts.find_call(ctx.tx, vote).objections:
         raise Refusal(
-            "An objection has stopped the clock of consensus call {number}.",
+            "The countdown for consensus call {number} is paused because of an objection.",
             number=vote.id,
-            remedy="It goes on once the objection is withdrawn.",
+            remedy="The countdown to the deadline will resume once the objection is withdrawn.",
         )
 
 
@@ -105,7 +106,7 @@ def _refuse_stopped(ctx: Context, vote: Vote) -> None:
 def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
     if closes_at <= vote.closes_at:
         raise Refusal(
-            "Vote {number} is already open for that long. It closes {at}.",
+            "The new deadline must be later than the current one. Vote {number} currently closes {at}.",
             number=vote.id,
             at=vote.closes_at,
             remedy="Choose a later time.",
@@ -113,7 +114,7 @@ def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
     last = vote.rule.last_day
     if last and find_end_of_day(last, ctx.tx.community.zone) <= closes_at:
         raise Refusal(
-            "An endorsement until {day} would end before the vote closes.",
+            "The endorsement would expire on {day}, before the vote closes.",
             day=last,
             remedy="Choose an earlier time.",
         )

@@ -40,18 +40,18 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
     "putvote",
     Action.BASICS,
     *DRAFTING,
-    summary="Put a message to a vote",
+    summary="Turn a message into a poll or a vote",
     example="putvote Should we share the warehouse?",
     params=(
         replace(QUESTION, optional=True),
         OPTIONS,
-        Param("asked", Takes.WORD, "Asked as", optional=True, after="as"),
+        Param("asked", Takes.WORD, "Type of vote", optional=True, after="as"),
         Param("link", Takes.WORD, "Link", optional=True, after="link"),
     ),
     writes_if=lambda ctx: bool(ctx.text("asked")),
     title="Put to a vote",
     hidden=True,
-    submit="Ask",
+    submit="Ask question",
     never_asks=True,
 )
 def put_vote(ctx: Context) -> Reply:
@@ -69,7 +69,7 @@ def put_vote(ctx: Context) -> Reply:
         return ask_people(linked, check_question(linked), names or usual)
     group = ctx.tx.groups.find_by_slug(whom)
     if group is None:
-        raise Refusal("I find no group called “{words}”.", words=whom)
+        raise Refusal("No group called “{words}” was found.", words=whom)
     return draft_motion(linked, group)
 
 
@@ -81,8 +81,11 @@ def _read_message(ctx: Context) -> str:
 
 def _list_ways(ctx: Context) -> list[tuple[str, str]]:
     """Whom the reader may ask: the people here, and groups. Nobody else reads a private conversation."""
-    ways = [] if ctx.request.conversation.personal else [(HERE, ctx.l10n.words("Quick poll here"))]
-    ways += [(slug, ctx.l10n.words("Vote of {group}", group=name)) for slug, name in list_votable_groups(ctx)]
+    ways = [] if ctx.request.conversation.personal else [(HERE, ctx.l10n.words("Poll in this conversation"))]
+    ways += [
+        (slug, ctx.l10n.words("Formal vote in {group}", group=name))
+        for slug, name in list_votable_groups(ctx)
+    ]
     if not ways:
         raise build_alone_refusal()
     return ways
@@ -92,9 +95,9 @@ def _list_ways(ctx: Context) -> list[tuple[str, str]]:
     "findvote",
     Action.SEE,
     effect=Effect.READS,
-    summary="Find a vote and show it in a chat",
+    summary="Find a vote and share it in a chat",
     example="findvote vocabulary",
-    params=(Param("text", Takes.TEXT, "Words", optional=True),),
+    params=(Param("text", Takes.TEXT, "Search for", optional=True),),
     title="Find a vote",
     hidden=True,
     submit="Search",
@@ -109,7 +112,7 @@ def search_votes(ctx: Context) -> Reply:
     matching = [vote.id for vote in votes if _matches(vote, wanted) and may_see(ctx.tx, ctx.actor, vote)]
     matches = [vote for number in matching[:MOST_FOUND] if (vote := ctx.tx.votes.get(number))]
     if not matches:
-        return ctx.done("I find no such vote.")
+        return ctx.done("No matching vote was found.")
     cards = tuple(channel_message.render_notice(ctx.tx, vote, ctx.l10n, ctx.url) for vote in matches)
     buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(matches, cards, strict=True))
     return replace(ctx.done("Votes", *buttons), found=cards)

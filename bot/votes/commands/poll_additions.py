@@ -31,7 +31,7 @@ def add_typed_options(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> 
         return add_options(poll, options)
     dates = write_instants(ctx, options)
     if not dates:
-        raise Refusal("This poll looks for a date, so each option needs a day and an hour.")
+        raise Refusal("This is a date poll, so each option needs a date and a time.")
     return add_options(poll, dates)
 
 

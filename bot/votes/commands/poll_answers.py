@@ -56,7 +56,10 @@ def _list_visible(ctx: Context) -> list[tuple[str, str]]:
 def find_poll(ctx: Context) -> QuickPoll:
     poll = ctx.tx.quick_polls.get(ctx.number("poll"))
     if poll is None or not may_see_poll(ctx, poll):
-        raise Refusal("There is no such poll.", remedy="If it was asked in a channel, try again there.")
+        raise Refusal(
+            "This poll was not found.",
+            remedy="If the poll was posted in a channel, try again in that channel.",
+        )
     if poll.withdrawn_at:
         raise Refusal("This poll was deleted")
     return poll
@@ -162,7 +165,7 @@ def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], t
 @router.command(
     "answer",
     Action.BASICS,
-    summary="Answer a quick poll",
+    summary="Answer a poll",
     example="answer 3 1",
     params=(POLL, OPTION, WORDING),
     title="Poll",
@@ -178,23 +181,23 @@ def answer(ctx: Context) -> Reply:
 def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
     """A page or a slow phone can still show the options from before an edit."""
     if not ctx.request.args.pressed and WORDING.name in ctx.values:
-        raise Refusal("I do not understand “{word}” here.", word=ctx.text(WORDING.name))
+        raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text(WORDING.name))
     if ctx.request.args.pressed and OPTION.name in ctx.values and ctx.number(WORDING.name) != poll.rewordings:
-        raise Refusal("This poll has been edited.", remedy="Read it again, and then answer.").offer(
-            "Show the poll", "answers", str(poll.id), "own"
+        raise Refusal("This poll has been edited.", remedy="Read the poll again before you answer.").offer(
+            "View poll", "answers", str(poll.id), "own"
         )
 
 
 @router.command(
     "unanswer",
     Action.BASICS,
-    summary="Take your answer to a quick poll back",
+    summary="Withdraw your answer to a poll",
     example="unanswer 3",
     params=(POLL, replace(OPTION, optional=True, key=True), WORDING),
     title="Poll",
     effect=Effect.REPEATS,
     hidden=True,
-    submit="Take it back",
+    submit="Withdraw",
     never_asks=True,
     is_part_of_ballot=True,
 )
@@ -210,18 +213,18 @@ def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
     card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
     asks_for_answer = poll.anonymous and poll.is_open(ctx.now) and not ctx.request.unasked
     if asks_for_answer and not ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id):
-        return card.add_notes(ctx.l10n.text("You have not chosen any option."))
+        return card.add_notes(ctx.l10n.text("You have not selected an option."))
     return card
 
 
 @router.command(
     "answers",
     Action.BASICS,
-    summary="See who answered a quick poll",
+    summary="See who answered a poll",
     example="answers 3",
     params=(
         replace(POLL, options=_list_visible),
-        Param("own", Takes.FLAG, "Only my own", optional=True, after="own", key=True),
+        Param("own", Takes.FLAG, "Show only my answer", optional=True, after="own", key=True),
     ),
     title="Poll",
     effect=Effect.READS,
@@ -240,18 +243,21 @@ def answers(ctx: Context) -> Reply:
 @router.command(
     "repoll",
     Action.BASICS,
-    summary="Ask a quick poll again",
+    summary="Repeat a poll",
     example="repoll 3",
     params=(POLL,),
     title="Poll",
     hidden=True,
-    submit="Ask again",
+    submit="Repeat poll",
     never_asks=True,
 )
 def repoll(ctx: Context) -> Reply:
     before = find_poll(ctx)
     if before.dates:
-        raise Refusal("These dates have been asked already.", remedy="Ask for other dates.")
+        raise Refusal(
+            "These dates have already been proposed in a poll.",
+            remedy="Start a new poll with different dates.",
+        )
     if before.group_id is not None:
         check_may_ask(ctx, ctx.tx.groups.get(before.group_id))
     here = find_conversation(ctx)

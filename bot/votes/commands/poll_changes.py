@@ -64,11 +64,15 @@ NEW_CLOSE = replace(CLOSES, hint="")
 
 def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
     """Why the question and the options can no longer be rewritten; None if they can."""
-    remedy = phrase("You can add options, or delete the poll and ask again.")
+    remedy = phrase("You can add options, or delete the poll and create a new one.")
     if ctx.tx.quick_polls.answers(poll.id).keys() - {poll.asker_id}:
-        return Refusal("Others have answered, so you can no longer rewrite the poll.", remedy=remedy)
+        return Refusal(
+            "Other people have already answered, so you can no longer reword the poll.", remedy=remedy
+        )
     if ctx.tx.quick_polls.list_additions(poll.id):
-        return Refusal("Others have added options, so you can no longer rewrite the poll.", remedy=remedy)
+        return Refusal(
+            "Other people have added options, so you can no longer reword the poll.", remedy=remedy
+        )
     return None
 
 
@@ -105,7 +109,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         intro = (ctx.l10n.paragraph(Strong(poll.question)), options, why)
     elif _was_mailed(ctx, poll):
         inputs = [question, ADDED]
-        intro = (options, ctx.muted("These options went out by mail, so you can only add more."))
+        intro = (
+            options,
+            ctx.muted("These options have already been sent by email, so you can only add new ones."),
+        )
     params = (EDITED, *inputs, NEW_CLOSE, replace(ADDITIONS, rare=False))
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
@@ -113,12 +120,12 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "editpoll",
     Action.BASICS,
-    summary="Correct a quick poll of yours",
+    summary="Edit one of your polls",
     example="editpoll 3 closes in 5d",
     params=(EDITED, replace(QUESTION, optional=True), OPTIONS, ADDED, REMOVALS, NEW_CLOSE, ADDITIONS),
-    title="Edit the poll",
+    title="Edit poll",
     hidden=True,
-    submit="Save the poll",
+    submit="Save poll",
     stored=_read_saved,
     form=_build_form,
     never_asks=True,
@@ -147,13 +154,15 @@ def edit_poll(ctx: Context) -> Reply:
     body = (
         ctx.l10n.paragraph(Strong(poll.question)),
         cards.render_options(poll, ctx.l10n),
-        ctx.muted("It closes {at}.", at=poll.closes_at),
-        ctx.l10n.text("An option that you chose has changed. Answer again.") if has_lost_answer else None,
+        ctx.muted("Voting closes {at}.", at=poll.closes_at),
+        ctx.l10n.text("An option that you chose has changed. You will need to answer again.")
+        if has_lost_answer
+        else None,
     )
-    ctx.propose(ctx.l10n.words("Change this poll?"), *body, yes=ctx.l10n.words("Save the poll"))
+    ctx.propose(ctx.l10n.words("Save changes to this poll?"), *body, yes=ctx.l10n.words("Save poll"))
     is_different = replace(poll, allows_additions=before.allows_additions) != before
     correction = offer_correction(ctx, poll) if is_different else ()
-    return ctx.show(ctx.l10n.words("Poll changed"), *body, *correction, quotes=Key.POLL.of(poll.id))
+    return ctx.show(ctx.l10n.words("Poll updated"), *body, *correction, quotes=Key.POLL.of(poll.id))
 
 
 @name_parameter("options")
@@ -197,7 +206,7 @@ def _refuse_late_rewording(ctx: Context, before: QuickPoll, poll: QuickPoll) -> 
     if _is_reworded(before, poll) and (refusal := _explain_fixed_wording(ctx, before)):
         raise refusal
     if not _keeps_options(before, poll) and _was_mailed(ctx, before):
-        raise Refusal("These options went out by mail, so you can only add more.")
+        raise Refusal("These options have already been sent by email, so you can only add new ones.")
 
 
 def _move_own_answer(ctx: Context, before: QuickPoll, poll: QuickPoll) -> bool:

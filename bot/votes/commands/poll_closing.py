@@ -53,7 +53,7 @@ def _find_any(ctx: Context) -> QuickPoll:
     """A secretary also finds a poll of a conversation that she cannot read."""
     poll = ctx.tx.quick_polls.get(ctx.number("poll"))
     if poll is None or not (may_see_poll(ctx, poll) or ctx.is_allowed(Action.ADMINISTER)):
-        raise Refusal("There is no such poll.")
+        raise Refusal("This poll was not found.")
     return poll
 
 
@@ -69,19 +69,21 @@ def _name_poll(ctx: Context, poll: QuickPoll) -> Text:
     if may_see_poll(ctx, poll):
         return ctx.l10n.paragraph(poll.question)
     author = ctx.tx.people.member(poll.asker_id).name
-    return ctx.l10n.text("{person} asked it in another conversation, {at}.", person=author, at=poll.opened_at)
+    return ctx.l10n.text(
+        "{person} posted this poll in another conversation ({at}).", person=author, at=poll.opened_at
+    )
 
 
 @router.command(
     "endpoll",
     Action.BASICS,
-    summary="Close a quick poll of yours",
+    summary="Close one of your polls",
     example="endpoll 3",
     params=(replace(POLL, options=_list_open),),
-    title="Close the poll",
+    title="Close poll",
     effect=Effect.REPEATS,
     hidden=True,
-    submit="Close the poll",
+    submit="Close poll",
     never_asks=True,
     requires=_find_endable,
 )
@@ -91,9 +93,7 @@ def end_poll(ctx: Context) -> Reply:
     is_by_secretary = before.is_open(ctx.now) and before.asker_id != ctx.member.id
     close_poll(ctx.tx, before.id, is_by_secretary=is_by_secretary)
     poll = _find_endable(ctx)
-    ctx.propose(
-        ctx.l10n.words("Close this poll?"), _name_poll(ctx, poll), yes=ctx.l10n.words("Close the poll")
-    )
+    ctx.propose(ctx.l10n.words("Close this poll?"), _name_poll(ctx, poll), yes=ctx.l10n.words("Close poll"))
     if may_see_poll(ctx, poll):
         return show_poll_again(ctx, poll)
     return ctx.done("Poll", ctx.l10n.text("This poll is closed."))
@@ -105,7 +105,7 @@ def _find_reopenable(ctx: Context) -> QuickPoll:
     if poll.withdrawn_at:
         raise Refusal("This poll was deleted")
     if poll.is_open(ctx.now):
-        refusal = Refusal("This poll is still open.", remedy=phrase("It closes {at}.", at=poll.closes_at))
+        refusal = Refusal("This poll is still open.", remedy=phrase("Voting closes {at}.", at=poll.closes_at))
         raise refusal.offer("Edit", "editpoll", str(poll.id)) if poll.asker_id == ctx.member.id else refusal
     check_may_reopen(ctx.tx, poll, ctx.member, ctx.language)
     return poll
@@ -116,7 +116,7 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     poll = _find_reopenable(ctx)
     suggested = write_moment(choose_close(ctx.now, poll.instants.values()), ctx.member.zone)
-    intro = (_name_poll(ctx, poll), ctx.muted("The answers so far are kept."))
+    intro = (_name_poll(ctx, poll), ctx.muted("Existing answers will be kept."))
     return build_form(ctx, ctx.command, {**values, "closes": values.get("closes") or suggested}, intro)
 
 
@@ -129,7 +129,7 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
         replace(POLL, options=_list_closed, key=True),
         replace(CLOSES, label=gettext_noop("New deadline"), optional=False, hint=""),
     ),
-    title="Reopen the poll",
+    title="Reopen poll",
     hidden=True,
     submit="Reopen",
     form=_build_reopening_form,
@@ -141,7 +141,7 @@ def reopen_poll(ctx: Context) -> Reply:
     ctx.tx.quick_polls.reopen(poll)
     plan_close(ctx, poll)
     ctx.log("poll-reopened", Key.POLL.of(poll.id))
-    body = (_name_poll(ctx, poll), ctx.muted("It closes {at}.", at=poll.closes_at))
+    body = (_name_poll(ctx, poll), ctx.muted("Voting closes {at}.", at=poll.closes_at))
     ctx.propose(ctx.l10n.words("Reopen this poll?"), *body, yes=ctx.l10n.words("Reopen"))
     quotes = Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else ""
     return ctx.show(ctx.l10n.words("Poll reopened"), *body, quotes=quotes)
@@ -150,13 +150,13 @@ def reopen_poll(ctx: Context) -> Reply:
 @router.command(
     "deletepoll",
     Action.BASICS,
-    summary="Delete a quick poll with its answers",
+    summary="Delete a poll and its answers",
     example="deletepoll 3",
     params=(replace(POLL, options=_list_shown),),
-    title="Delete the poll",
+    title="Delete poll",
     effect=Effect.REPEATS,
     hidden=True,
-    submit="Delete the poll",
+    submit="Delete poll",
     requires=_find_endable,
 )
 def delete_poll(ctx: Context) -> Reply:
@@ -166,8 +166,8 @@ def delete_poll(ctx: Context) -> Reply:
         ctx.confirm(
             ctx.l10n.words("Delete this poll?"),
             _name_poll(ctx, poll),
-            ctx.muted("Its question and all answers will be gone. You cannot undo this."),
-            yes=ctx.l10n.words("Delete the poll"),
+            ctx.muted("The question and all answers will be deleted. You cannot undo this."),
+            yes=ctx.l10n.words("Delete poll"),
             erases=True,
             quotes=Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else "",
         )

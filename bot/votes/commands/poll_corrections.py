@@ -30,12 +30,12 @@ def offer_correction(ctx: Context, poll: QuickPoll) -> tuple[Text | Button, ...]
     if not readers:
         return ()
     notice = ctx.l10n.count_text(
-        "{count} person got the poll by email and does not see this change.",
-        "{count} people got the poll by email and do not see this change.",
+        "{count} person received the poll by email and will not see this change.",
+        "{count} people received the poll by email and will not see this change.",
         len(readers),
         Style.NOTICE,
     )
-    return notice, ctx.button("Tell them by email", "correctpoll", str(poll.id), style=Style.PRIMARY)
+    return notice, ctx.button("Notify by email", "correctpoll", str(poll.id), style=Style.PRIMARY)
 
 
 def _prepare_correction(ctx: Context, poll: QuickPoll) -> tuple[PollCorrected, set[int]]:
@@ -65,22 +65,22 @@ def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
 @router.command(
     "correctpoll",
     Action.BASICS,
-    summary="Tell those who got a poll by email that it has changed",
+    summary="Notify people who received a poll by email that it has changed",
     example="correctpoll 3",
     params=(replace(POLL, key=True),),
     title="Send a correction",
     hidden=True,
-    submit="Tell them by email",
+    submit="Notify by email",
     never_asks=True,
     requires=find_editable_poll,
 )
 def correct_poll(ctx: Context) -> Reply:
     """The offer has said how many get it, so it does not ask again."""
     poll = find_editable_poll(ctx)
-    show = ctx.button("Show the poll", "answers", str(poll.id), "own")
+    show = ctx.button("View poll", "answers", str(poll.id), "own")
     correction, readers = _prepare_correction(ctx, poll)
     if not readers:
-        return ctx.show(ctx.l10n.words("Nobody else needs a correction"), show)
+        return ctx.show(ctx.l10n.words("There is no one left to notify about the correction"), show)
     reach = find_reach(ctx.tx, PollCorrected, readers, None, deadline=poll.closes_at, mails=ctx.mails)
     key = Key.POLL.of(poll.id, "corrected", correction.edits)
     correction.send(ctx.tx, readers, key=key, deadline=poll.closes_at)

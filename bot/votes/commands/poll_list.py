@@ -20,7 +20,7 @@ router = Router()
 MOST_LISTED = 20
 
 
-@router.command("polls", Action.BASICS, effect=Effect.READS, summary="Open polls", example="polls")
+@router.command("polls", Action.BASICS, effect=Effect.READS, summary="See open polls", example="polls")
 def polls(ctx: Context) -> Reply:
     """Open votes follow, because many people call those polls too."""
     sees_votes = ctx.is_allowed(Action.SEE)
@@ -29,7 +29,7 @@ def polls(ctx: Context) -> Reply:
     body = [part for poll in open_polls[:MOST_LISTED] for part in _render_poll(ctx, poll)]
     body += ctx.l10n.count_more(len(open_polls) - MOST_LISTED)
     body += [part for vote in votes if vote.rule.straw for part in _render_vote(ctx, vote)]
-    title = ctx.l10n.words("Open polls") if body else ctx.l10n.words("No poll is open.")
+    title = ctx.l10n.words("Open polls") if body else ctx.l10n.words("There are no open polls.")
     if formal := [vote for vote in votes if not vote.rule.straw]:
         body.append(ctx.l10n.text("Votes", Style.HEADING))
         body += [render_vote_line(vote, say_closing(ctx.tx, vote, ctx.l10n), ctx.l10n) for vote in formal]
@@ -41,9 +41,9 @@ def _render_poll(ctx: Context, poll: QuickPoll) -> tuple[Element, ...]:
     line = ctx.l10n.text(
         "Poll {number}. {question} — closes {at}", number=poll.id, question=poll.question, at=poll.closes_at
     )
-    return line, Actions((ctx.button("Show poll {number}", "answers", str(poll.id), "own", number=poll.id),))
+    return line, Actions((ctx.button("View poll {number}", "answers", str(poll.id), "own", number=poll.id),))
 
 
 def _render_vote(ctx: Context, vote: Vote) -> tuple[Element, ...]:
     line = render_vote_line(vote, say_closing(ctx.tx, vote, ctx.l10n), ctx.l10n)
-    return line, Actions((ctx.button("Show straw poll {number}", "vote", str(vote.id), number=vote.id),))
+    return line, Actions((ctx.button("View straw poll {number}", "vote", str(vote.id), number=vote.id),))

@@ -110,7 +110,7 @@ def list_just_asked(ctx: Context) -> list[QuickPoll]:
 def _read_limit(ctx: Context) -> int:
     """How many options one person may choose; 0 if the request does not say."""
     if "limit" in ctx.values and not ctx.number("limit"):
-        raise Refusal("The limit must be a number, at least 1.")
+        raise Refusal("The limit must be a number of 1 or more.")
     return ctx.number("limit")
 
 
@@ -119,9 +119,11 @@ def check_may_ask(ctx: Context, group: Group) -> None:
     if group in list_askable_groups(ctx.tx, ctx.actor):
         return
     require_active(group, ctx.language)
-    raise Refusal("You are not in {group}.", group=group, remedy="You can ask your own groups.").offer(
-        "See groups", "groups"
-    )
+    raise Refusal(
+        "You are not a member of {group}.",
+        group=group,
+        remedy="You can only send polls to groups that you belong to.",
+    ).offer("See groups", "groups")
 
 
 def find_conversation(ctx: Context) -> int:
@@ -136,9 +138,9 @@ def read_close(ctx: Context, options: Sequence[str]) -> datetime:
     closes_at = read_instant(words, ctx.now, ctx.member.zone)
     if not SHORTEST <= closes_at - ctx.now <= LONGEST:
         raise Refusal(
-            "A poll is open for at least a minute and at most {days} days.",
+            "A poll must last between 1 minute and {days} days.",
             days=LONGEST.days,
-            remedy="Choose another close.",
+            remedy="Choose a different deadline.",
         )
     return closes_at
 
@@ -147,11 +149,13 @@ def _is_led_by_reader(ctx: Context, group: Group) -> bool:
     return group.kind is not GroupKind.PLENARY and ctx.may_run(group.id)
 
 
-SEVERAL = Param("several", Takes.FLAG, "Several answers allowed", optional=True, after="--several", rare=True)
-LIMIT = Param("limit", Takes.WORD, "Most answers per person", optional=True, after="--limit", rare=True)
-ANONYMOUS = Param("anonymous", Takes.FLAG, "Show no names", optional=True, after="--anonymous", rare=True)
+SEVERAL = Param("several", Takes.FLAG, "Allow multiple answers", optional=True, after="--several", rare=True)
+LIMIT = Param("limit", Takes.WORD, "Maximum answers per person", optional=True, after="--limit", rare=True)
+ANONYMOUS = Param(
+    "anonymous", Takes.FLAG, "Hide voters’ names", optional=True, after="--anonymous", rare=True
+)
 ADDITIONS = Param(
-    "additions", Takes.FLAG, "Anybody may add an option", optional=True, after="--add-options", rare=True
+    "additions", Takes.FLAG, "Allow anyone to add options", optional=True, after="--add-options", rare=True
 )
 SETTINGS = (SEVERAL, LIMIT, ANONYMOUS, ADDITIONS)
 
@@ -187,7 +191,7 @@ def _require_askable_group(ctx: Context) -> None:
     "poll",
     Action.BASICS,
     Action.DRAFT_GROUP_VOTE,
-    summary="Ask the people here something quickly; it decides nothing",
+    summary="Start an informal, non-binding poll in this conversation",
     example="poll Where do we meet? Monday, Tuesday, Friday",
     params=(
         replace(GROUP, optional=True),
@@ -196,8 +200,8 @@ def _require_askable_group(ctx: Context) -> None:
         CLOSES,
         *SETTINGS,
     ),
-    title="Ask quickly",
-    submit="Start the poll",
+    title="New poll",
+    submit="Start poll",
     form=_build_form,
     never_asks=True,
     requires=_require_askable_group,
@@ -260,7 +264,7 @@ def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequen
     values = {"group": group.slug, "question": question, "options": "\n".join(options), **settings}
     if sum(map(len, values.values())) > LONGEST_ARGUMENT:
         return []
-    return [ctx.button("Ask everybody", "askgroup", *Args.from_form(values).to_button())]
+    return [ctx.button("Poll the whole group", "askgroup", *Args.from_form(values).to_button())]
 
 
 def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -273,12 +277,12 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "askgroup",
     Action.SEE,
-    summary="Ask the people of a group something quickly",
+    summary="Send a poll to the members of a group",
     example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
     params=(GROUP, QUESTION, OPTIONS, CLOSES, *SETTINGS),
-    title="Ask quickly",
+    title="New poll",
     hidden=True,
-    submit="Start the poll",
+    submit="Start poll",
     form=_build_group_form,
     never_asks=True,
     requires=lambda ctx: check_may_ask(ctx, ctx.group()),
@@ -345,6 +349,8 @@ def _choose_group(ctx: Context, group: Group | None) -> Reply:
 
 def build_alone_refusal() -> Refusal:
     return Refusal(
-        "Nobody else reads this conversation.",
-        remedy=phrase("Ask in a channel where I am: {command}", command=to_type("poll")),
+        "There is no one else in this conversation.",
+        remedy=phrase(
+            "Ask your question in a channel that I have been added to: {command}", command=to_type("poll")
+        ),
     )

@@ -22,30 +22,30 @@ router = Router()
     "receipt",
     Action.SEE,
     effect=Effect.READS,
-    summary="Find your vote in the record",
+    summary="Use your receipt to find your vote in the voting record",
     example="receipt 3NP5-P4NY-E5MJ",
-    params=(Param("code", Takes.LINE, "Receipt"),),
+    params=(Param("code", Takes.LINE, "Receipt code"),),
     title="Your receipt",
     submit="Find my vote",
 )
 def receipt(ctx: Context) -> Reply:
     if read_receipt(ctx.text("code")) is None:
         raise Refusal(
-            "“{code}” is not a receipt.",
+            "“{code}” is not a valid receipt code.",
             code=ctx.text("code"),
-            remedy="It has 12 letters and digits. Compare them once more.",
+            remedy="A receipt code has 12 characters (letters and digits). Check the code and try again.",
         )
     vote_and_entry = receipts.find_by_receipt(ctx.tx, ctx.text("code"))
     if vote_and_entry is None:
         raise Refusal(
-            "I cannot find this receipt in the record.",
+            "This receipt was not found in the voting record.",
             remedy="If you have just voted, try again in a minute.",
         )
     vote, entry = vote_and_entry
     return ctx.done(
-        "Your vote is in the record",
+        "Your vote has been recorded",
         *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.l10n),
-        ctx.l10n.text("Check it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(entry.nonce)}")),
+        ctx.l10n.text("Verify it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(entry.nonce)}")),
     )
 
 
@@ -53,17 +53,18 @@ def receipt(ctx: Context) -> Reply:
     "export",
     Action.SEE,
     effect=Effect.READS,
-    summary="Get the record of votes, to check it yourself",
+    summary="Download the voting record to verify results yourself",
     example="export 12",
     params=(replace(VOTE, optional=True),),
-    title="The record of votes",
+    title="Voting record",
 )
 def export(ctx: Context) -> Reply:
     vote = find_visible_vote(ctx) if ctx.text("vote") else None
     page = f"/votes/{vote.id}/check" if vote and vote.opened_at else "/record"
     return ctx.done(
-        "The record of votes",
+        "Voting record",
         ctx.l10n.text(
-            "Download what you may see of it, and check it without me: {page}", page=ctx.page(page)
+            "Download the part of the voting record that you have access to, and verify it yourself: {page}",
+            page=ctx.page(page),
         ),
     )

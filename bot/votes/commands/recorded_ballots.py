@@ -49,10 +49,10 @@ CHOICE = Param("choice", Takes.TEXT, "Choice")
 LETTER = Param(
     "letter",
     Takes.LINE,
-    "Written instruction",
+    "Written voting instruction",
     optional=True,
     after="letter",
-    hint="Where the organisation’s written instruction is kept",
+    hint="Note where the organisation’s written voting instruction is filed",
 )
 
 
@@ -76,7 +76,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     choice = replace(CHOICE, options=lambda _: _list_choices(ctx, vote))
     params = (OPEN_VOTE, member, choice, replace(LETTER, typed_only=True))
     form = build_form(ctx, replace(ctx.command, params=params), values)
-    return replace(form, title=ctx.l10n.words("Enter a ballot"), submit=ctx.l10n.words("Enter the ballot"))
+    return replace(form, title=ctx.l10n.words("Enter a ballot"), submit=ctx.l10n.words("Enter ballot"))
 
 
 def _list_members(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
@@ -96,11 +96,11 @@ def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
 @router.command(
     "ballot",
     Action.ADMINISTER,
-    summary="Record the vote of an organisation that cannot get online",
+    summary="Record a vote on behalf of an organisation that has no internet access",
     example="ballot 12 “Blue Ridge Relief” yes letter “mail of 3 May”",
     params=(OPEN_VOTE, ORGANISATION, CHOICE, LETTER),
     title="Record a vote",
-    submit="Record the vote",
+    submit="Record vote",
     never_asks=True,
     form=_build_form,
     requires=_require_recordable,
@@ -112,7 +112,10 @@ def ballot(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.words))
     unit = _find_unit(ctx, vote)
     if any(not ballot.is_recorded for ballot in ctx.tx.ballots.of_unit(vote.id, unit.id)):
-        raise Refusal("{organisation} has already voted itself. That vote counts.", organisation=unit.name)
+        raise Refusal(
+            "{organisation} has already submitted its own vote. That is the vote that counts.",
+            organisation=unit.name,
+        )
     if vote.rule.entered_in_room:
         return _enter_in_room(ctx, vote, unit)
     return _record_letter(ctx, vote, unit)
@@ -125,13 +128,18 @@ def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
     return ctx.done(
         "Vote recorded",
         ctx.l10n.text(
-            "Vote {number}: recorded for {organisation}, as written in {letter}.",
+            "Vote {number}: a ballot was recorded for {organisation}, based on this written "
+            "instruction: {letter}.",
             organisation=unit.name,
             number=vote.id,
             letter=reference,
         ),
         _render_choice(ctx, vote, choice),
-        ctx.l10n.text("Its delegate can still change it until {at}.", Style.MUTED, at=vote.closes_at),
+        ctx.l10n.text(
+            "The organisation’s delegate can still change this ballot until {at}.",
+            Style.MUTED,
+            at=vote.closes_at,
+        ),
         *render_participation(ctx.tx, vote, ctx.l10n),
     )
 
@@ -146,10 +154,12 @@ def _enter_in_room(ctx: Context, vote: Vote, unit: Unit) -> Reply:
         _store_ballot(ctx, vote, unit, choice, reference, BallotEntered(vote.id, unit.id))
     label = name_choice(vote.rule, choice, l10n)
     return ctx.show(
-        l10n.words("Entered for {person}: {choice}", person=unit.name, choice=label),
+        l10n.words("Ballot entered for {person}: {choice}", person=unit.name, choice=label),
         quote_question(vote, l10n),
         _render_notice(ctx, vote, unit),
-        l10n.text("The vote stays open until {at}, even if all have voted.", Style.MUTED, at=vote.closes_at),
+        l10n.text(
+            "The vote will stay open until {at}, even if everyone has voted.", Style.MUTED, at=vote.closes_at
+        ),
         *offer_entering(ctx.tx, [vote], ctx.actor, l10n),
         *build_closing_buttons(ctx.tx, vote, l10n),
     )
@@ -159,9 +169,11 @@ def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
     """Says whether the member gets the notice."""
     voters = [Recipient(member) for member in _list_voters(ctx, vote, unit)]
     if list_reached(ctx.tx, BallotEntered, voters, mails=ctx.mails):
-        return ctx.l10n.text("{person} gets a message, and can replace this ballot.", person=unit.name)
+        return ctx.l10n.text("{person} will be notified and can change this ballot.", person=unit.name)
     return ctx.l10n.text(
-        "I cannot reach {person}. Say aloud what you have entered.", Style.NOTICE, person=unit.name
+        "{person} cannot be notified. Read out the ballot you entered so that they can check it.",
+        Style.NOTICE,
+        person=unit.name,
     )
 
 
@@ -212,9 +224,16 @@ def _find_unit(ctx: Context, vote: Vote) -> Unit:
     top = find_voting_unit(ctx.tx, organisation.id)
     unit = ctx.tx.rolls.get_unit(vote.id, top.id)
     if unit is None:
-        raise Refusal("{organisation} is not in vote {number}.", organisation=top.name, number=vote.id)
+        raise Refusal(
+            "{organisation} is not eligible to take part in vote {number}.",
+            organisation=top.name,
+            number=vote.id,
+        )
     if unit.id in ctx.tx.ballots.recused_units(vote.id):
-        raise Refusal("{organisation} already stays out of this vote.", organisation=unit.name)
+        raise Refusal(
+            "{organisation} is already recused from this vote because of a conflict of interest.",
+            organisation=unit.name,
+        )
     if organisation.is_person and not organisation.unlisted and not ctx.tx.voters.of_unit(vote, unit.id):
-        raise Refusal("Observers and guests do not vote in their group.")
+        raise Refusal("Observers and guests cannot vote in their group.")
     return unit

@@ -48,8 +48,8 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
     if ctx.command.name == "comment" and is_open(ctx.tx, vote) and ctx.tx.minutes.find_by_call(vote.id):
         intro.append(
             ctx.l10n.text(
-                "Say what should be corrected. The secretariat gets a message. "
-                "Unlike an objection, a comment does not hold up the minutes."
+                "Describe what should be corrected. The secretariat will be notified. "
+                "Unlike an objection, a comment does not delay the minutes."
             )
         )
     return Reply(replace(open_form(ctx, ctx.words), intro=tuple(intro)))
@@ -60,20 +60,20 @@ def _require_open_discussion(ctx: Context) -> None:
     ctx.authorise(Action.COMMENT, remark_steps.find_who_may_comment(ctx.tx, vote, ctx.member))
     if not is_discussed(vote):
         raise Refusal(
-            "Vote {number} is over, and so is its discussion.",
+            "Vote {number} has ended, so comments are closed.",
             number=vote.id,
-            remedy="You can still read it.",
+            remedy="You can still read the comments.",
         ).offer("Read comments", "comments", str(vote.id))
 
 
 @router.command(
     "comment",
     Action.COMMENT,
-    summary="Say something about a vote, to everybody who sees it",
+    summary="Post a comment for everyone who can see the vote",
     example="comment 12 Who pays for the fuel?",
     params=(DISCUSSED, TEXT),
     title="Comment",
-    submit="Post the comment",
+    submit="Post comment",
     form=partial(_build_remark_form, RemarkKind.COMMENT),
     never_asks=True,
     requires=_require_open_discussion,
@@ -86,10 +86,10 @@ def comment(ctx: Context) -> Reply:
 @router.command(
     "unclear",
     Action.COMMENT,
-    summary="Tell the author of a vote that the question is unclear",
+    summary="Flag a vote’s question as unclear and notify its author",
     example="unclear 12 Which budget is meant?",
     params=(DISCUSSED, replace(TEXT, limit=LONGEST[RemarkKind.UNCLEAR])),
-    title="Question unclear",
+    title="Flag as unclear",
     submit="Ask the author",
     form=partial(_build_remark_form, RemarkKind.UNCLEAR),
     never_asks=True,
@@ -110,12 +110,12 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
         l10n.words("Post this comment on vote {number}?", number=vote.id),
         l10n.paragraph(*questions.say_question(vote.rule, l10n), style=Style.MUTED),
         l10n.prose(text),
-        yes=l10n.words("Post the comment"),
+        yes=l10n.words("Post comment"),
     )
     title = (
-        l10n.words("Your comment is posted")
+        l10n.words("Comment posted")
         if kind is RemarkKind.COMMENT
-        else l10n.words("Its author gets a message")
+        else l10n.words("The author of the question will be notified")
     )
     return ctx.show(
         title,
@@ -130,7 +130,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     "comments",
     Action.SEE,
     effect=Effect.READS,
-    summary="What was said about a vote",
+    summary="Read the comments on a vote",
     example="comments 12",
     params=(replace(DISCUSSED, key=False),),
     title="Read comments",
@@ -138,8 +138,8 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
 def comments(ctx: Context) -> Reply:
     vote = find_visible_vote(ctx)
     discussion = cards.render_discussion(ctx.tx, vote, ctx.l10n, ctx.actor, LATEST if ctx.has_pages else None)
-    none = ctx.l10n.text("Nobody has said anything yet.")
-    everything = ctx.muted("All of it: {url}", url=ctx.page(f"/votes/{vote.id}"))
+    none = ctx.l10n.text("No one has commented yet.")
+    everything = ctx.muted("Read the full discussion: {url}", url=ctx.page(f"/votes/{vote.id}"))
     body = (
         questions.quote_question(vote, ctx.l10n),
         *(part for line in discussion for part in line),
@@ -162,9 +162,9 @@ def _find_ballot(ctx: Context, vote: Vote) -> Ballot:
     refuse_reason(vote)
     ballot = find_own_ballot(ctx.tx, vote, *expect(acting))
     if ballot is None:
-        raise Refusal("You have not voted yet.", remedy="Vote first, then say why.").offer(
-            "Details", "vote", str(vote.id)
-        )
+        raise Refusal(
+            "You have not voted yet.", remedy="You need to vote before you can give a reason."
+        ).offer("Details", "vote", str(vote.id))
     return ballot
 
 
@@ -194,11 +194,11 @@ def _require_own_ballot(ctx: Context) -> None:
 @router.command(
     "reason",
     Action.CAST,
-    summary="Say why you vote as you do",
+    summary="Give a reason for your vote",
     example="reason 12 We have the trucks.",
     params=(choose_vote(VoteState.OPEN), replace(TEXT, limit=LONGEST[RemarkKind.REASON])),
     title="Your reason",
-    submit="Save the reason",
+    submit="Save reason",
     stored=_read_reason,
     form=partial(_build_remark_form, RemarkKind.REASON),
     never_asks=True,

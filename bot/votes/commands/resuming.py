@@ -21,7 +21,7 @@ from bot.votes.objections import plan_call
 
 router = Router()
 
-_RUN_AGAIN = phrase("Cancel it with a reason, then run it again.")
+_RUN_AGAIN = phrase("Cancel the vote and give a reason, then rerun it.")
 
 
 def _require_paused(ctx: Context) -> None:
@@ -30,7 +30,8 @@ def _require_paused(ctx: Context) -> None:
         raise Refusal("Vote {number} is not paused.", number=vote.id)
     if not can_be_resumed(vote, ctx.now):
         raise Refusal(
-            "Nobody could vote again. Vote {number} was to close {at}.",
+            "This vote cannot be resumed because there is no time left for people to vote again. "
+            "Vote {number} was due to close on {at}.",
             number=vote.id,
             at=vote.closes_at,
             remedy=_RUN_AGAIN,
@@ -40,11 +41,11 @@ def _require_paused(ctx: Context) -> None:
 @router.command(
     "resume",
     *OPENING,
-    summary="Let a vote go on that was paused when I was restored from a backup",
+    summary="Resume a vote that was paused when Plenary was restored from a backup",
     example="resume 12",
     params=(choose_vote(VoteState.SUSPENDED, rights=MAY_OPEN, key=False),),
-    title="Let a vote go on",
-    submit="Let it go on",
+    title="Resume a vote",
+    submit="Resume vote",
     never_asks=True,
     requires=_require_paused,
 )
@@ -67,7 +68,7 @@ def _require_key(ctx: Context, vote: Vote) -> None:
     """This is not in `requires`, because no message is redrawn when an operator brings a key back."""
     if vote.rule.secrecy is Secrecy.SEALED and vote.id not in ctx.seals.list_votes():
         raise Refusal(
-            "The key of the sealed votes of vote {number} is gone, so I cannot count them.",
+            "The encrypted ballots in vote {number} cannot be counted because the key is missing.",
             number=vote.id,
             remedy=_RUN_AGAIN,
         ).offer("Cancel a vote", "void", str(vote.id))

@@ -31,15 +31,13 @@ def _require_tie(ctx: Context) -> None:
     ctx.authorise(Action.BREAK_TIE, Target(group_id=vote.group_id))
     vote = lock_vote(ctx.tx, vote.id)
     if not awaits_chair(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
-        raise Refusal("Vote {number} does not wait for the chair.", number=vote.id).offer(
-            "See votes", "votes"
-        )
+        raise Refusal("Vote {number} has no tie to break.", number=vote.id).offer("See votes", "votes")
 
 
 @router.command(
     "tiebreak",
     Action.BREAK_TIE,
-    summary="Break the tie of a closed vote, as the chair of its body",
+    summary="Use your casting vote as chair to break a tie",
     example="tiebreak 12 yes",
     params=(
         _CLOSED,
@@ -55,13 +53,15 @@ def tiebreak(ctx: Context) -> Reply:
     choice = ctx.find_spelled("choice", (YES, NO), ctx.text("choice"))
     if choice is None:
         raise Refusal(
-            "“{choice}” does not break a tie.", choice=ctx.text("choice"), remedy="Answer “yes” or “no”."
+            "“{choice}” is not a valid casting vote.",
+            choice=ctx.text("choice"),
+            remedy="Answer “yes” or “no”.",
         )
     ctx.confirm(
-        ctx.l10n.words("Break the tie of vote {number}?", number=vote.id),
+        ctx.l10n.words("Break the tie in vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n),
         ctx.l10n.text(
-            "You decide: {choice}. You cannot undo this.",
+            "Your casting vote: {choice}. You cannot undo this.",
             choice=ctx.l10n.name("choice", choice).capitalize(),
         ),
         yes=ctx.l10n.words("Break the tie"),
@@ -79,18 +79,20 @@ def _require_pending_lot(ctx: Context) -> None:
         ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
     vote = lock_vote(ctx.tx, vote.id)
     if not awaits_lot(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
-        raise Refusal("Vote {number} does not wait for a lot.", number=vote.id).offer("See votes", "votes")
+        raise Refusal("Vote {number} does not need a random draw.", number=vote.id).offer(
+            "See votes", "votes"
+        )
 
 
 @router.command(
     "lot",
     Action.DRAW_LOT,
     Action.DRAW_LOT_AS_CHAIR,
-    summary="Enter a number for the lot of a closed vote, as its chair",
+    summary="As chair, enter a number for the random draw that breaks a tie",
     example="lot 12 48151623",
-    params=(_CLOSED, Param("number", Takes.WORD, "Number", hint="Any whole number you like")),
-    title="Number for the lot",
-    submit="Draw the lot",
+    params=(_CLOSED, Param("number", Takes.WORD, "Number", hint="Enter any whole number")),
+    title="Number for random draw",
+    submit="Run random draw",
     requires=_require_pending_lot,
 )
 def lot(ctx: Context) -> Reply:
@@ -100,16 +102,16 @@ def lot(ctx: Context) -> Reply:
     number = int(word) if word.isascii() and word.isdecimal() and len(word) < 11 else LARGEST_NUMBER + 1
     if number > LARGEST_NUMBER:
         raise Refusal(
-            "“{word}” is not a number for a lot.",
+            "“{word}” is not a valid number for the random draw.",
             word=word,
-            remedy=phrase("Write a whole number from 0 to {most}.", most=LARGEST_NUMBER),
+            remedy=phrase("Enter a whole number between 0 and {most}.", most=LARGEST_NUMBER),
         )
     # The question comes before the draw. Otherwise the chair could try numbers and read who would win.
     ctx.confirm(
-        ctx.l10n.words("Draw the lot of vote {number}?", number=vote.id),
+        ctx.l10n.words("Run the random draw for vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n),
-        ctx.l10n.text("Your number is {number}. You cannot undo this.", number=str(number)),
-        yes=ctx.l10n.words("Draw the lot"),
+        ctx.l10n.text("You entered the number {number}. You cannot undo this.", number=str(number)),
+        yes=ctx.l10n.words("Run random draw"),
     )
     draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, number)
     return show_outcome(ctx, vote)

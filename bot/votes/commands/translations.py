@@ -68,9 +68,7 @@ def _find_translatable(ctx: Context) -> Vote:
     if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
         find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
     if vote.state not in UNOPENED_STATES:
-        raise Refusal(
-            "Vote {number} is not a draft any more, so its text stays as it was opened.", number=vote.id
-        )
+        raise Refusal("Vote {number} is no longer a draft, so its text cannot be changed.", number=vote.id)
     return vote
 
 
@@ -83,7 +81,7 @@ def _require_translatable(ctx: Context) -> None:
 @router.command(
     "translate",
     *DRAFTING,
-    summary="Give a draft’s question in another language",
+    summary="Add a translation of a draft vote’s question",
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(
         replace(motions.DRAFT, key=True),
@@ -94,11 +92,11 @@ def _require_translatable(ctx: Context) -> None:
             Takes.LINES,
             "Options",
             optional=True,
-            hint="One per line, in the order of the original",
+            hint="One per line, in the same order as the original",
         ),
     ),
     title="Translate a draft",
-    submit="Save the translation",
+    submit="Save translation",
     stored=_read_translation,
     form=_build_translation_form,
     requires=_require_translatable,
@@ -113,7 +111,10 @@ def translate(ctx: Context) -> Reply:
     return ctx.done(
         "Translated",
         *lines,
-        ctx.muted("The original prevails. Every language is part of the code that is shown with the vote."),
+        ctx.muted(
+            "If a translation differs from the original, the original text applies. "
+            "The vote’s verification code covers all language versions."
+        ),
         ctx.button("Details", "vote", str(vote.id)) if is_visible(ctx, vote) else None,
         offer_opening(ctx, vote),
     )
@@ -129,7 +130,7 @@ def _read_language(ctx: Context, vote: Vote) -> str:
     if (wanted := find_language(ctx, ctx.text("language"))) in others:
         return wanted
     raise Refusal(
-        "“{language}” is not a language to translate this draft into.",
+        "This draft cannot be translated into “{language}”.",
         language=ctx.text("language"),
         remedy=phrase("Choose one of: {codes}.", codes=", ".join(others) or "—"),
     )
@@ -142,10 +143,13 @@ def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
         return replace(rule, question=question)
     if len(names) != len(rule.options) or any(len(name) > LONGEST_OPTION for name in names):
         raise Refusal(
-            "Translate all {number} options in the same order, in {limit} characters each.",
+            "Translate all {number} options in the same order, using no more than {limit} "
+            "characters for each.",
             number=len(rule.options),
             limit=LONGEST_OPTION,
-            remedy="In quotation marks after the question, or one per line in the form.",
+            remedy=(
+                "Put the options in quotation marks after the question, or enter one per line in the form."
+            ),
         )
     options = (
         Option(option.key, _set_text(option.names, language, name))

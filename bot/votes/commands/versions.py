@@ -40,7 +40,7 @@ def _list_switchable(ctx: Context) -> list[tuple[str, str]]:
 
 PARAMS = (
     replace(VOTE, options=_list_switchable, comes_from="agenda"),
-    Param("newest", Takes.NUMBER, "Newest version", optional=True, typed_only=True),
+    Param("newest", Takes.NUMBER, "Latest version", optional=True, typed_only=True),
 )
 
 
@@ -51,7 +51,7 @@ def _lock_superseded(ctx: Context) -> Vote:
     if is_own or not vote.rule.subject:
         find_visible_vote(ctx)
     if not vote.rule.subject:
-        raise offer_vote(ctx, Refusal("Vote {number} is not about an endorsement.", number=vote.id), vote)
+        raise offer_vote(ctx, Refusal("Vote {number} is not an endorsement vote.", number=vote.id), vote)
     subject = Subject.parse(vote.rule.subject)
     right = Action.DRAFT_PLENARY_MOTION if is_own else Action.RUN_GROUP
     ctx.authorise(right, Target(group_id=find_subject_group(ctx.tx, subject).id))
@@ -63,25 +63,27 @@ def _lock_superseded(ctx: Context) -> Vote:
 def _require_unopened(ctx: Context, vote: Vote, subject: Subject) -> None:
     if vote.opened_at is not None:
         raise Refusal(
-            "Vote {number} has opened on version {version}.",
+            "Vote {number} has already opened with version {version}.",
             number=vote.id,
             version=subject.version,
-            remedy="A vote never changes after it has opened.",
+            remedy="A vote cannot be changed once it has opened.",
         ).offer("Details", "vote", str(vote.id))
     if vote.state not in UNOPENED_STATES:
-        raise Refusal("This vote is cancelled.").offer("Outputs", "outputs")
+        raise Refusal("This vote has been cancelled.").offer("Outputs", "outputs")
     if not waits_to_open(ctx.tx, vote):
-        raise Refusal("Draft {number} is no longer on an agenda.", number=vote.id).offer("Agenda", "agenda")
+        raise Refusal("Draft {number} is no longer on any meeting’s agenda.", number=vote.id).offer(
+            "Agenda", "agenda"
+        )
 
 
 def _require_newer_version(ctx: Context, vote: Vote, subject: Subject) -> None:
     newer = find_newer_version(ctx.tx, vote)
     if newer is None:
-        refusal = Refusal("The vote is about version {version}.", version=subject.version)
+        refusal = Refusal("The vote is on version {version}.", version=subject.version)
         raise refusal.offer("Agenda", "agenda")
     if ctx.text("newest") and ctx.number("newest") != newer.version:
         args = (str(vote.id), str(newer.version))
-        refusal = Refusal("The newest version is now version {version}.", version=newer.version)
+        refusal = Refusal("The latest version is now version {version}.", version=newer.version)
         refusal.offer(phrase("Vote on version {version}", version=newer.version), SWITCH, *args)
         raise refusal.offer(phrase("Keep version {version}", version=subject.version), KEEP, *args)
 
@@ -94,11 +96,11 @@ def _require_switchable(ctx: Context) -> None:
 @router.command(
     SWITCH,
     *CHOOSING,
-    summary="Switch a planned endorsement to the newest version",
+    summary="Switch a planned endorsement vote to the latest version of the document",
     example="switch-version 12",
     params=PARAMS,
     title="Vote on a new version",
-    submit="Switch the vote",
+    submit="Switch version",
     requires=_require_switchable,
     is_offered=uses_mandates,
 )
@@ -123,11 +125,11 @@ def switch_version(ctx: Context) -> Reply:
 @router.command(
     KEEP,
     *CHOOSING,
-    summary="Keep a planned endorsement on its earlier version",
+    summary="Keep the earlier version of the document for a planned endorsement vote",
     example="keep-version 12",
     params=PARAMS,
-    title="Keep the version",
-    submit="Keep the version",
+    title="Keep earlier version",
+    submit="Keep earlier version",
     requires=_lock_superseded,
     is_offered=uses_mandates,
 )
@@ -140,7 +142,7 @@ def keep_version(ctx: Context) -> Reply:
     ctx.log("version-kept", Key.VOTE.of(vote.id), over=newer.version)
     return ctx.show(
         name_choice(ctx.tx, vote, ctx.l10n),
-        ctx.l10n.text("Voters will see that version {version} exists.", version=newer.version),
+        ctx.l10n.text("Voters will be told that version {version} is also available.", version=newer.version),
         _offer_place(ctx, vote),
     )
 
@@ -148,4 +150,4 @@ def keep_version(ctx: Context) -> Reply:
 def _offer_place(ctx: Context, vote: Vote) -> Button:
     if was_on_agenda(ctx.tx, vote):
         return ctx.button("Agenda", "agenda", str(vote.meeting_id))
-    return ctx.button("See the draft", "drafts", str(vote.id))
+    return ctx.button("View draft", "drafts", str(vote.id))

@@ -87,7 +87,13 @@ def test_letters_that_cannot_be_told_are_refused_rather_than_guessed(tmp_path: P
     file = written(tmp_path, "x.csv", f"Ada,{name}\n1,2\n".encode(encoding))
 
     assert problems(file) == [
-        (1, "not UTF-8; save it as UTF-8; in a spreadsheet: File, Save as, `CSV UTF-8`")
+        (
+            1,
+            (
+                "the encoding is not UTF-8; save the file as UTF-8 "
+                "(in a spreadsheet app, choose File > Save As > `CSV UTF-8`)"
+            ),
+        )
     ]
 
 
@@ -292,7 +298,10 @@ def test_a_ballot_without_any_opinion_is_a_ballot_and_an_empty_line_is_none(tmp_
         (
             'A,B\n"1,2\n',
             2,
-            "not CSV; look for a quotation mark that is not closed or not doubled",
+            (
+                "the text is not valid CSV; check for a missing closing quotation mark, "
+                "or for a quotation mark inside a cell that is not doubled"
+            ),
         ),
     ],
 )

@@ -251,7 +251,7 @@ def test_slack_opens_a_form_whose_values_do_not_fit_into_a_button() -> None:
         here.people.say("UANN", "open")
         opener = until(lambda: here.slack.dms("T1", "UANN")[1:])[0]
 
-        here.people.press("UANN", opener, "Open the form")
+        here.people.press("UANN", opener, "Open form")
 
         assert (here.core.last.command, here.core.last.args) == ("call", args)
         assert here.slack.violations == []

@@ -23,7 +23,7 @@ def test_the_sender_learns_that_it_was_saved(
     answer = person.says("update The road is open")
 
     (logged,) = (record for record in caplog.records if record.levelname == "ERROR")
-    assert "I saved this, but cannot show my answer" in answer
+    assert "Your change was saved, but the confirmation could not be shown" in answer
     assert logged.reference in answer
 
 
@@ -36,5 +36,5 @@ def test_the_sender_gets_back_a_text_that_was_not_saved(door: tuple[Person, Core
 
     answer = person.says("update The road is open")
 
-    assert "I could not save this" in answer
+    assert "Your change could not be saved" in answer
     assert TEXT in answer

@@ -54,9 +54,9 @@ def test_the_community_is_healthy_and_everybody_has_something_to_do(demo: Websit
     page = delegate.press(delegate.get("/"), "a delegate")
     assert "Are you coming" in page.text
     assert "You voted Yes" in delegate.press(page, "Yes").text
-    assert "Finish the report" in lead.press(lead.get("/"), "a lead").text
+    assert "Finish report" in lead.press(lead.get("/"), "a lead").text
     desk = secretary.press(secretary.get("/"), "the secretary").text
-    assert "Remind them" in desk
+    assert "Send reminder" in desk
     assert "dormant" not in desk
     assert "NFR 2026/1" in secretary.get("/notes/1").text
     assert "Endorsed" in demo.visitor().get("/demo/board").text
@@ -85,7 +85,7 @@ def test_a_press_in_the_chat_counts_and_changes_the_message(demo: Website, progr
 
     page = browser.press(browser.get(CHANNEL + program), "Yes")
 
-    assert "You voted Yes for Lakeshore Medical Aid" in page.text
+    assert "You voted Yes on behalf of Lakeshore Medical Aid" in page.text
     theirs = other.get(CHANNEL + program).text
     assert "1 of 4 " in theirs
     assert "You voted" not in theirs
@@ -103,9 +103,9 @@ def test_a_form_opens_over_the_chat_and_its_ballot_counts(demo: Website, program
 
     page = browser.post("/demo/press", {**form.fields, **ranks, "press": send})
     if program == "teams":
-        page = browser.press(page, "Send my vote")
+        page = browser.press(page, "Submit vote")
 
-    assert "for Lakeshore Medical Aid" in page.text
+    assert "on behalf of Lakeshore Medical Aid" in page.text
     assert demo.run(lambda tx: tx.ballots.turnout(5)).cast == 1
 
 
@@ -132,9 +132,9 @@ def test_only_a_line_after_the_slash_command_is_posted_at_once(demo: Website, pr
 
 def test_people_who_have_only_a_browser_read_short_answers_in_the_chat(demo: Website) -> None:
     browser, _ = become(demo, 6)
-    assert "See a vote" not in browser.says("votes").text
+    assert "View a vote" not in browser.says("votes").text
     typed = browser.get("/demo?program=teams").form("text")
-    assert "See a vote" in browser.post(typed.action, {**typed.fields, "text": "votes"}).text
+    assert "View a vote" in browser.post(typed.action, {**typed.fields, "text": "votes"}).text
 
 
 @pytest.mark.parametrize(
@@ -177,7 +177,7 @@ def test_a_typed_poll_appears_in_the_channel_and_counts_presses(demo: Website, p
     other, _ = become(demo, 3)
     other.press(other.get(CHANNEL + program), "Friday")
 
-    assert "1 answer" in browser.get(CHANNEL + program).text
+    assert "1 response" in browser.get(CHANNEL + program).text
 
 
 @pytest.mark.parametrize("program", ["slack", "teams"])
@@ -218,7 +218,10 @@ def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Web
     assert weight(browser, step(browser, "meeting")) <= LARGEST
     page = browser.get("/votes/3")
     assert "The first 72 hours , version 1 (Training). Shared, not endorsed." in page.text
-    assert "If this passes and the result is final, the global meeting endorses this version." in page.text
+    assert (
+        "If this vote passes and the result becomes final, "
+        "this version will be endorsed by the global meeting."
+    ) in page.text
 
     def list_days(member: int, *kinds: str) -> list[str]:
         sent = demo.run(lambda tx: tx.messages.list_sent_to(member, 20, kinds))
@@ -236,7 +239,7 @@ def test_a_page_says_that_the_clock_is_moving(demo: Website, monkeypatch: pytest
         patch.setattr("adapters.demo.web_stage.AT_ONCE", 0)
         page = browser.post("/demo/step/close", {"token": token})
 
-    assert "The clock is moving" in page.text
+    assert "Moving the clock forward" in page.text
     assert page.headers["refresh"] == "0"
     while "refresh" in page.headers:
         page = browser.get("/demo/stepping")
@@ -259,7 +262,7 @@ def test_pages_in_other_tabs_go_on_working_and_stay_small_while_the_clock_is_ste
     listening.join(PATIENCE)
 
     assert len(live) == 3
-    assert "Too late" in browser.press(page, "No").text  # the session must still be valid
+    assert "has already closed" in browser.press(page, "No").text  # the session must still be valid
     assert browser.get("/chat").text.count("Grace Wanjiru")
     assert "Ana Reyes" in other.get("/chat").text
     for number in range(1, len(CAST) + 1):
@@ -322,13 +325,13 @@ def test_the_demonstration_refuses_what_it_has_not(demo: Website, path: str) -> 
 def test_nobody_can_be_who_was_forgotten(demo: Website) -> None:
     browser, _ = become(demo, 10)
     page = browser.says("forget yes")
-    assert "Until then you can change your mind" in page.text
+    assert "You can cancel the erasure at any time before it takes place" in page.text
     demo.run(lambda tx: erasure.erase_member(tx, tx.people.find_by_name("Wei Lin Tan")[0].id, WORDS))
 
     _, page = become(demo, 10)
     assert page.status == 410
-    assert "This person is forgotten already." in page.text
-    assert "Go on" in page.text
+    assert "This person’s data has already been erased." in page.text
+    assert "Go to home page" in page.text
     assert demo.visitor().get("/").status == 200
 
 
@@ -342,7 +345,7 @@ def test_a_voter_still_sees_their_choice_after_a_poll_is_redrawn(demo: Website, 
     browser.press(browser.get(CHANNEL + program), "Rice")
 
     other, _ = become(demo, 12)
-    assert "1 answer" in other.get(CHANNEL + program).text
+    assert "1 response" in other.get(CHANNEL + program).text
     assert "You chose" not in other.get(CHANNEL + program).text
     assert "You chose Rice" in browser.get(CHANNEL + program).text
 

@@ -27,7 +27,7 @@ def press(page: Page, button: Locator) -> None:
     ("width", "language", "has_scripts", "news", "reply", "endorsed"),
     [
         pytest.param(
-            1280, "en", True, "a course in Goma", "two trainers", "is endorsed", marks=pytest.mark.lab
+            1280, "en", True, "a course in Goma", "two trainers", "was endorsed", marks=pytest.mark.lab
         ),
         (360, "fr", True, "un cours à Goma", "deux formateurs", "est approuvé"),
         pytest.param(
@@ -153,7 +153,7 @@ def test_a_visitor_who_skips_to_the_end_sees_the_result(demo: Website) -> None:
     browser.post("/demo/tour/6", browser.get("/").form("token").fields)
 
     until(lambda: "Start again" in browser.get("/").text)
-    assert re.search("8 for, 1 against|is endorsed, 8 to 1", browser.get("/").text)
+    assert re.search("8 for, 1 against|was endorsed by 8 votes to 1", browser.get("/").text)
 
 
 @pytest.mark.parametrize("pane", [{"as": "3", "program": "slack"}, {"as": "10", "program": "teams"}])

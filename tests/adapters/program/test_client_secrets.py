@@ -50,7 +50,7 @@ def test_secretariat_and_doctor_warn_from_a_month_before_until_the_secret_is_ren
         office.fire()
         messages = office.do(lambda tx: claimed(tx, 100, timedelta(days=900)))
         return (
-            f"My secret for {service} expire" in office.says("clerk", "secretariat"),
+            f"The client secret for {service} expire" in office.says("clerk", "secretariat"),
             any(find_expiring_secrets(settings, office.now)),
             sum(message.prompt.kind == "secret-expires" for message in messages),
         )
@@ -103,7 +103,7 @@ def test_a_refused_secret_is_reported_although_no_message_waits(
         desk = serve(teams.app.password, "0.0")
 
     assert "refused" not in desk
-    assert "My secret for Teams expires" in desk
+    assert "The client secret for Teams expires" in desk
 
 
 def test_a_refused_secret_for_mail_is_reported_in_the_same_way(
@@ -122,6 +122,6 @@ def test_a_refused_secret_for_mail_is_reported_in_the_same_way(
         office._runner.run(check(read_settings({**MAIL, "PLENARY_SMTP_URL": url})))
 
     desk = office.says("clerk", "secretariat")
-    assert "My mail does not go out" in desk
+    assert "Emails are not being sent" in desk
     assert "client secret is refused" in desk
     assert REGISTRY.get_sample_value("plenary_secret_refused", {"connection": "mail"}) == 1

@@ -268,7 +268,7 @@ def test_where_the_modal_does_not_open_a_button_tries_again(here: Scene) -> None
     here.slack.fail("views.open", error="expired_trigger_id")
     here.core.replies["motion"] = Reply(FORM)
     here.people.command("UANN", "/wg", "motion water", channel="C1")
-    here.people.press("UANN", _await_private(here, "UANN"), "Open the form")
+    here.people.press("UANN", _await_private(here, "UANN"), "Open form")
     assert (here.core.last.command, here.core.last.args.tokens) == ("motion", ("water",))
     until(lambda: here.slack.modals("T1", "UANN"))
 
@@ -304,7 +304,7 @@ def test_a_form_on_the_home_tab_is_a_button_that_opens_it(here: Scene) -> None:
     here.core.replies["home"] = Reply(FORM)
     here.people.open_home("UANN")
     home = until(lambda: here.slack.home("T1", "UANN"))
-    here.people.press("UANN", home, "Open the form")
+    here.people.press("UANN", home, "Open form")
     until(lambda: here.slack.modals("T1", "UANN"))
 
 
@@ -345,7 +345,7 @@ def test_a_public_answer_to_a_mention_is_posted(here: Scene) -> None:
 def test_a_form_asked_for_by_mention_is_a_button_that_opens_it(here: Scene) -> None:
     here.core.replies["motion"] = Reply(FORM)
     here.people.mention("UANN", "C1", "motion water")
-    here.people.press("UANN", _await_private(here, "UANN"), "Open the form")
+    here.people.press("UANN", _await_private(here, "UANN"), "Open form")
     until(lambda: here.slack.modals("T1", "UANN"))
     assert here.core.last.args.tokens == ("water",)
 
@@ -375,7 +375,7 @@ def test_a_press_that_takes_long_is_answered_once_it_is_stored(
     _keep_busy(here, monkeypatch)
     assert here.people.press("UBOB", notice, "Yes").ok
     (note,) = here.slack.ephemerals("T1", "UBOB")
-    assert "I am saving this" in here.slack.text_of(note)
+    assert "Saving, one moment…" in here.slack.text_of(note)
 
     here.core.replies["vote"] = Overloaded()
     here.core.waits = False
@@ -397,7 +397,7 @@ def test_whoever_waited_in_vain_reads_that_nothing_was_saved(
     assert here.people.press("UBOB", notice, "Yes").ok
     here.core.waits = False
     until(lambda: len(here.slack.ephemerals("T1", "UBOB")) == 2)
-    assert "I could not save this" in here.slack.text_of(here.slack.ephemerals("T1", "UBOB")[-1])
+    assert "Your change could not be saved" in here.slack.text_of(here.slack.ephemerals("T1", "UBOB")[-1])
 
 
 def test_a_command_and_a_form_that_take_long_are_answered_later(
@@ -407,7 +407,7 @@ def test_a_command_and_a_form_that_take_long_are_answered_later(
     del here.core.replies["motion"]
     _keep_busy(here, monkeypatch)
     submitted = here.people.submit("UANN", values={"question": "Shall we?", "profile": "Two thirds"})
-    assert "I am saving this" in str(submitted.json["view"])
+    assert "Saving, one moment…" in str(submitted.json["view"])
     assert (answer := here.people.command("UANN", "/wg", "help")).ok
     assert answer.body == b""
     here.core.waits = False

@@ -65,8 +65,8 @@ def test_a_prompt_goes_to_the_persons_direct_conversation_and_is_found_there(
 def test_a_repeat_says_that_it_is_one(slack: FakeSlack, messenger: BlockingMessenger) -> None:
     messenger.post(ANN, card("Please vote"), "delivery:1", repeat=True)
     (prompt,) = slack.dms("T1", "UANN")
-    assert slack.text_of(prompt).startswith("The same message again: Please vote")
-    assert prompt.text.startswith("The same message again: Please vote")
+    assert slack.text_of(prompt).startswith("Resent: Please vote")
+    assert prompt.text.startswith("Resent: Please vote")
 
 
 @pytest.mark.parametrize(

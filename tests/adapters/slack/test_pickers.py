@@ -56,7 +56,7 @@ def test_what_is_needed_is_asked_for_under_its_picker(here: Scene) -> None:
     _submit_form(here, {})
 
     (modal,) = here.slack.modals("T1", "UANN")
-    assert modal.errors == {"person.picked": "This is needed."}
+    assert modal.errors == {"person.picked": "This field is required."}
     assert [request.command for request in here.core.requests] == ["act"]
 
 

@@ -36,7 +36,7 @@ def test_only_the_first_picture_is_an_image() -> None:
 def test_a_text_that_is_too_long_keeps_its_files() -> None:
     shown = text_of(render_message(make_card(Text(("word " * 5000,), "en")), HERE))
 
-    assert f"…\n{WITH_PICTURE}\n[Reply]\nToo long for Slack" in shown
+    assert f"…\n{WITH_PICTURE}\n[Reply]\nThis message is too long for Slack" in shown
 
 
 @BOTH

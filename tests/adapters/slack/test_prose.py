@@ -23,7 +23,7 @@ from tests.standins.slack.blocks import block_problems, too_much_text, view_prob
 
 HERE = Place("T1", load_localizers())
 EN = HERE.localizers("en")
-CUT = "Too long for Slack"
+CUT = "This message is too long for Slack"
 STOCK = "| Depot | Pallets | Tents |\n| --- | --- | --- |\n| Goma | 120 | 7 |\n| Dakar |  | 31 |"
 ALIGNED = "Depot  Pallets  Tents\nGoma       120      7\nDakar              31"
 
@@ -182,4 +182,4 @@ def test_a_form_holds_all_of_a_stored_text_or_cannot_be_sent(text: str, is_held:
     else:
         assert "submit" not in modal
         assert "too long for Slack" in text_of(modal)
-        assert "Type /wg report training and your answer" in text_of(modal)
+        assert "Type /wg report training followed by your answer" in text_of(modal)

@@ -50,7 +50,7 @@ from tests.standins.slack import links, mentions, text_of
 from tests.standins.slack.blocks import block_problems, too_much_text, view_problems
 
 HERE = Place("T1", localizers, "Europe/Rome")
-CUT = "Too long for Slack: the end is missing."
+CUT = "This message is too long for Slack, so the end was cut off."
 CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 
 short = st.text(max_size=30)
@@ -446,13 +446,13 @@ def test_few_are_ranked_by_lists_of_places() -> None:
     assert text_of([header, label]) == "Your order\n1 is most preferred"
     assert [row["block_id"] for row in (hint, *rows)] == [f"order#c{n}" for n in range(1, 21)]
     labels = [option["text"]["text"] for option in rows[0]["element"]["options"]]
-    assert labels == ["no place", *map(str, range(1, 21)), "no opinion"]
-    assert [row["element"]["initial_option"]["text"]["text"] for row in rows[:2]] == ["1", "no place"]
+    assert labels == ["not ranked", *map(str, range(1, 21)), "no opinion"]
+    assert [row["element"]["initial_option"]["text"]["text"] for row in rows[:2]] == ["1", "not ranked"]
 
 
 def test_many_are_ranked_by_numbers_of_which_zero_may_be_no_opinion() -> None:
     blocks = _ballot(21, no_opinion=True)["blocks"]
-    assert "1 is most preferred Enter 0 where you have no opinion." in text_of(blocks)
+    assert "1 is most preferred Enter 0 for any option that you have no opinion on." in text_of(blocks)
     elements = [block["element"] for block in blocks if block["type"] == "input"]
     assert [element.get("initial_value") for element in elements[:3]] == [None, "1", None]
     assert {(e["type"], e["min_value"], e["max_value"]) for e in elements} == {("number_input", "0", "21")}
@@ -467,7 +467,7 @@ def test_a_ballot_of_more_than_a_modal_holds_says_where_to_vote(count: int, whol
     if not whole:
         read = text_of(view)
         assert "too long for Slack" in read
-        assert "Type /wg vote 12 and your answer" in read
+        assert "Type /wg vote 12 followed by your answer" in read
         assert "[Open on the web]" in read
 
 

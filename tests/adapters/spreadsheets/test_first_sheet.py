@@ -189,9 +189,9 @@ def test_ballots_are_counted_from_a_spreadsheet(tmp_path: Path) -> None:
         (xlsx(" " * 20_000_001), "large"),
         (xlsx("<row/>" * 1_500_001), "large"),
         (xlsx(f"<row>{'<c/>' * 100_001}</row>"), "large"),
-        (xlsx('<row r="1"><c r="A1" t="s"><v>7</v></c></row>'), "cannot be read"),
-        (xlsx("<row>"), "cannot be read"),
-        (xlsx(CELLS)[:-200], "cannot be read"),
+        (xlsx('<row r="1"><c r="A1" t="s"><v>7</v></c></row>'), "could not be read"),
+        (xlsx("<row>"), "could not be read"),
+        (xlsx(CELLS)[:-200], "could not be read"),
     ],
     ids=[
         "tall", "wide", "repeated columns", "repeated rows", "unpacked", "elements", "cells",
@@ -204,7 +204,7 @@ def test_what_is_damaged_or_too_large_is_refused_at_once(source: bytes, what: st
 
     (problem,) = refused.value.problems
     assert what in problem.what.message
-    assert problem.remedy.message == "in the spreadsheet: File, Save as, {kind}"
+    assert problem.remedy.message == "in your spreadsheet app, choose File > Save As > {kind}"
 
 
 NEVER_CALCULATED = "<table:table-row><table:table-cell table:formula='of:=[.B1]'/></table:table-row>"
@@ -213,19 +213,19 @@ NEVER_CALCULATED = "<table:table-row><table:table-cell table:formula='of:=[.B1]'
 @pytest.mark.parametrize(
     ("source", "what", "remedy"),
     [
-        (xlsx("<row><c><f>B1</f><v></v></c></row>"), "formulas without results", "save it again"),
-        (ods(NEVER_CALCULATED), "formulas without results", "save it again"),
-        (packed({"Index/Document.iwa": ""}), "Numbers", "in Numbers: File, Export To, {kind}"),
-        (packed({"xl/workbook.bin": ""}), ".xlsb", "Save as"),
-        (packed({"word/document.xml": "<a/>"}), "Word", "copy its table"),
-        (packed({"members.xlsx": ""}), "a ZIP archive", "unpack it"),
-        (packed({"content.xml": "", "META-INF/manifest.xml": "<encryption-data/>"}), "password", "Save as"),
-        (b"\xd0\xcf\x11\xe0" + "EncryptedPackage".encode("utf-16-le"), "password", "Save as"),
-        (b"\xd0\xcf\x11\xe0", "old Excel", "Save as"),
-        (b"\xef\xbb\xbf\n<html><table>", "a web page", "Save as"),
-        (b"%PDF-1.7", "a PDF file", "Save as"),
-        (b"{\\rtf1 name,class}", "formatted text", "Save as"),
-        (b'{"":"WARNING!","doc_id":"x"}', "a link to a Google", "in Google Sheets: File, Download"),
+        (xlsx("<row><c><f>B1</f><v></v></c></row>"), "formulas have no calculated values", "save it again"),
+        (ods(NEVER_CALCULATED), "formulas have no calculated values", "save it again"),
+        (packed({"Index/Document.iwa": ""}), "Numbers", "in Numbers, choose File > Export To > {kind}"),
+        (packed({"xl/workbook.bin": ""}), ".xlsb", "Save As"),
+        (packed({"word/document.xml": "<a/>"}), "Word", "copy the table"),
+        (packed({"members.xlsx": ""}), "this is a ZIP archive", "unzip the file"),
+        (packed({"content.xml": "", "META-INF/manifest.xml": "<encryption-data/>"}), "password", "Save As"),
+        (b"\xd0\xcf\x11\xe0" + "EncryptedPackage".encode("utf-16-le"), "password", "Save As"),
+        (b"\xd0\xcf\x11\xe0", "old Excel", "Save As"),
+        (b"\xef\xbb\xbf\n<html><table>", "a web page", "Save As"),
+        (b"%PDF-1.7", "this is a PDF file", "Save As"),
+        (b"{\\rtf1 name,class}", "rich text file", "Save As"),
+        (b'{"":"WARNING!","doc_id":"x"}', "a link to a Google", "in Google Sheets, choose File > Download"),
     ],
     ids=[
         "formula", "formula in .ods", "numbers", "xlsb", "docx", "zip", "locked .ods", "locked .xlsx",

@@ -126,7 +126,9 @@ def test_each_command_of_the_menu_is_one_of_ours_in_every_language(language: str
     for index, command in enumerate(manifest["bots"][0]["commandLists"][0]["commands"]):
         place = f"bots[0].commandLists[0].commands[{index}]"
         title, description = translated[f"{place}.title"], translated[f"{place}.description"]
-        summary = known[command["title"]].summary.removesuffix(" for your organisation")  # people have none
+        summary = known[command["title"]].summary.removesuffix(
+            " on behalf of your organisation"
+        )  # people have none
         assert command["description"] == summary
         assert (title, description) == (l10n.name("verb", command["title"]), l10n.words(summary))
 

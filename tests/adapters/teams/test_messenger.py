@@ -46,8 +46,8 @@ def test_a_repeat_says_so_first(world: World) -> None:
     world.messenger.post(world.channel(), repeat=True)
 
     (message,) = world.fake.channel(world.customs)
-    assert text_of(message).startswith("The same message again: Vote 12")
-    assert message.activity["summary"].startswith("The same message again")
+    assert text_of(message).startswith("Resent: Vote 12")
+    assert message.activity["summary"].startswith("Resent")
 
 
 def test_a_person_gets_it_in_their_own_chat_which_is_created_once(world: World) -> None:

@@ -30,7 +30,7 @@ def test_only_the_first_picture_is_an_image_and_it_opens_the_members_link() -> N
 def test_a_text_that_is_too_long_keeps_its_files() -> None:
     card = render_view(make_card(Text(("word " * 20_000,), "en")), READER, localizers)
 
-    assert f"…\n{WITH_PICTURE}\nToo long for Teams" in text_of(card)
+    assert f"…\n{WITH_PICTURE}\nThis message is too long for Teams" in text_of(card)
 
 
 @BOTH

@@ -112,7 +112,7 @@ def test_a_view_of_any_length_fits_and_says_that_it_was_cut(
 
     assert card_violations(card) == []
     assert len(orjson.dumps(card)) <= LARGEST_CARD
-    assert "Too long for Teams" in text_of(card)
+    assert "This message is too long for Teams" in text_of(card)
 
 
 def _elements(view: Card | Form) -> tuple[Element, ...]:
@@ -130,7 +130,7 @@ def test_a_long_list_keeps_its_beginning_and_the_buttons_below_it() -> None:
     assert "vote 0:" in text_of(card)
     assert "vote 399:" not in text_of(card)
     assert buttons(card) == ["Next"]
-    assert "Too long for Teams" in text_of(card)
+    assert "This message is too long for Teams" in text_of(card)
 
 
 def test_a_button_carries_its_command_three_ways() -> None:
@@ -339,7 +339,7 @@ def test_a_choice_of_a_ballot_is_whole_or_absent_too(count: int, whole: bool) ->
     if whole:
         assert len(card["body"][1]["choices"]) == count
     else:
-        assert "vote 12 and your answer" in text_of(card)
+        assert "vote 12 followed by your answer" in text_of(card)
 
 
 @pytest.mark.parametrize("no_opinion", [True, False])
@@ -357,10 +357,10 @@ def test_a_ballot_is_shown_with_every_option_or_not_at_all(count: int, no_opinio
     assert card_violations(card) == []
     if count == 2000:
         assert "This form is too long for Teams." in text_of(card)
-        assert "vote 12 and your answer" in text_of(card)
+        assert "vote 12 followed by your answer" in text_of(card)
         assert buttons(card) == ["Open on the web"]
         return
-    assert "Too long for Teams" in text_of(card)
+    assert "This message is too long for Teams" in text_of(card)
     shown = {block["id"]: block for block in card["body"] if "id" in block}
     assert shown.keys() == {
         "input.any",
@@ -492,7 +492,7 @@ def test_a_form_is_a_card_with_labelled_inputs_and_its_arguments() -> None:
     title, choice = card["body"][1:3]
     submit = card["body"][3]["actions"][0]
     assert (title["id"], title["label"], title["isRequired"]) == ("input.title", "Title", True)
-    assert title["errorMessage"] == "This is needed."
+    assert title["errorMessage"] == "This field is required."
     assert "isRequired" not in choice
     sent = {
         "command": "update",

@@ -148,7 +148,9 @@ def test_a_long_table_becomes_lines_and_then_loses_only_whole_rows(count: int, i
 
     kept = lines if is_whole else lines[:-2]
     assert kept == rows[: max(len(kept), 100)]
-    assert lines[len(kept) :] == ([] if is_whole else ["…", "Too long for Teams: the end is missing."])
+    assert lines[len(kept) :] == (
+        [] if is_whole else ["…", "This message is too long for Teams, so the end was cut off."]
+    )
 
 
 def test_an_input_gives_a_stored_text_back_unchanged() -> None:

@@ -47,7 +47,7 @@ def test_an_acknowledged_message_that_is_never_saved_gets_an_answer(
 
     assert teams.message(ann, "update The stock").accepted
 
-    assert count_answers(bot, "I could not save this") == 1
+    assert count_answers(bot, "Your change could not be saved") == 1
 
 
 def test_the_answer_to_a_slow_button_takes_the_place_of_its_preview(
@@ -59,7 +59,7 @@ def test_the_answer_to_a_slow_button_takes_the_place_of_its_preview(
     (message,) = until(lambda: fake.personal(ann))
     slow_down(bot, monkeypatch)
 
-    assert teams.press(ann, message, "Post it").toast == "One moment: I am saving this"
+    assert teams.press(ann, message, "Post it").toast == "Saving, one moment…"
 
     assert count_answers(bot) == 1
     assert "Posted" in text_of(message)
@@ -78,5 +78,5 @@ def test_a_slow_message_action_and_a_slow_dialog_are_answered_in_the_chat(
 
     waiting = (teams.submit_action(ann, dialog, {"Text": "x"}), teams.open_action(ann, chosen, "postupdate"))
 
-    assert all("I will confirm it in the chat" in text_of(one.card) for one in waiting)
+    assert all("You will receive a confirmation in the chat" in text_of(one.card) for one in waiting)
     assert count_answers(bot) == 2

@@ -94,6 +94,6 @@ def test_answers_can_be_changed_or_dropped_and_other_buttons_pressed() -> None:
     skip = Button("Skip", "skip")
     form = make_form(Line("x", "Name"), others=(skip,))
 
-    assert fill_in(form, Typist("Ana", "Change answers", "Eve", SEND)) == {"x": "Eve"}
+    assert fill_in(form, Typist("Ana", "Edit answers", "Eve", SEND)) == {"x": "Eve"}
     assert fill_in(form, Typist("Ana", "2")) == skip
     assert fill_in(form, Typist("Ana", "Cancel")) is None

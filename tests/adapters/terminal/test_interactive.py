@@ -101,7 +101,7 @@ def test_ctrl_c_stops_the_clock_and_the_chat_goes_on(tmp_path: Path) -> None:
     with open_terminal(tmp_path) as terminal:
         terminal.expect_prompt()
         terminal.type(f":wait 2027-04-20{ENTER}")
-        terminal.expect("Moving the clock")
+        terminal.expect("Moving the clock forward")
 
         terminal.process.send_signal(signal.SIGINT)
 

@@ -51,11 +51,11 @@ def test_a_poll_has_a_number_for_each_option_and_a_menu(tour: Conversation) -> N
         "Wei Lin #training> /wg poll Lunch? Pizza, Curry\nLunch?\n  [1] Pizza   [2] Curry\n"
     )
     assert "[3] More…" in tour.after("/wg poll Lunch? Pizza, Curry")
-    assert "[4] Who answered" in tour.after("3")
+    assert "[4] See who answered" in tour.after("3")
 
 
 def test_a_number_presses_a_button_of_a_preview(tour: Conversation) -> None:
-    assert "[1] Post it" in tour.after("We tested the module in Dakar and it went well")
+    assert "[1] Post" in tour.after("We tested the module in Dakar and it went well")
     assert tour.after("1").startswith("Posted to Training")
 
 
@@ -145,11 +145,11 @@ def forms(tmp_path_factory: pytest.TempPathFactory) -> Conversation:
 def test_a_form_asks_its_questions_one_by_one(forms: Conversation) -> None:
     assert forms.after("Where do we meet?").startswith("Options (optional)")
     assert "Where do we meet?\n  [1] Nairobi, Kenya   [2] Online\n" in forms.output
-    assert "This question needs an answer." in forms.output
+    assert "An answer is required." in forms.output
 
 
 def test_a_command_leaves_the_form_and_is_carried_out(forms: Conversation) -> None:
-    assert forms.after("/wg groups").startswith("The form was not sent.")
+    assert forms.after("/wg groups").startswith("The form was not submitted.")
     assert "Preparedness" in forms.after("/wg groups")
     assert forms.after(":cancel") == ""
 
@@ -163,13 +163,13 @@ def test_a_refused_form_asks_only_for_the_wrong_answer(forms: Conversation) -> N
 
 
 def test_a_script_that_ends_in_a_form_fails(forms: Conversation) -> None:
-    assert forms.output.endswith("The form was not sent.\n")
+    assert forms.output.endswith("The form was not submitted.\n")
     assert forms.code == 1
 
 
 @pytest.mark.parametrize(
     ("line", "reason"),
-    [(b"/wg vote 99 yes", "99"), (b"7", "No button has this number"), (b"caf\xe9", "not UTF-8")],
+    [(b"/wg vote 99 yes", "99"), (b"7", "There is no button with this number"), (b"caf\xe9", "not UTF-8")],
 )
 def test_a_refused_line_gives_code_1_and_the_script_goes_on(tmp_path: Path, line: bytes, reason: str) -> None:
     conversation = run_script(tmp_path, line + b"\n/wg join training\n")
@@ -197,7 +197,7 @@ def test_wrong_directives_say_what_is_possible(tmp_path: Path) -> None:
     assert conversation.after(":as a").endswith("Choose one of these: Ana, Aïssa")
     assert conversation.after(":in #cooking").endswith("#training, #global-meeting, private")
     assert "“soon”" in conversation.after(":wait soon")
-    assert "at most one year" in conversation.after(":wait 60 weeks")
+    assert "forward by up to one year" in conversation.after(":wait 60 weeks")
     assert conversation.after(":wiat").endswith(":help")
     assert conversation.after(":wait").count("to Wei Lin: ") == 1
 

@@ -60,7 +60,7 @@ class Editor:
 @pytest.fixture
 def editor(site: Website, secretary: Browser) -> Editor:
     """A meeting of two days that is the next one."""
-    form = secretary.press(secretary.get("/meetings"), "Plan a meeting").form("form")
+    form = secretary.press(secretary.get("/meetings"), "Schedule a meeting").form("form")
     fields = {"field-title": "Extra", "field-date": "in 120h", "field-days": "2"}
     secretary.post(form.action, form.fields | fields)
     meeting = expect(site.run(lambda tx: tx.meetings.next()))
@@ -77,12 +77,12 @@ def test_one_press_adds_eight_items_and_changes_titles_and_lengths(editor: Edito
     changes = {f"t{opening.id}": "Welcome", f"m{opening.id}": "5", f"m{editor.sessions[1]}-0": "40"}
     saved = editor.send(page, new | changes)
 
-    assert "The agenda is saved" in saved.text
+    assert "Agenda saved" in saved.text
     assert editor.titles(2) == [*"ABCDEFG", "A", OTHER]
     assert editor.item("Welcome").minutes == 5
-    assert f"{240 - 40 - 8 * 15} minutes are free." in saved.text
+    assert f"{240 - 40 - 8 * 15} minutes are still available." in saved.text
     longer = editor.send(saved, {f"m{editor.item('B').id}": "96"})
-    assert "The items take 1 minute too long." in longer.text
+    assert "The agenda runs 1 minute over." in longer.text
 
 
 def test_the_box_under_more_lets_an_item_repeat_and_stops_it(editor: Editor) -> None:
@@ -95,7 +95,7 @@ def test_the_box_under_more_lets_an_item_repeat_and_stops_it(editor: Editor) -> 
     refused = editor.send(opened, {box: "yes", f"m{item_id}": "soon"})
     assert refused.form("rows").fields[box] == "yes"
     saved = editor.send(refused, {f"m{item_id}": "10"})
-    assert "Repeats" in saved.text
+    assert "Recurring" in saved.text
     editor.send(saved, {f"m{item_id}": "20"})  # the box is not in this form
     assert "Accounts" in editor.browser.get(later).form("rows").fields.values()
 
@@ -104,7 +104,7 @@ def test_the_box_under_more_lets_an_item_repeat_and_stops_it(editor: Editor) -> 
         form.action, {name: text for name, text in form.fields.items() if name != box}
     )
 
-    assert "The agenda is saved" in stopped.text
+    assert "Agenda saved" in stopped.text
     assert "Accounts" not in editor.browser.get(later).form("rows").fields.values()
 
 
@@ -138,7 +138,7 @@ def test_an_item_moves_between_sessions_and_its_button_keeps_the_focus(editor: E
 
 @pytest.mark.parametrize(
     ("label", "words"),
-    [("More", "Move it to"), ("Enter it", "report"), ("Add a session", "Add the session"), ("↓", "Extra")],
+    [("More", "New position"), ("Enter report", "report"), ("Add a session", "Add session"), ("↓", "Extra")],
 )
 def test_every_button_first_saves_what_was_typed(editor: Editor, label: str, words: str) -> None:
     page = editor.open()
@@ -158,7 +158,9 @@ def test_only_touched_fields_are_saved_and_a_clash_shows_both_versions(editor: E
     assert (editor.item("Welcome").minutes, editor.item(OTHER).minutes) == (5, 30)
 
     clash = editor.send(mine, {f"t{opening}": "Hello", f"t{other}": "Last words"})
-    assert "Somebody has changed this to “Welcome”." in clash.text.replace("“ ", "“").replace(" ”", "”")
+    assert "Someone else has changed this field to “Welcome”." in clash.text.replace("“ ", "“").replace(
+        " ”", "”"
+    )
     assert editor.titles(2) == [OTHER]
     editor.send(clash, {})
     assert (editor.item("Hello").minutes, editor.item("Last words").minutes) == (5, 30)
@@ -180,8 +182,8 @@ def test_the_address_of_a_refused_form_leads_to_the_agenda(editor: Editor) -> No
 
     refused = editor.send(page, {f"m{editor.item(OPENING).id}": "0"})
 
-    assert "An item takes 1 to 480 minutes" in refused.text
-    assert "Save the agenda" in editor.browser.get(page.form("rows").action).text
+    assert "The duration must be between 1 and 480 minutes" in refused.text
+    assert "Save agenda" in editor.browser.get(page.form("rows").action).text
 
 
 @pytest.mark.parametrize("path", ["/meetings/2/desk", "/language", "/sign-out"])
@@ -196,7 +198,7 @@ def test_a_form_survives_the_end_of_its_session(editor: Editor) -> None:
     page = editor.open()
     editor.browser = editor.site.visitor()
     held = editor.send(page, editor.new(2, "Fuel"))
-    assert "You are signed out" in held.text
+    assert "You have been signed out" in held.text
 
     editor.browser = editor.site.member(SECRETARY)
     again = editor.send(held, {})
@@ -209,7 +211,7 @@ def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptan
     browser = editor.browser
     editor.site.member(DELEGATE).says("item “Customs delays”")
     page = editor.open()
-    accept = next(given for text, given in page.form("rows").buttons if text.strip() == "Add it")
+    accept = next(given for text, given in page.form("rows").buttons if text.strip() == "Add to agenda")
     editor.send(page, {"press": accept["value"]})
 
     editor.site.member(DELEGATE).says(f"attend {editor.number} in")
@@ -217,13 +219,13 @@ def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptan
     group = next(option["value"] for option in form.elements.of("option") if "selected" in option)
     draft = browser.fills(form, "question", question="Nairobi?", group=group)
     labels = [text.strip() for shown in draft.elements.forms for text, _ in shown.buttons]
-    assert labels.index("Put it on the agenda") < labels.index("Open the vote")
-    browser.press(draft, "Put it on the agenda")
+    assert labels.index("Add vote to agenda") < labels.index("Open voting")
+    browser.press(draft, "Add vote to agenda")
 
     assert not editor.item("Customs delays").is_waiting
     assert not editor.item("Nairobi?").is_waiting
     runs_itself = editor.site.run(lambda tx: tx.community.runs_itself)
-    assert ("opens at this item" in editor.open().text) is runs_itself
+    assert ("opens when this item starts" in editor.open().text) is runs_itself
 
 
 def test_eighty_items_fit_on_the_page_and_can_be_changed_during_the_meeting(editor: Editor) -> None:
@@ -233,38 +235,36 @@ def test_eighty_items_fit_on_the_page_and_can_be_changed_during_the_meeting(edit
     editor.site.clock.step(meeting.starts_at + timedelta(minutes=5))
     editor.browser = editor.site.member(SECRETARY)
 
-    page = editor.browser.press(editor.open(), "Change the agenda")
+    page = editor.browser.press(editor.open(), "Edit agenda")
     saved = editor.send(page, {f"t{editor.item(titles[-1]).id}": "Ports"})
 
     assert len(page.body) < 50_000
     assert editor.titles(1)[-1] == "Ports"
-    assert "Back to the meeting" in saved.text
+    assert "Back to meeting" in saved.text
 
 
 def test_the_chair_changes_the_agenda_only_while_the_meeting_runs(editor: Editor) -> None:
     form = editor.open().form("rows")
     editor.browser = editor.site.member(CHAIR)
     before = editor.open()
-    assert "Save the agenda" not in before.text
+    assert "Save agenda" not in before.text
     editor.browser.post(form.action, form.fields | before.form("token").fields | editor.new(2, "Early"))
     meeting = expect(editor.site.run(lambda tx: tx.meetings.get(editor.number)))
     editor.site.clock.step(meeting.starts_at + timedelta(minutes=5))
     editor.site.wait(editor.site.jobs.tick())
     chair = editor.browser = editor.site.member(CHAIR)
 
-    page = chair.press(editor.open(), "Change the agenda")
+    page = chair.press(editor.open(), "Edit agenda")
     editor.send(page, editor.new(2, "Fuel"))
     assert editor.titles(2) == ["Fuel", OTHER]
     more = editor.send(page, {"do": f"more-{editor.item('Fuel').id}"})
-    assert "Save the background" in chair.press(more, "Add background").text
-    chair.press(more, "Take off")
+    assert "Save background" in chair.press(more, "Add background").text
+    chair.press(more, "Remove item")
     chair.says("item “Roads”")
 
     assert "Fuel" not in editor.titles(2)
     assert not editor.item("Roads").is_waiting
-    assert [
-        words for words in ("Change the session", "Add a session", "Enter it") if words in page.text
-    ] == []
+    assert [words for words in ("Edit session", "Add a session", "Enter report") if words in page.text] == []
 
 
 def test_the_keyboard_is_enough_without_scripts(editor: Editor, chromium: Chromium) -> None:

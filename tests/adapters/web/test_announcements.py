@@ -16,7 +16,7 @@ def read_messages(site: Website, name: str) -> str:
     return site.member(name).get("/messages").text
 
 
-@pytest.mark.parametrize(("label", "arrives"), [("Send it now to all", True), ("Send it", False)])
+@pytest.mark.parametrize(("label", "arrives"), [("Send to everyone now", True), ("Send", False)])
 def test_the_second_button_overrides_the_quiet_hours(site: Website, label: str, arrives: bool) -> None:
     secretary = site.member(SECRETARY)
     preview = secretary.fills(secretary.says("announce"), "text", text=NEWS)
@@ -32,10 +32,10 @@ def test_the_preview_of_a_long_text_has_a_box_for_it(site: Website, is_ticked: b
     text = f"{NEWS}\n{'Bring boots. ' * 200}"
     preview = secretary.fills(secretary.says("announce"), "text", text=text)
     (box,) = (one for one in preview.elements.of("input") if one.get("type") == "checkbox")
-    assert "Send it now to all" in preview.text
+    assert "Send to everyone now" in preview.text
 
     form = preview.form("field-text")
     answer = secretary.post(form.action, form.fields | ({box["name"]: box["value"]} if is_ticked else {}))
 
-    assert "Announced to all members" in answer.text
+    assert "Announcement sent to all members" in answer.text
     assert (NEWS in read_messages(site, ASLEEP)) == is_ticked

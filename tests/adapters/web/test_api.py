@@ -366,7 +366,7 @@ def test_a_call_for_all_members_has_its_place(site: Website) -> None:
     site.run(prepare_site)
     secretary = site.member(SECRETARY)
     question = secretary.says("call everybody Friday 19:00 “Rehearsal” place The Old Mill")
-    secretary.press(question, "Plan the call")
+    secretary.press(question, "Schedule call")
 
     call = next(one for one in every(site, "calls") if one["topic"] == "Rehearsal")
 

@@ -47,8 +47,8 @@ def pass_time(site: Website, duration: timedelta) -> None:
 def end_office(site: Website) -> None:
     secretary = site.member(SECRETARY)
     question = secretary.says(f"end offices “{DEPUTY}”")
-    assert f"The token “{TOOL}” ends too." in question.text
-    secretary.press(question, "End the offices")
+    assert f"The token “{TOOL}” will also be revoked." in question.text
+    secretary.press(question, "Remove from office")
 
 
 def leave(site: Website) -> None:
@@ -101,9 +101,9 @@ def test_a_token_stops_posting_when_its_owners_accounts_are_closed(deputys_scrip
 def test_another_secretary_can_end_a_token_but_not_take_it_over(deputys_script: Script) -> None:
     secretary = deputys_script.site.member(SECRETARY)
 
-    assert f"It posts in the name of {DEPUTY}" in secretary.says("tools").text
-    assert "cannot be taken over" in secretary.says("tools keep token 1").text
-    secretary.press(secretary.says("tools stop token 1"), "End the token")
+    assert f"This token posts on behalf of {DEPUTY}" in secretary.says("tools").text
+    assert "You cannot take over a token" in secretary.says("tools keep token 1").text
+    secretary.press(secretary.says("tools stop token 1"), "Revoke token")
 
     assert announce(deputys_script).status == 401
 

@@ -155,7 +155,7 @@ def test_a_poll_of_dates_needs_no_confirmation(script: Script) -> None:
         ("updates", {"text": " \n"}, "text", "empty"),
         ("updates", {"text": "a\x00b"}, "text", "control character"),
         ("updates", {"text": "x" * 20_000}, "text", "at most"),
-        ("updates", {"objective": 99}, None, "no objective 99"),
+        ("updates", {"objective": 99}, None, "Objective 99 was not found"),
         ("updates", {"sure": "yes"}, "sure", "not permitted"),
         ("announcements", {"text": 7}, "text", "valid string"),
         ("polls", {"options": ["Pizza"]}, "options", "at least 2"),

@@ -55,9 +55,9 @@ def test_a_members_board_shows_what_is_new_to_them_until_they_have_caught_up(sit
     new = ana.get("/").text
     ana.says("catch up")
 
-    assert "Since you last looked" in new
+    assert "Since your last visit" in new
     assert "We meet in Dakar." in new
-    assert "Since you last looked" not in ana.get("/").text
+    assert "Since your last visit" not in ana.get("/").text
     assert "We meet in Dakar." not in site.visitor().get("/").text
 
 
@@ -67,18 +67,18 @@ def test_seats_are_for_everybody_to_see_and_who_sits_on_them_only_for_members(si
 
     public = site.visitor().get("/groups").text
     assert re.search(r"Strategic Advisory Group [^.]+ Seats", public)
-    assert "NGO seat 1 held NGO seat 2 vacant" in " ".join(public.split())
+    assert "NGO seat 1 filled NGO seat 2 vacant" in " ".join(public.split())
     assert "Reyes" not in public
     members = " ".join(site.member("Ana Reyes").get("/groups").text.split())
-    assert "NGO seat 1 Ana Reyes (Cordillera Relief) held" in members
+    assert "NGO seat 1 Ana Reyes (Cordillera Relief) filled" in members
 
 
 def test_only_the_secretariat_gets_buttons_for_vacant_seats(site: Website, secretary: Browser) -> None:
     page = secretary.get("/groups")
 
-    assert "Fill the seat" in page.text
+    assert "Fill seat" in page.text
     assert "3 × NGO seat" in secretary.press(page, "Call an election").text
-    assert "Fill the seat" not in site.member("Ana Reyes").get("/groups").text
+    assert "Fill seat" not in site.member("Ana Reyes").get("/groups").text
 
 
 @pytest.mark.parametrize("board", ["off", "members"])
@@ -87,7 +87,7 @@ def test_a_board_that_is_not_public_asks_visitors_to_sign_in(story: Path, board:
         assert site.visitor().get("/").form("code")
         member = site.member("Ana Reyes").get("/")
 
-    assert ("Decided lately" in member.text) is (board == "members")
+    assert ("Recent decisions" in member.text) is (board == "members")
 
 
 def test_a_visitor_chooses_a_language(site: Website) -> None:
@@ -113,4 +113,4 @@ def test_what_is_kept_is_there_for_anybody_to_read(played: Path) -> None:
         page = site.visitor().get("/privacy")
 
     assert page.status == 200
-    assert "Your name, mail address, language and time zone" in page.text
+    assert "Your name, email address, language and time zone" in page.text

@@ -56,8 +56,8 @@ def test_the_page_begins_with_the_reader_and_holds_five_of_the_longest_reports(s
 
     parts = (
         "For you",
-        "You vote for",
-        "To decide",
+        "You vote on behalf of",
+        "For decision",
         "Training Needs help",
         "End of training.",
         "End of service",
@@ -69,7 +69,7 @@ def test_the_page_begins_with_the_reader_and_holds_five_of_the_longest_reports(s
 
 def test_only_confirmed_people_get_the_briefing(site: Website) -> None:
     wei = site.member("Wei Lin Tan")
-    assert "To decide" in wei.get(BRIEFING).text
+    assert "For decision" in wei.get(BRIEFING).text
 
     wei.says("left me yes")
 
@@ -80,14 +80,14 @@ def test_only_confirmed_people_get_the_briefing(site: Website) -> None:
 
 def test_the_briefing_can_be_sent_again_only_before_the_meeting_begins(site: Website) -> None:
     secretary = site.member("Ingrid Solberg")
-    secretary.press(secretary.says("freeze 2"), "Close the agenda")
-    assert "Send it again" in secretary.get(BRIEFING).text
+    secretary.press(secretary.says("freeze 2"), "Close agenda")
+    assert "Resend briefing" in secretary.get(BRIEFING).text
 
     begins(site)
 
     during = site.member("Ingrid Solberg").get(BRIEFING).text
-    assert "Add a few words" in during
-    assert "Send it again" not in during
+    assert "Add an introduction" in during
+    assert "Resend briefing" not in during
 
 
 def test_an_unknown_format_or_meeting_has_no_briefing(site: Website) -> None:
@@ -113,34 +113,37 @@ def test_the_files_have_headings_and_links_in_the_language_of_the_reader(site: W
 def test_the_one_filled_button_saves_the_agenda_and_later_takes_the_next_step(site: Website) -> None:
     secretary = site.member("Ingrid Solberg")
     page = secretary.get(PAGE)
-    assert list_filled(page) == ["Save the agenda"]
-    assert "Remind them" in page.text
+    assert list_filled(page) == ["Save agenda"]
+    assert "Send reminder" in page.text
     assert "What Plenary will do" in page.text
     assert "What Plenary will do" not in site.member("Omar Haddad").get(PAGE).text
 
     hand_in_reports(site)
     site.member("Lucia Ferrante").says("item “Customs delays”")
-    assert list_filled(secretary.get(PAGE)) == ["Save the agenda"]
-    secretary.press(secretary.get(PAGE), "Add it")
-    assert "proposes “Customs delays”" not in secretary.get(PAGE).text
-    assert "Name a focal point" in secretary.get(PAGE).text
-    assert "have not said if they come" in secretary.get(PAGE).text
+    assert list_filled(secretary.get(PAGE)) == ["Save agenda"]
+    secretary.press(secretary.get(PAGE), "Add to agenda")
+    assert "has proposed “Customs delays”" not in secretary.get(PAGE).text
+    assert "Appoint focal point" in secretary.get(PAGE).text
+    assert "have not said whether they will attend" in secretary.get(PAGE).text
     moved = secretary.press(secretary.get(PAGE), "↓").form("rows").fields
     assert [title for name, title in moved.items() if name[1:].isdecimal() and name[0] == "t"][1].startswith(
         "Opening"
     )
-    assert "I then send the briefing" in secretary.press(secretary.get(PAGE), "Close the agenda").text
+    assert (
+        "The briefing will be posted in the channels and sent to everyone who has not declined"
+        in secretary.press(secretary.get(PAGE), "Close agenda").text
+    )
 
     site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
     site.wait(site.jobs.tick())
     site.clock.step(site.clock.now() + timedelta(days=3))
     site.wait(site.jobs.tick())
-    assert "Send it round" not in secretary.get(PAGE).text
+    assert "Send for review" not in secretary.get(PAGE).text
 
     site.clock.step(site.clock.now() + timedelta(days=3))
     site.wait(site.jobs.tick())
-    secretary.press(secretary.get(PAGE), "Write the draft")
-    assert list_filled(secretary.get(PAGE)) == ["Send it round"]
+    secretary.press(secretary.get(PAGE), "Create draft")
+    assert list_filled(secretary.get(PAGE)) == ["Send for review"]
 
 
 def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> None:
@@ -174,11 +177,11 @@ def test_a_secretary_keeps_a_routine_step_on_the_meetings_page(site: Website) ->
     site.clock.step(vote.opens_at + timedelta(days=4))
     source, _ = community.find("logistics")
     site.run(lambda tx: tx.load_community(described(source), source))
-    assert "Wait for me" not in secretary.get(PAGE).text
+    assert "Do this manually" not in secretary.get(PAGE).text
 
     site.run(lambda tx: tx.votes.close(vote.id, tx.now, Result.PASSED))
     site.run(lambda tx: tx.vote_history.add_step(vote.id, StepKind.CLOSED))
     assert "Make the results final" in secretary.get(PAGE).text
-    secretary.press(secretary.get(PAGE), "Wait for me")
+    secretary.press(secretary.get(PAGE), "Do this manually")
 
     assert "Make the results final" not in secretary.get(PAGE).text

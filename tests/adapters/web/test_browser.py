@@ -50,7 +50,7 @@ def test_a_vote_can_be_cast_by_keyboard(site: Website, chromium: Browser, script
     with context(chromium, "en", java_script_enabled=script) as member:
         page = signed_in(site, member, "Ana Reyes")
         page.keyboard.press("Tab")
-        assert page.evaluate("document.activeElement.textContent") == "Skip to the content"
+        assert page.evaluate("document.activeElement.textContent") == "Skip to content"
         page.keyboard.press("Enter")
         reached = []
         for _ in range(10):
@@ -86,10 +86,10 @@ def test_an_error_is_corrected_by_keyboard(site: Website, chromium: Browser, scr
         page = signed_in(site, member, "Ingrid Solberg")
         page.fill("#text", "action")
         page.keyboard.press("Enter")
-        page.get_by_label("What is to be done").fill("Translate the module")
+        page.get_by_label("Task").fill("Translate the module")
         page.get_by_label("Person").focus()
         page.keyboard.type("Omar")
-        page.get_by_role("textbox", name="Due").fill("2025-01-10")
+        page.get_by_role("textbox", name="Due date").fill("2025-01-10")
         page.keyboard.press("Enter")
         page.locator(".field .error", has_text="in the past").wait_for()
         assert page.evaluate("document.activeElement.value") == "2025-01-10"  # the wrong input has the focus
@@ -146,7 +146,7 @@ def test_turnout_is_live(site: Website, chromium: Browser) -> None:
 
         page.locator("h2", has_text="5 of 9 have voted").wait_for()
         assert page.locator(".seats i:not(.none)").count() == 5
-        assert "Enough have voted" in page.inner_text("main")
+        assert "The quorum has been reached" in page.inner_text("main")
 
 
 def test_what_is_new_is_offered(site: Website, chromium: Browser) -> None:

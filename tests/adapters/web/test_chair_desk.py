@@ -35,7 +35,7 @@ def wait(hall: Website, **span: int) -> None:
     hall.clock.step(hall.clock.now() + timedelta(**span))
 
 
-def write(browser: Browser, page: Page, notes: str, label: str = "Save the notes") -> Page:
+def write(browser: Browser, page: Page, notes: str, label: str = "Save notes") -> Page:
     """Types notes, and presses a button."""
     form = page.form("base")
     area = next(name for name in form.fields if name.startswith("notes"))
@@ -64,7 +64,7 @@ def test_the_next_item_is_confirmed_in_one_line_that_repeats_no_button_of_the_de
 
 
 def test_a_refusal_gives_back_the_words_of_a_form_that_has_expired(chair: Browser) -> None:
-    form = chair.press(chair.get(PAGE), "Give an action").form("field-text")
+    form = chair.press(chair.get(PAGE), "Assign action item").form("field-text")
     typed = {"field-text": "Count the trucks", "field-person": "Omar Haddad", "field-due": "2020-01-01"}
 
     page = chair.post(form.action, {**form.fields, **typed, "at": "answers/expired"})
@@ -82,7 +82,9 @@ def test_only_those_who_lead_the_meeting_have_the_desk(hall: Website, chair: Bro
     assert [
         words.strip() for words, given in page.form("base").buttons if given.get("class") == "primary"
     ] == [NEXT]
-    assert all(words in page.text for words in ("Notes for the minutes", "Give an action", "Minutes so far"))
+    assert all(
+        words in page.text for words in ("Notes for the minutes", "Assign action item", "Minutes so far")
+    )
     assert "Notes for the minutes" not in hall.member("Omar Haddad").get(PAGE).text
     assert "Notes for the minutes" not in chair.get(f"{PAGE}?view=agenda").text
 
@@ -101,7 +103,7 @@ def test_every_button_saves_the_notes(hall: Website, chair: Browser) -> None:
     ]
     assert others == []
 
-    for label in ("Record a decision", "Mark who is there", "Change the agenda", "Minutes so far", NEXT):
+    for label in ("Record a decision", "Take attendance", "Edit agenda", "Minutes so far", NEXT):
         assert write(clerk, clerk.get(PAGE), label, label).status == 200
         assert list_notes(hall) == [label]
 
@@ -123,14 +125,14 @@ def test_a_title_shows_its_item_for_notes_and_leaves_the_room_where_it_is(
     hall: Website, chair: Browser
 ) -> None:
     shown = write(chair, chair.get(PAGE), "First.", SECOND)
-    assert f"2. {SECOND} The room is not at this item. Now: {FIRST}" in shown.text
+    assert f"2. {SECOND} This is not the current agenda item. Now: {FIRST}" in shown.text
     assert "Ask the room" not in shown.text
 
     shown = chair.fills(write(chair, shown, "Ahead.", "Record a decision"), "text", text="We wait.")
 
     assert (read_area(shown), "Decided We wait." in shown.text) == ("Ahead.", True)
-    assert read_area(chair.press(shown, "Back to the meeting")) == "First."
-    assert read_area(chair.press(shown, "Begin this item")) == "Ahead."
+    assert read_area(chair.press(shown, "Back to meeting")) == "First."
+    assert read_area(chair.press(shown, "Start this item")) == "Ahead."
     assert read_area(chair.get(PAGE)) == "Ahead."
 
 
@@ -144,7 +146,7 @@ def test_notes_and_decisions_stay_with_their_item_when_somebody_else_goes_on(
     form = write(clerk, page, "Late.", "Record a decision")
     second = clerk.fills(form, "text", text="We write a letter.")
 
-    assert "The decision is recorded" in second.text
+    assert "Decision recorded" in second.text
     assert (read_area(second), "We write a letter." in second.text) == ("", False)
     first = clerk.press(second, f"← {FIRST}")
     assert read_area(first) == "Late."
@@ -181,7 +183,7 @@ def test_notes_that_are_too_long_come_back_and_the_meeting_stays(hall: Website, 
 
     refused = write(chair, chair.get(PAGE), long, NEXT)
 
-    assert "Too long" in refused.text
+    assert "The text is too long" in refused.text
     assert read_area(refused) == long
     assert f"1. {FIRST}" in write(chair, refused, "Short.").text
     assert list_notes(hall) == ["Short."]
@@ -192,11 +194,11 @@ def test_notes_come_back_after_the_end_of_a_sign_in(hall: Website, chair: Browse
     chair.cookies.clear()
 
     refused = write(chair, page, "Still here.", NEXT)
-    assert "You are signed out." in refused.text
+    assert "You have been signed out." in refused.text
     again = hall.member(CHAIR)
-    checked = again.press(refused, "Save the notes")
+    checked = again.press(refused, "Save notes")
     assert list_notes(hall) == []
-    again.press(checked, "Save the notes")
+    again.press(checked, "Save notes")
 
     assert list_notes(hall) == ["Still here."]
 
@@ -227,29 +229,29 @@ def test_a_secretary_without_organisation_gets_an_action_that_can_be_changed(
     (clerk,) = hall.run(lambda tx: tx.people.find_by_name(SECRETARY))
     hall.run(lambda tx: tx.people.set(clerk.id, organisation_id=None))
 
-    form = chair.press(chair.get(PAGE), "Give an action")
+    form = chair.press(chair.get(PAGE), "Assign action item")
     assert f'value="#{clerk.id}"' in form.html
     page = chair.fills(form, "text", text="Draft it", person=f"#{clerk.id}", due="in 9d")
-    assert f"Action Draft it — {SECRETARY}" in page.text
+    assert f"Action item Draft it — {SECRETARY}" in page.text
     form = chair.press(page, "Change")
     assert f'value="#{clerk.id}" selected' in form.html
     (given,) = hall.run(lambda tx: tx.actions.of_meeting(int(NUMBER)))
     page = chair.fills(form, "text", text="Send it", person=f"#{clerk.id}")
 
-    assert f"Action Send it — {SECRETARY}" in page.text
+    assert f"Action item Send it — {SECRETARY}" in page.text
     assert expect(hall.run(lambda tx: tx.actions.get(given.id))).due_at == given.due_at
 
 
 def test_a_question_to_the_room_returns_from_the_roll_call(hall: Website, chair: Browser) -> None:
     clerk = hall.member(SECRETARY)
     form = clerk.press(clerk.get(PAGE), "Ask the room")
-    roll_call = clerk.press(clerk.fills(form, "question", question="Take a break?"), "Mark who is there")
+    roll_call = clerk.press(clerk.fills(form, "question", question="Take a break?"), "Take attendance")
 
     preview = clerk.fills(roll_call, "how", called="#1", how="in")
-    page = clerk.press(preview, "Open the vote")
+    page = clerk.press(preview, "Open voting")
 
     assert "Take a break?" in preview.text
-    assert 'form="desk">Open the vote' in preview.html  # so it saves the notes
+    assert 'form="desk">Open voting' in preview.html  # so it saves the notes
     assert "Notes for the minutes" in page.text
     assert "Take a break?" in chair.get(PAGE).text
 
@@ -257,8 +259,8 @@ def test_a_question_to_the_room_returns_from_the_roll_call(hall: Website, chair:
 def test_the_room_is_asked_and_the_result_appears_under_the_item(hall: Website, chair: Browser) -> None:
     form = chair.press(chair.get(PAGE), "Ask the room")
     preview = chair.fills(form, "question", question="Take a break?", closes="in 2 min")
-    assert "I will ask" in preview.text
-    page = chair.press(preview, "Open the vote")
+    assert "The question will be sent to" in preview.text
+    page = chair.press(preview, "Open voting")
     assert "Take a break? " in page.text
     vote = hall.run(lambda tx: tx.votes.of_meeting(int(NUMBER)))[-1]
     assert vote.closes_at - expect(vote.opened_at) == pytest.approx(
@@ -291,10 +293,10 @@ def test_a_prepared_motion_is_open_when_the_desk_arrives_at_its_item(site: Websi
     shown = chair.get(f"{PAGE}?item={item.id}")
     assert "Nobody has voted yet Adopt the budget?" not in shown.text
 
-    page = chair.press(shown, "Begin this item and open its vote")
+    page = chair.press(shown, "Start item and open voting")
 
     assert "Nobody has voted yet Adopt the budget?" in page.text
-    assert "Open the vote" not in page.text
+    assert "Open voting" not in page.text
 
 
 def test_the_vote_of_another_item_does_not_look_like_a_part_of_this_one(chair: Browser) -> None:
@@ -307,7 +309,7 @@ def test_the_vote_of_another_item_does_not_look_like_a_part_of_this_one(chair: B
 def test_the_desk_warns_that_notes_become_public(chair: Browser) -> None:
     page = chair.get(PAGE)
 
-    assert "The public minutes show these notes" in page.text
+    assert "These notes will appear in the public minutes" in page.text
     assert 'aria-describedby="saved audience"' in page.html
 
 
@@ -316,9 +318,9 @@ def test_the_meeting_ends_after_its_last_item(hall: Website, chair: Browser) -> 
     while label := next((w for w, _ in page.form("base").buttons if w.startswith("Next: ")), "").strip():
         page = chair.press(page, label)
 
-    question = write(chair, page, "Thanks to the host.", "End the meeting")
-    assert "would be cancelled" in question.text
-    ended = chair.press(question, "End the meeting")
+    question = write(chair, page, "Thanks to the host.", "End meeting")
+    assert "will be cancelled" in question.text
+    ended = chair.press(question, "End meeting")
 
     assert "The meeting has ended" in ended.text
     assert "Notes for the minutes" not in ended.text
@@ -334,10 +336,10 @@ def test_the_pages_show_that_counted_hands_have_rejected_a_proposal(hall: Websit
 
     desk = chair.fills(refused, "text", hands_against="4", abstentions="0")
 
-    assert "Rejected We buy a crane. · Vote by counted hands: 1 for, 4 against, 0 abstained." in desk.text
+    assert "Rejected We buy a crane. · Vote by show of hands: 1 for, 4 against, 0 abstained." in desk.text
     member = hall.member("Omar Haddad")
     assert (
-        "Rejected by counted hands: 1 for, 4 against, 0 abstained. We buy a crane." in member.get(PAGE).text
+        "Rejected by show of hands: 1 for, 4 against, 0 abstained. We buy a crane." in member.get(PAGE).text
     )
     for path in ("/decisions", "/decisions?q=crane"):
         assert "Rejected: We buy a crane" in member.get(path).text.replace(" :", ":")

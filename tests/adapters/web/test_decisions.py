@@ -39,7 +39,7 @@ def test_a_search_says_what_each_hit_is_and_leads_to_its_page(prepared_site: Web
     ana = prepared_site.member("Ana Reyes")
     page = ana.get("/decisions?q=portfolio")
 
-    assert "4 found for “portfolio”" in page.text
+    assert "4 results for “portfolio”" in page.text
     assert page.text.index("Passed. 6 for") < page.text.index("is in use in four countries")
     for words in ("Endorsed by the global meeting", "Service Provision · 8 Sept 2026"):
         assert words in page.text
@@ -62,11 +62,11 @@ def test_each_filter_has_an_address(prepared_site: Website) -> None:
     }
     assert "/decisions/1" in links(ana.get("/decisions?group=global-meeting"))
     assert links(ana.get("/decisions?when=m1&kind=decision")) == ["/decisions/1"]
-    assert "Nothing found Show all decisions" in ana.get("/decisions?when=2019").text
+    assert "No results Show all decisions" in ana.get("/decisions?when=2019").text
     shown = ana.get("/decisions?q=exercise&kind=update&when=2026&endorsed=")
     chosen = [given["value"] for given in shown.elements.of("option") if "selected" in given]
     assert chosen == ["update", "2026"]
-    assert "25 found for “exercise”" in shown.text
+    assert "25 results for “exercise”" in shown.text
 
 
 def test_decisions_come_first_although_updates_are_newer(prepared_site: Website) -> None:
@@ -99,7 +99,7 @@ def test_nonsense_is_only_text(prepared_site: Website, query: str) -> None:
     page = prepared_site.member("Ana Reyes").get(f"/decisions?{query}")
 
     assert page.status == 200
-    assert ("Nothing found for" in page.text) is (
+    assert ("No results for" in page.text) is (
         query.startswith("q=") and "page" not in query and "%00" not in query
     )
 
@@ -107,7 +107,7 @@ def test_nonsense_is_only_text(prepared_site: Website, query: str) -> None:
 def test_finding_nothing_says_what_to_try(prepared_site: Website) -> None:
     page = prepared_site.member("Ana Reyes").get("/decisions?q=zebra&kind=vote")
 
-    assert "Nothing found for “zebra” Try fewer words, or only how they begin." in page.text
+    assert "No results for “zebra” Try fewer words, or just the first few letters of a word." in page.text
     assert "/decisions?q=zebra" in [a["href"] for a in page.elements.of("a")]
 
 
@@ -128,7 +128,10 @@ def test_where_the_board_is_not_public_a_visitor_signs_in_first(story: Path, boa
     with website(story, board=board) as site:
         for path in ("/decisions", "/groups", "/outputs/1"):
             assert site.visitor().get(path).form("code"), path
-        assert "Decisions, then outputs" in site.member("Ana Reyes").get("/decisions").text
+        assert (
+            "Decisions are listed first, followed by outputs"
+            in site.member("Ana Reyes").get("/decisions").text
+        )
 
 
 def test_the_name_of_a_group_finds_what_is_its(site: Website) -> None:
@@ -153,7 +156,7 @@ def test_groups_can_be_joined_where_they_are_listed(site: Website) -> None:
     ana = site.member("Ana Reyes")
     groups = ana.get("/groups")
 
-    assert "Preparedness You are in it" in groups.text
+    assert "Preparedness You are a member" in groups.text
     assert "2 organisations" in groups.text
     assert "Join" not in site.visitor().get("/groups").text
     assert "Welcome to Partnerships" in ana.press(groups, "Join").text
@@ -174,7 +177,7 @@ def test_a_search_needs_no_script(prepared_site: Website, chromium: Browser) -> 
         page.get_by_role("link", name="Decisions").click()
         page.get_by_label("What are you looking for?").fill("geneve")
         page.keyboard.press("Enter")
-        page.get_by_role("heading", name="1 found for “geneve”").wait_for()
+        page.get_by_role("heading", name="1 result for “geneve”").wait_for()
         page.get_by_role("link", name="Le siège reste à Genève.").click()
         page.get_by_role("heading", name="Decision 1.1").wait_for()
 

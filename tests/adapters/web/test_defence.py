@@ -192,7 +192,7 @@ def test_what_fails_is_told_with_a_reference_and_nothing_else(
     page = ana.get("/chat")
 
     assert page.status == 500
-    assert "I could not show this page" in page.text
+    assert "This page could not be displayed" in page.text
     assert "secret" not in page.html
 
 

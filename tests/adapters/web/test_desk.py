@@ -27,7 +27,7 @@ def test_the_desk_is_one_press_away_for_the_secretariat_and_for_nobody_else(
     site: Website, secretary: Browser
 ) -> None:
     assert {"href": "/desk"} in secretary.get("/chat").elements.of("a")
-    assert "To do: secretariat" in secretary.get("/desk").text
+    assert "Secretariat to-do list" in secretary.get("/desk").text
 
     assert site.visitor().get("/desk").form("code")
     other = site.member("Wei Lin Tan")
@@ -56,13 +56,13 @@ def test_a_file_is_shown_then_loaded(site: Website, secretary: Browser, content:
     shown = uploads(secretary, content)
 
     assert shown.status == 200
-    assert "2 organisations would be new" in shown.text
+    assert "2 organisations will be added" in shown.text
     assert "Étoile Relief" in shown.text
     assert "Otter" not in names(site)
 
-    loaded = secretary.press(shown, "Load them")
+    loaded = secretary.press(shown, "Import now")
 
-    assert "2 organisations are added" in loaded.text
+    assert "2 organisations have been added" in loaded.text
     assert {"Étoile Relief", "Otter"} <= names(site)
 
 
@@ -72,7 +72,7 @@ def test_what_is_wrong_with_a_file_is_said_and_can_be_mended_there(site: Website
     assert "Line 2" in shown.text
     form = shown.form("field-list")
     mended = secretary.post(form.action, {**form.fields, "field-list": "name,class\nHeron,ngo"})
-    assert "1 organisation would be new" in mended.text
+    assert "1 organisation will be added" in mended.text
     assert "Heron" not in names(site)
 
 
@@ -85,7 +85,7 @@ def test_a_file_that_is_no_list_is_refused_in_words(
     page = uploads(secretary, content)
 
     assert page.status == 200
-    assert re.search("nothing was changed|One organisation per line", page.text)
+    assert re.search("The list could not be imported|One organisation per line", page.text)
     assert names(site) == before
 
 
@@ -94,9 +94,9 @@ def test_the_longest_list_that_is_shown_can_be_loaded(site: Website, secretary: 
     lines = [f"Étoile №{n} à l’œuvre,ngo" for n in range(LONGEST_ON_A_PAGE // 20)]
     content = "\n".join(["name,class", *lines])[:LONGEST_ON_A_PAGE]
 
-    loaded = secretary.press(uploads(secretary, content.rpartition("\n")[0].encode()), "Load them")
+    loaded = secretary.press(uploads(secretary, content.rpartition("\n")[0].encode()), "Import now")
 
-    assert "organisations are added" in loaded.text
+    assert "organisations have been added" in loaded.text
     assert "Étoile №15000 à l’œuvre" in names(site)
 
 
@@ -117,10 +117,10 @@ def test_a_large_community_is_loaded_with_its_roles_in_four_presses(
     shown = uploads(
         secretary, "\n".join(["Name,Organisation,Type,E-mail,Working group,Role", *lines]).encode()
     )
-    loaded = secretary.press(shown, "Load them")
+    loaded = secretary.press(shown, "Import now")
 
-    assert "130 people would be new. 40 organisations would be new. 35 groups would be new" in shown.text
-    assert "130 people are added" in loaded.text
+    assert "130 people will be added. 40 organisations will be added. 35 groups will be created" in shown.text
+    assert "130 people have been added" in loaded.text
     assert len(names(site) - before) == 40
     assert wanted <= site.run(list_roles)
     unrepresented = site.run(
@@ -140,7 +140,10 @@ def list_roles(tx: Transaction) -> set[tuple[str, str, str]]:
 def test_an_old_spreadsheet_is_refused_with_what_helps(secretary: Browser) -> None:
     page = uploads(secretary, b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(500))
 
-    assert "The file: an old Excel file (.xls); in the spreadsheet: File, Save as, " in page.text
+    assert (
+        "Problem with the file: this is an old Excel file (.xls) – in your spreadsheet app, "
+        "choose File > Save As > "
+    ) in page.text
 
 
 @pytest.mark.parametrize(("heading", "sheets", "count"), [("class", "Notes, List", 2), ("fee", "Notes", 1)])
@@ -154,8 +157,8 @@ def test_sheets_with_the_same_headings_are_read_and_named(
 
     shown = uploads(secretary, content)
 
-    assert f"I have read these: {sheets} {count} organisation" in shown.text
-    assert f"{count} organisation" in secretary.press(shown, "Load them").text
+    assert f"These sheets were read: {sheets} {count} organisation" in shown.text
+    assert f"{count} organisation" in secretary.press(shown, "Import now").text
 
 
 def test_a_page_asks_for_the_columns_once(site: Website, secretary: Browser) -> None:
@@ -170,9 +173,9 @@ def test_a_page_asks_for_the_columns_once(site: Website, secretary: Browser) -> 
     shown = secretary.post(form.action, {**form.fields, **answers})
     loaded = secretary.post(form.action, {**shown.form("field-list").fields, **answers})
 
-    assert "Which column has the names?" in asked.text
+    assert "Which column contains the names?" in asked.text
     assert "ada@example.org" in shown.text
-    assert "1 person is added" in loaded.text
+    assert "1 person has been added" in loaded.text
     assert "Otter" in names(site)
 
 
@@ -182,12 +185,12 @@ def test_a_spreadsheet_may_hold_pictures(secretary: Browser) -> None:
     with ZipFile(whole := BytesIO(content), "a") as file:
         file.writestr("xl/media/logo.png", bytes(1_000_000))
 
-    assert "1 organisation would be new" in uploads(secretary, whole.getvalue()).text
+    assert "1 organisation will be added" in uploads(secretary, whole.getvalue()).text
 
 
 def test_a_file_larger_than_a_list_is_refused_with_what_helps(secretary: Browser) -> None:
-    assert "Load it in parts" in uploads(secretary, b"x" * 600_000).text
-    assert "larger than 5 MB; split the list" in uploads(secretary, b"x" * 5_000_000).text
+    assert "Import the list in smaller parts" in uploads(secretary, b"x" * 600_000).text
+    assert "larger than 5 MB – split the list into smaller parts" in uploads(secretary, b"x" * 5_000_000).text
 
 
 def test_a_forged_form_uploads_nothing(site: Website, secretary: Browser) -> None:

@@ -50,9 +50,9 @@ def test_the_usual_desk_takes_two_screens_of_a_phone(site: Website, chromium: Br
 
 def _reminds(page: Page, site: Website) -> None:
     page.goto(f"{site.url}/desk")
-    page.locator("li", has_text="have not said if they come").get_by_role("button").click()
+    page.locator("li", has_text="have not said whether they will attend").get_by_role("button").click()
     page.get_by_role("heading", name="Remind 6 people?").wait_for()
-    assert "Nothing is sent yet." in page.inner_text("main")
+    assert "Nothing has been sent yet." in page.inner_text("main")
     page.get_by_label("Lucia Ferrante").uncheck()
     page.get_by_role("button", name="Send reminders").click()
     page.get_by_text("Reminders: 0 of 5 sent").wait_for()
@@ -83,7 +83,7 @@ def test_people_are_reminded_by_keyboard_alone(site: Website, chromium: Browser)
     with context(chromium, "en") as member:
         page = signed_in(site, member, SECRETARY)
         page.goto(f"{site.url}/desk")
-        reach("Remind them")
+        reach("Send reminder")
         page.keyboard.press("Enter")
         page.get_by_role("heading", name="Remind 3 people?").wait_for()
         reach("Send reminders")

@@ -30,8 +30,8 @@ def test_comments_stand_under_the_question_and_their_author_alone_can_change_the
     number = opened(site, "group-choice")
     ana, grace, path = site.member("Ana Reyes"), site.member("Grace Wanjiru"), f"/votes/{number}"
 
-    assert "Your comment is posted" in _fills(ana, path, "comment", "Who pays?\nAnd when?")
-    assert "Its author gets a message" in _fills(grace, path, "unclear", "Meet for what?")
+    assert "Comment posted" in _fills(ana, path, "comment", "Who pays?\nAnd when?")
+    assert "The author of the question will be notified" in _fills(grace, path, "unclear", "Meet for what?")
 
     page = ana.get(path)
     assert "1 person finds the question unclear: “Meet for what?”" in page.text
@@ -55,7 +55,7 @@ def _open_call(lead: Browser) -> str:
     lead.says("language en")
     draft = lead.says("motion training “Share the list?” as consensus-call").text.partition("Draft ")[2]
     number = draft.split()[0].strip(",:.")
-    assert "is open" in lead.press(lead.get(f"/drafts/{number}"), "Open the vote").text
+    assert "is open" in lead.press(lead.get(f"/drafts/{number}"), "Open voting").text
     return number
 
 

@@ -18,7 +18,7 @@ from tests.adapters.web.story import CAST, ORGANISATIONS
 from tests.rigs.finding import find_in
 from tests.votes.versions import attach_file
 
-BADGE = "Endorsed by the global meeting: vote 1 of 26 Apr 2026"
+BADGE = "Endorsed by the global meeting ( vote 1 on 26 Apr 2026 )"
 SHARED = "Shared, not endorsed."
 
 
@@ -51,7 +51,7 @@ def test_the_public_board_shows_what_is_endorsed_with_version_date_and_vote(site
     visitor = site.visitor()
     board, found, output = (visitor.get(path) for path in ("/", "/decisions?endorsed=yes", "/outputs/1"))
 
-    assert "Not endorsed yet: the result is not final." in before.text
+    assert "The endorsement will not take effect until the result is final." in before.text
     assert "Endorsed by the global meeting" not in before.text
     assert "/votes/1" not in links(before)
     assert "Endorsed by the global meeting . Passed." in board.text
@@ -74,10 +74,10 @@ def test_the_public_reads_a_certified_result_of_the_global_meeting_without_its_r
 
     for words in ("endorse the standard portfolio", BADGE, "6 for, 1 against, 1 abstained", "8 of 8 voted"):
         assert words in page.text
-    assert "Who voted how" not in page.text
+    assert "How everyone voted" not in page.text
     assert page.elements.of("form") == [{"method": "post", "action": "/language"}]
     assert_no_person(page)
-    assert "Who voted how" in site.member("Ana Reyes").get("/votes/1").text
+    assert "How everyone voted" in site.member("Ana Reyes").get("/votes/1").text
 
 
 def test_the_public_reads_no_other_vote(site: Website) -> None:
@@ -125,7 +125,7 @@ def test_a_members_pages_show_the_badge(site: Website) -> None:
     sought = ana.says("outputs").text
     certify(site, 1)
 
-    assert "is deciding on it: vote 1" in sought
+    assert "is deciding whether to endorse this version ( vote 1" in sought
     for page in (
         ana.says("outputs"),
         ana.says("show service-provision"),
@@ -138,14 +138,14 @@ def test_a_members_pages_show_the_badge(site: Website) -> None:
 
 def test_a_groups_page_offers_to_ask_until_the_question_is_on_the_agenda(site: Website) -> None:
     lead = site.member("Omar Haddad")
-    assert "Ask for endorsement" not in lead.get("/groups/service-provision/about").text, "it is endorsed"
-    lead.press(lead.says("output service-provision Tents https://example.org/tents"), "Publish the output")
+    assert "Request endorsement" not in lead.get("/groups/service-provision/about").text, "it is endorsed"
+    lead.press(lead.says("output service-provision Tents https://example.org/tents"), "Publish output")
 
-    draft = lead.press(lead.get("/groups/service-provision/about"), "Ask for endorsement")
-    assert "Ask for endorsement" in lead.get("/groups/service-provision/about").text
-    lead.press(draft, "Put it on the agenda")
+    draft = lead.press(lead.get("/groups/service-provision/about"), "Request endorsement")
+    assert "Request endorsement" in lead.get("/groups/service-provision/about").text
+    lead.press(draft, "Add vote to agenda")
 
-    assert "Ask for endorsement" not in lead.get("/groups/service-provision/about").text
+    assert "Request endorsement" not in lead.get("/groups/service-provision/about").text
 
 
 def test_a_groups_page_leads_to_the_outputs_that_it_does_not_show(site: Website) -> None:
@@ -153,7 +153,7 @@ def test_a_groups_page_leads_to_the_outputs_that_it_does_not_show(site: Website)
     assert "All outputs" not in lead.get("/groups/service-provision/about").text
     for title in ("Tents", "Fuel", "Roads", "Ports", "Cranes"):
         lead.press(
-            lead.says(f"output service-provision {title} https://example.org/{title}"), "Publish the output"
+            lead.says(f"output service-provision {title} https://example.org/{title}"), "Publish output"
         )
 
     link = find_in(lead.get("/groups/service-provision/about").html, r'href="([^"]+)">All outputs')

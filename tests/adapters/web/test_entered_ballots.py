@@ -36,8 +36,8 @@ def test_the_secretary_enters_a_ballot_and_the_pages_show_it(room: Website) -> N
 
     answer = sam.fills(form, "organisation", organisation="Maud", choice="yes")
 
-    assert "Entered for Maud: Yes" in answer.text
-    assert "until all have voted" not in sam.get("/meetings/1").text
+    assert "Ballot entered for Maud: Yes" in answer.text
+    assert "until everyone has voted" not in sam.get("/meetings/1").text
     assert "Enter a ballot" not in room.member("Ana").get("/meetings/1").text
     room.clock.step(room.clock.now() + timedelta(minutes=10))
     room.sends_what_is_due()

@@ -109,7 +109,7 @@ def test_a_file_without_content_gets_a_page_that_says_why(site: Website) -> None
     expected = {
         removed.path: (410, "It names a patient.", removed.sha256),
         waiting.path: (409, "late.pdf", "not ready yet"),
-        video.path: (404, "stores no videos", 'href="https://files.example/d"'),
+        video.path: (404, "does not store videos", 'href="https://files.example/d"'),
         f"/files/{'9' * 30}": (404, "This file is not available"),
     }
 
@@ -132,7 +132,7 @@ def test_a_former_member_reads_that_files_are_only_for_members(site: Website) ->
     for path in (file.path, f"{file.path}/download", "/files/99"):
         page = former.get(path)
         assert page.status == 403
-        assert "Files are only for members" in page.text
+        assert "Only members can open files" in page.text
         assert "guide.pdf" not in page.html
     assert former.press(page, "Français").status == 200
 
@@ -157,7 +157,7 @@ def test_after_signing_in_a_page_names_the_file_and_starts_its_download(site: We
     browser = site.visitor()
 
     page = browser.get(file.path)
-    assert "Files are for members." in page.text
+    assert "Only members can open files." in page.text
     assert "web files/1" in page.text
     form = page.form("code")
     page = browser.post(form.action, form.fields | {"code": site.code(READER)})

@@ -83,11 +83,11 @@ def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
 
     for words in (
         "The tents have arrived.",
-        'Kept: Guía "verde".pdf, tents.jpg.',
-        "Not kept: drone.mp4, because Plenary stores no videos.",
-        "Not kept: plan.pdf, because its content does not match its name.",
-        "Not kept: huge.pdf, because it is larger than 20 MB.",
-        "Not kept: empty.txt, because it is empty.",
+        'Files saved: Guía "verde".pdf, tents.jpg.',
+        "drone.mp4 was not saved because Plenary does not store videos.",
+        "plan.pdf was not saved because its content does not match its file extension.",
+        "huge.pdf was not saved because it is larger than 20 MB.",
+        "empty.txt was not saved because it is empty.",
     ):
         assert words in page.text
     assert list_names(file_site) == ['Guía "verde".pdf', "tents.jpg"]
@@ -97,7 +97,16 @@ def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
 
 @pytest.mark.parametrize(
     ("contents", "words"),
-    [({"page.html": b"<html>"}, "Not kept: page.html"), ({"": b""}, "Choose a file first")],
+    [
+        (
+            {"page.html": b"<html>"},
+            (
+                "page.html was not saved because Plenary only stores images and PDF, Office, "
+                "OpenDocument, CSV and text files"
+            ),
+        ),
+        ({"": b""}, "Choose a file first"),
+    ],
 )
 def test_without_a_kept_file_the_form_comes_again(
     file_site: Website, author: Browser, contents: dict[str, bytes], words: str
@@ -117,9 +126,12 @@ def test_files_above_the_limit_are_named_and_then_the_page_has_no_form(
     page = upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(1, MOST_FILES + 2)})
 
     for name in ("5.txt", "6.txt"):
-        assert f"Not kept: {name}, because the limit is 5 files, or one for an output." in page.text
+        assert (
+            f"{name} was not saved because you can attach no more than 5 files (only one for an output)."
+            in page.text
+        )
     assert list_names(file_site) == [f"{n}.txt" for n in range(MOST_FILES)]
-    assert "There is no room for another file" in author.get(PAGE).text
+    assert "The file limit has been reached" in author.get(PAGE).text
     assert not has_form(author.get(PAGE))
     with begin_upload(author, "update-8", 1000) as connection:
         assert connection.getresponse().status == 409
@@ -132,10 +144,10 @@ def test_a_file_that_is_sent_again_is_attached_once(file_site: Website, author: 
         pages = list(pool.map(lambda _: send_form(author, "update-8", body), range(uploads.AT_ONCE)))
     pages.append(send_form(author, "update-8", body))
 
-    (first,) = [page for page in pages if "2 files added Kept: guide.pdf, tents.jpg." in page.text]
+    (first,) = [page for page in pages if "2 files added Files saved: guide.pdf, tents.jpg." in page.text]
     for page in pages:
         assert "copy.pdf is the same file as guide.pdf" in page.text
-        assert ("No file was added guide.pdf was already there." in page.text) is (page is not first)
+        assert ("No file was added guide.pdf has already been added." in page.text) is (page is not first)
     assert sorted(list_names(file_site)) == ["guide.pdf", "tents.jpg"]
 
 
@@ -144,7 +156,7 @@ def test_a_file_that_is_already_there_does_not_count_as_added(file_site: Website
 
     page = upload(author, "update-8", {"guide.pdf": make_pdf(), "a.txt": b"a", "b.txt": b"b"})
 
-    assert "2 files added Kept: a.txt, b.txt. guide.pdf was already there." in page.text
+    assert "2 files added Files saved: a.txt, b.txt. guide.pdf has already been added." in page.text
 
 
 @pytest.mark.parametrize(
@@ -170,12 +182,12 @@ def test_an_upload_that_does_not_fit_the_quota_is_refused_before_its_first_byte(
     with website(story, quota=100 * KILOBYTE) as site:
         author = post_update(site)
         with begin_upload(author, "update-8", 101 * KILOBYTE) as connection:
-            assert b"The storage for files is full" in connection.getresponse().read()
+            assert b"File storage is full" in connection.getresponse().read()
         assert has_form(author.get(PAGE))
 
         store_file(site, "update:5", "guide.pdf", make_pdf(size=100 * KILOBYTE))
 
-        assert "The storage for files is full" in author.get(PAGE).text
+        assert "File storage is full" in author.get(PAGE).text
         assert not has_form(author.get(PAGE))
 
 
@@ -191,7 +203,7 @@ def test_a_full_disk_refuses_an_upload_before_its_first_byte(
 def test_without_storage_the_page_says_so_and_no_page_offers_it(site: Website) -> None:
     author = post_update(site)
 
-    assert "File storage is turned off here" in author.get(PAGE).text
+    assert "File storage is turned off for this community" in author.get(PAGE).text
     assert not has_form(author.get(PAGE))
     assert upload(author, "update-8", {"guide.pdf": make_pdf()}).status == 403
     assert "/files/add" not in author.get("/updates/8").html
@@ -266,7 +278,7 @@ def test_a_refusal_at_the_end_of_an_upload_names_the_files_and_leaves_nothing(
 
         page = author.get(connection.getresponse().headers["location"])
     assert "Update 8 was withdrawn" in page.text
-    assert "Not kept: guide.pdf." in page.text
+    assert "Not saved: guide.pdf." in page.text
     assert_nothing_is_stored(file_site)
 
 
@@ -278,10 +290,13 @@ def test_a_member_has_only_a_few_uploads_in_progress(file_site: Website, author:
         until(lambda: len(list_names(file_site)) == uploads.AT_ONCE)
 
         assert "too many uploads in progress" in send_form(author, "update-8", body).text
-        assert "Kept: a.pdf" in upload(sign_in(file_site, SECRETARY), "meeting-2", {"a.pdf": make_pdf()}).text
+        assert (
+            "File saved: a.pdf"
+            in upload(sign_in(file_site, SECRETARY), "meeting-2", {"a.pdf": make_pdf()}).text
+        )
 
     until(lambda: file_site._requests.count == 0)
-    assert "Kept: guide.pdf" in send_form(author, "update-8", body).text
+    assert "File saved: guide.pdf" in send_form(author, "update-8", body).text
 
 
 def test_a_secretary_removes_a_file_although_they_cannot_add_one(file_site: Website, author: Browser) -> None:
@@ -293,7 +308,7 @@ def test_a_secretary_removes_a_file_although_they_cannot_add_one(file_site: Webs
 
     page = secretary.fills(secretary.press(page, "Remove"), "reason", reason="It names a patient.")
 
-    assert "The secretariat has removed a file: It names a patient." in page.text
+    assert "The secretariat has removed a file. Reason: It names a patient." in page.text
     assert author.get("/files/1").status == 410
 
 
@@ -322,9 +337,9 @@ def test_an_author_removes_a_file_to_make_room_for_another(file_site: Website, a
         assert "Remove a file" in page.text
         assert "Add a file" not in page.text
     page = author.get(PAGE)
-    assert "To add another, remove one first." in page.text
+    assert "To add another file, remove one first." in page.text
 
-    page = author.press(author.press(page, "Remove"), "Remove the file")
+    page = author.press(author.press(page, "Remove"), "Remove file")
 
     assert has_form(page)
     assert "0.txt" not in page.text
@@ -346,7 +361,7 @@ def test_the_proposer_of_an_item_adds_a_file_from_the_meetings_page(file_site: W
 
     page = upload(author, offer.removeprefix("/files/add/"), {"customs.pdf": make_pdf()})
 
-    assert "Kept: customs.pdf." in page.text
+    assert "File saved: customs.pdf." in page.text
     assert "with 1 paper" in page.text
 
 
@@ -357,7 +372,7 @@ def test_the_mover_of_a_draft_adds_a_file_from_its_page(file_site: Website) -> N
 
     page = upload(lead, "vote-6", {"budget.pdf": make_pdf()})
 
-    assert "Is this right?" in page.text
+    assert "Check the details" in page.text
     assert "/files/1" in [link["href"] for link in page.elements.of("a")]
 
 
@@ -369,7 +384,10 @@ def test_a_lead_adds_the_file_of_a_version_once(file_site: Website) -> None:
 
     answer = upload(lead, "output-3-1", {"fleet.pdf": make_pdf(), "annex.pdf": make_pdf("Annex")})
 
-    assert "Kept: fleet.pdf. Not kept: annex.pdf" in answer.text
+    assert (
+        "File saved: fleet.pdf. annex.pdf was not saved because you can attach no more than 5 files "
+        "(only one for an output)"
+    ) in answer.text
     assert "A file has already been added to version 1" in lead.get(page).text
     for path in ("/groups/service-provision/about", "/groups/service-provision"):
         assert "fleet.pdf" in lead.get(path).text
@@ -388,9 +406,9 @@ def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: 
     page = upload(lead, "output-3-1", {"standard.pdf": make_pdf(), "annex.pdf": make_pdf("Annex")})
 
     assert (
-        "Kept: standard.pdf. Not kept: annex.pdf, because the limit is 5 files, or one for an output."
-        in page.text
-    )
+        "File saved: standard.pdf. "
+        "annex.pdf was not saved because you can attach no more than 5 files (only one for an output)."
+    ) in page.text
     assert "/files/1" in [link["href"] for link in page.elements.of("a")]
     assert find_offers(page) == []
     assert "already been added to version 1" in lead.get("/files/add/output-3-1").text
@@ -405,16 +423,16 @@ def test_a_lead_adds_the_one_file_of_a_version_from_the_outputs_page(file_site: 
 def test_the_pages_lead_from_publishing_an_output_to_asking_for_endorsement(file_site: Website) -> None:
     lead = sign_in(file_site, "Omar Haddad")
     form = lead.press(lead.get("/groups/service-provision/about"), "Publish an output")
-    assert "You can add a file in the next step." in form.text
+    assert "You can also add a file in the next step." in form.text
     lead.fills(form, "title", title="Fleet guide")
     before = lead.get("/files/add/output-3-1")
-    assert "A version has one file. You cannot replace this file afterwards." in before.text
+    assert "Each version can have only one file. You cannot replace this file afterwards." in before.text
 
     page = upload(lead, "output-3-1", {"fleet.pdf": make_pdf()})
 
-    assert "fleet.pdf" in lead.press(page, "Ask for endorsement").text
+    assert "fleet.pdf" in lead.press(page, "Request endorsement").text
     for reader in (sign_in(file_site, "Wei Lin Tan"), file_site.visitor()):
-        assert "Ask for endorsement" not in reader.get("/outputs/3").text
+        assert "Request endorsement" not in reader.get("/outputs/3").text
 
 
 def test_the_draft_of_an_endorsement_offers_to_add_the_missing_file(file_site: Website) -> None:
@@ -422,10 +440,10 @@ def test_the_draft_of_an_endorsement_offers_to_add_the_missing_file(file_site: W
     form = lead.press(lead.get("/groups/service-provision/about"), "Publish an output")
     lead.fills(form, "title", title="Fleet guide")
 
-    preview = lead.press(lead.get("/groups/service-provision/about"), "Ask for endorsement")
+    preview = lead.press(lead.get("/groups/service-provision/about"), "Request endorsement")
 
     (vote,) = file_site.run(lambda tx: tx.votes.about_subject("output:3:1"))
     for page in (preview, lead.get(f"/drafts/{vote.id}")):
-        assert "Version 1 has no stored file." in page.text
-        assert "its file becomes public" in page.text
+        assert "Version 1 has no file attached." in page.text
+        assert "its file will become public" in page.text
         assert "/files/add/output-3-1" in find_offers(page)

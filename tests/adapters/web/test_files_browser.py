@@ -60,7 +60,7 @@ def test_a_slow_upload_shows_its_progress_and_leads_back_to_the_update(
     until(lambda: page.evaluate(IS_UNDER_WAY))
     assert "%" in page.inner_text("#sending")
     page.wait_for_url("**/updates/8*")
-    assert "Kept: guide.pdf, tents.jpg." in page.inner_text("#answer")
+    assert "Files saved: guide.pdf, tents.jpg." in page.inner_text("#answer")
     picture = page.get_by_alt_text("tents.jpg")
     picture.scroll_into_view_if_needed()
     until(lambda: picture.evaluate("picture => picture.naturalWidth"))
@@ -86,8 +86,8 @@ def test_a_file_that_would_be_refused_is_named_without_being_sent(
 
     page.wait_for_url("**/updates/8*")
     answer = page.inner_text("#answer")
-    assert "Not kept: huge.pdf, because it is larger than 20 MB." in answer
-    assert "Not kept: plan.docx, because its content does not match its name." in answer
+    assert "huge.pdf was not saved because it is larger than 20 MB." in answer
+    assert "plan.docx was not saved because its content does not match its file extension." in answer
     assert saved == ["a.pdf"]
 
 
@@ -135,8 +135,11 @@ def test_the_form_works_without_scripts(file_site: Website, chromium: Browser) -
 
         send(page, {'Guía "verde".pdf': make_pdf(), "page.html": b"<html>"})
 
-        assert 'Kept: Guía "verde".pdf.' in page.inner_text("#answer")
-        assert "Not kept: page.html" in page.inner_text("#answer")
+        assert 'File saved: Guía "verde".pdf.' in page.inner_text("#answer")
+        assert (
+            "page.html was not saved because Plenary only stores images and PDF, Office, "
+            "OpenDocument, CSV and text files"
+        ) in page.inner_text("#answer")
 
 
 def test_signing_in_for_a_file_downloads_it_and_stays_on_a_page_about_it(

@@ -54,9 +54,9 @@ def test_an_answer_is_its_readers_alone_and_unreadable_in_the_database(site: Web
     ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
     address = sent(ana, "/chat", ana.get("/chat").form("text").fields | {"text": "vote 3 yes"})
 
-    assert "You can change it until" in ana.get(address).text
-    assert "You can change it until" not in grace.get(address).text
-    assert "You can change it until" not in site.visitor().get(address).text
+    assert "You can change your vote until" in ana.get(address).text
+    assert "You can change your vote until" not in grace.get(address).text
+    assert "You can change your vote until" not in site.visitor().get(address).text
     token = address.rpartition("/")[2]
     stored = site.run(lambda tx: tx.codes.peek(token, "answer"))
     assert stored
@@ -87,7 +87,7 @@ def test_a_comment_and_a_line_that_are_refused_stay_too(site: Website) -> None:
     for command in ("comment", "unclear"):
         form = next(f for f in ana.get("/votes/3").elements.forms if f.fields.get("form") == command)
         page = ana.post(form.action, form.fields | {"field-text": text})
-        assert "Too long" in page.text
+        assert "The text is too long" in page.text
         assert page.form("field-text").fields["field-text"].strip() == text.strip()
 
     assert ana.says("vote 99 yes").form("text").fields["text"] == "vote 99 yes"
@@ -99,7 +99,7 @@ def test_what_is_missing_is_said_where_it_is_missing(site: Website) -> None:
     form = ingrid.says("action").form("field-text")
     page = ingrid.post(form.action, form.fields | {"field-text": "Translate it", "field-person": "  "})
 
-    assert beside(page, "person")[0] == "This is missing."
+    assert beside(page, "person")[0] == "This field is required."
     assert beside(page, "text") == ("", "Translate it")
 
 
@@ -109,7 +109,7 @@ def test_an_empty_ranking_comes_back_with_what_is_missing(site: Website) -> None
     page = ana.post(form.action, form.fields)
 
     assert "Where do we hold the next joint exercise?" in page.text
-    assert "This is missing." in page.text
+    assert "This field is required." in page.text
     assert page.form("form").fields["form"] == "cast"
 
 
@@ -128,7 +128,7 @@ def test_a_ranking_without_a_rank_casts_nothing(site: Website, button: dict[str,
 
     page = ana.post(form.action, form.fields | button)
 
-    assert "This is missing." in page.text
+    assert "This field is required." in page.text
     assert ballots(site, 5) == before
 
 
@@ -138,13 +138,13 @@ def test_a_ranking_is_shown_in_words_before_it_is_cast(site: Website) -> None:
     ranks = {"field-vote5#a": "2", "field-vote5#c": "1", "field-reason5": "No visa is needed"}
 
     page = ana.post(form.action, form.fields | ranks | {"arg-look": "1"})
-    assert "1 Panama City 2 Bangkok No rank Dakar" in page.text
+    assert "1 Panama City 2 Bangkok Not ranked Dakar" in page.text
     assert "No visa is needed" in page.text
     assert ballots(site, 5) == before
     again = page.elements.forms[-2 if "text" in page.elements.forms[-1].fields else -1]
     assert {name: again.fields[name].strip() for name in ranks} == ranks
 
-    assert "You voted Panama City > Bangkok" in ana.press(page, "Send my vote").text
+    assert "You voted Panama City > Bangkok" in ana.press(page, "Submit vote").text
     assert ballots(site, 5) == before + 1
 
 
@@ -156,7 +156,7 @@ def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -
     text = "Two trucks & “one” boat.\nMore tomorrow."
 
     page = other.post(form.action, form.fields | {"field-group": "training", "field-text": text})
-    assert "What you wrote comes back" in page.text
+    assert "Your text will be restored after you sign in" in page.text
     assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) != text
 
     enter = other.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
@@ -223,7 +223,7 @@ def test_a_line_and_a_press_come_back_too(site: Website) -> None:
         enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
         page = visitor.post(enter.action, enter.fields)
         assert "Not sent yet" in page.text
-        assert "Its end is missing" not in page.text
+        assert "Your text was too long, so the end was cut off" not in page.text
         assert shown in page.html
     assert "You have not voted yet" in site.member("Ana Reyes").get("/votes/3").text
 
@@ -239,7 +239,7 @@ def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None
     kept = page.form("text").fields["text"]
     assert len(kept) > 500
     assert text.startswith(kept)
-    assert "Its end is missing" in page.text
+    assert "Your text was too long, so the end was cut off" in page.text
 
 
 def test_a_made_up_draft_is_nothing(site: Website) -> None:
@@ -283,7 +283,7 @@ def test_people_and_days_are_picked_and_no_line_for_commands_is_next_to_a_form(s
     page = ingrid.says("action")
 
     assert f'<option value="#{ana.id}">Ana Reyes' in page.html
-    assert "Write to Plenary" not in page.text
+    assert "Message Plenary" not in page.text
     picked = {"text": "Book a room", "person": f"#{ana.id}", "due.picked": "2027-01-10"}
     assert "Ana Reyes" in ingrid.fills(page, "text", **picked).text
 
@@ -305,7 +305,7 @@ def test_an_overtaken_form_keeps_its_text_and_offers_the_other_version(
 
     fields = page.form("field-text").fields
     assert (fields["field-text"].strip(), fields["arg-seen"]) == ("Mine", "newer")
-    assert "Nothing changed" in ingrid.press(page, "Keep that version").text
+    assert "Nothing has been changed" in ingrid.press(page, "Keep that version").text
 
 
 def test_a_question_has_its_own_page_with_a_way_back(site: Website) -> None:
@@ -313,7 +313,7 @@ def test_a_question_has_its_own_page_with_a_way_back(site: Website) -> None:
 
     assert "Cancel vote 3?" in page.text
     assert '<a class="link" href="/chat">Not now</a>' in page.html
-    assert "Write to Plenary" not in page.text
+    assert "Message Plenary" not in page.text
 
 
 def test_a_button_with_named_values_can_be_sent_after_signing_in_again(site: Website) -> None:

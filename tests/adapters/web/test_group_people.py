@@ -36,24 +36,24 @@ def save(site: Website, writer: Browser, page: Page, choices: dict[str, str], **
 def test_one_save_replaces_the_lead_and_adds_a_guest(site: Website, secretary: Browser) -> None:
     guest = site.run(lambda tx: add_person(tx, "Kim Lowe", tx.organisations.all()[0].id))
     page = secretary.get(PEOPLE)
-    assert "Nothing changed" in save(site, secretary, page, {}).text
+    assert "No changes were made" in save(site, secretary, page, {}).text
 
     choices = {LEAD: "representative", MEMBER: "lead"}
     saved = save(site, secretary, page, choices, person=f"#{guest.id}", role="guest")
 
     assert f"Led by {MEMBER}" in saved.text
-    assert "Kim Lowe has no vote in Training" in saved.text
+    assert "Kim Lowe cannot vote in Training" in saved.text
     assert read_roles(site, LEAD) == {Role.REPRESENTATIVE}
 
 
 def test_a_change_in_the_meantime_is_not_overwritten(site: Website, secretary: Browser) -> None:
     page = secretary.get(PEOPLE)
     secretary.says(f"role training {MEMBER} as co-lead")
-    assert "Nothing changed" in save(site, secretary, page, {}).text
+    assert "No changes were made" in save(site, secretary, page, {}).text
 
     refused = save(site, secretary, page, {MEMBER: "none", LEAD: "observer"})
 
-    assert f"Somebody has made {MEMBER} co-lead" in refused.text
+    assert f"Someone has given {MEMBER} the co-lead role" in refused.text
     assert Role.LEAD in read_roles(site, LEAD)
     save(site, secretary, refused, {})
     assert (read_roles(site, MEMBER), read_roles(site, LEAD)) == (set(), {Role.OBSERVER})
@@ -81,7 +81,7 @@ def test_a_large_group_is_listed_in_parts_and_can_be_searched(site: Website, sec
     site.run(fill)
     page = secretary.get(PEOPLE)
     assert len(page.html) < 30_000
-    assert "More people" in page.text
+    assert "Show more people" in page.text
 
     question = save(
         site, secretary, secretary.get(f"{PEOPLE}?q=person+39"), {f"Person 39{n}": "guest" for n in range(6)}
@@ -94,6 +94,6 @@ def test_a_large_group_is_listed_in_parts_and_can_be_searched(site: Website, sec
 def test_a_group_without_a_lead_asks_the_secretariat_for_one(site: Website, secretary: Browser) -> None:
     secretary.says(f"role training {LEAD} as member")
 
-    assert "Who leads Training?" in secretary.press(secretary.get("/groups/training"), "Name a lead").text
+    assert "Who leads Training?" in secretary.press(secretary.get("/groups/training"), "Appoint lead").text
     assert "Who leads Training?" in secretary.get(PEOPLE).text
-    assert "Name a lead" not in site.member(MEMBER).get("/groups/training").text
+    assert "Appoint lead" not in site.member(MEMBER).get("/groups/training").text

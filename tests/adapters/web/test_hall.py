@@ -22,7 +22,7 @@ def test_one_of_400_organisations_walks_in_and_is_marked_from_a_light_page(hall:
     last = hall.run(lambda tx: [tx.organisations.add(name, "ngo", votes=True) for name in names])[-1]
     secretary = hall.member("Ingrid Solberg")
 
-    first_part = secretary.press(secretary.get(PAGE), "Mark who is there")
+    first_part = secretary.press(secretary.get(PAGE), "Take attendance")
     last_part = secretary.press(first_part, find_in(first_part.text, r"(Zone \d+ Hum – Zone 399 Hum)"))
     form = last_part.form("form")
     fields = {name: value for name, value in form.fields.items() if not name.startswith("tick-")}
@@ -45,8 +45,8 @@ def test_the_page_says_what_is_dealt_with_who_is_here_and_what_i_can_do(hall: We
     page = omar.get(PAGE)
 
     assert "Opening and adoption of the agenda Next: Report of Strategic Advisory Group" in page.text
-    assert "1 of 6 voting organisations is here 3 more are needed to decide." in page.text
-    assert "you are checked in, in the room" in page.text
+    assert "1 of 6 voting organisations is present 3 more are needed for a quorum." in page.text
+    assert "You are checked in to Session 1 (in the room" in page.text
     (vote,) = (a for a in page.elements.of("a") if "primary" in a.get("class", ""))
     assert vote["href"] == "/votes/4"
     assert "Next item" not in page.text
@@ -66,7 +66,7 @@ def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: We
     assert "The next meeting is in Nairobi." in page.text
     assert f"/notes/{NUMBER}" not in page.html
     assert f"/notes/{NUMBER}" in hall.member("Helena Brandt").get(PAGE).html
-    assert "Who is here" not in page.text
+    assert "Who is present" not in page.text
 
 
 def test_before_it_the_page_says_what_the_reader_owes_the_meeting(site: Website) -> None:
@@ -76,7 +76,7 @@ def test_before_it_the_page_says_what_the_reader_owes_the_meeting(site: Website)
     page = mamadou.get(PAGE)
 
     assert "Are you coming?" in page.text
-    assert "No report of Partnerships yet." in page.text
+    assert "No report from Partnerships yet." in page.text
     assert "Report of Service Provision" in page.text
 
 
@@ -103,7 +103,7 @@ def test_strangers_learn_nothing_of_what_happens_in_the_room(hall: Website) -> N
     page = hall.visitor().get(PAGE)
 
     assert page.status == 200
-    for words in ("Report of", "Service Provision", "Who is here", "data-events"):
+    for words in ("Report of", "Service Provision", "Who is present", "data-events"):
         assert words not in page.html
 
 
@@ -140,11 +140,11 @@ def test_a_page_and_the_screen_count_who_is_here_without_loading(hall: Website, 
         hall.wait(hall.jobs.tick())
 
         for one in (page, screen):
-            one.get_by_text("1 of 6 voting organisations is here").wait_for()
-        page.get_by_text("1 person is here").wait_for()
+            one.get_by_text("1 of 6 voting organisations is present").wait_for()
+        page.get_by_text("1 person is present").wait_for()
         assert loaded == []
         page.get_by_role("button", name="In the room").click()
-        screen.get_by_text("2 of 6 voting organisations are here").wait_for()
+        screen.get_by_text("2 of 6 voting organisations are present").wait_for()
 
 
 def test_a_page_that_is_cut_off_says_so_and_comes_back(hall: Website, chromium: Browser) -> None:
@@ -178,8 +178,8 @@ def test_the_screen_fits_its_wall_and_renews_itself_without_scripts(hall: Websit
 def end_with_open_vote(hall: Website) -> Meeting:
     """Returns the next meeting."""
     chair = hall.member("Helena Brandt")
-    chair.press(chair.says("motion plenary “Adopt the budget?”"), "Open the vote")
-    chair.press(chair.says(f"end-meeting {NUMBER}"), "End the meeting")
+    chair.press(chair.says("motion plenary “Adopt the budget?”"), "Open voting")
+    chair.press(chair.says(f"end-meeting {NUMBER}"), "End meeting")
     hall.clock.step(hall.clock.now() + timedelta(minutes=1))
     return expect(hall.run(lambda tx: tx.meetings.next()))
 

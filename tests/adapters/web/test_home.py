@@ -23,7 +23,7 @@ def heading(browser: Browser) -> str:
 
 def test_votes_come_first_by_how_soon_they_end_then_duties(site: Website) -> None:
     text = site.member("Ana Reyes").get("/chat").text
-    waiting = ("The first 72 hours", "Where do we hold", "A review is due", "A mandate to renew")
+    waiting = ("The first 72 hours", "Where do we hold", "Mandate review due", "Mandate due for renewal")
 
     assert sorted(waiting, key=text.index) == list(waiting)
 
@@ -31,7 +31,7 @@ def test_votes_come_first_by_how_soon_they_end_then_duties(site: Website) -> Non
 def test_calls_and_the_meeting_come_up_in_the_order_of_their_dates(site: Website) -> None:
     ana = site.member("Ana Reyes")
     for day in ("2026-10-01", "2026-11-11"):
-        ana.press(ana.says(f"call preparedness {day} 15:00 https://meet.test/p Tents"), "Plan the call")
+        ana.press(ana.says(f"call preparedness {day} 15:00 https://meet.test/p Tents"), "Schedule call")
 
     coming = ana.get("/chat").text.partition("Coming up")[2]
 
@@ -69,11 +69,11 @@ def test_no_page_asks_for_the_ballot_of_an_organisation_that_stays_out(site: Web
     wei = site.member("Wei Lin Tan")
     assert "Abstain</button>" in wei.get("/votes/3").html
 
-    wei.press(wei.says("stay out 3"), "Yes, stay out")
+    wei.press(wei.says("stay out 3"), "Yes, recuse myself")
 
     assert heading(wei) == "2 things to do"
     page = wei.get("/votes/3")
-    assert "stays out of this vote" in page.text
+    assert "is recused from this vote" in page.text
     assert "Abstain</button>" not in page.html
 
 
@@ -90,7 +90,7 @@ def test_the_chats_start_and_the_page_agree_on_whether_anything_waits(site: Webs
     assert heading(ingrid) == "4 things to do"
     said = ingrid.says("home").text
     assert "Nothing to do" not in said
-    assert "4 things for the secretariat" in said
+    assert "4 tasks for the secretariat" in said
 
 
 def test_somebody_new_chooses_their_groups_at_once(site: Website) -> None:
@@ -127,10 +127,10 @@ def test_members_see_what_is_kept_about_them_and_can_have_it_erased(site: Websit
     page = ana.get("/my-data")
     for shown in (page.text, ana.get("/my-data.html").text):
         assert "Cordillera Relief" in shown
-        assert "Nobody has exported votes of yours." in shown
+        assert "No one has exported your votes." in shown
         assert "</" not in shown
 
-    assert "Stays, without the name" in ana.press(page, "Forget me").text
+    assert "Will be kept, with the name removed" in ana.press(page, "Erase my data").text
 
 
 def test_the_page_of_own_data_has_plain_words_and_the_download_every_column(site: Website) -> None:
@@ -156,7 +156,7 @@ def test_a_former_member_learns_why_a_page_is_closed(site: Website) -> None:
     page = ana.get("/people")
 
     assert page.status == 403
-    assert "You are not a confirmed member" in page.text
+    assert "You are not currently a confirmed member" in page.text
 
 
 def test_a_members_settings_label_their_name(site: Website) -> None:
@@ -168,7 +168,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     assert "Have organisations train together" in page.text
     assert not any(persona.name in page.text or persona.organisation in page.text for persona in CAST)
     assert "72 hours" not in page.text
-    assert "Its review was due" not in page.text
+    assert "The mandate was due" not in page.text
 
     assert page.elements.of("a")[-1]["href"] == "/sign-in?to=/groups/training"
 
@@ -178,7 +178,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
         "72 hours",
         "4 of 9 have voted",
         "Aïssa Moussa Lead · Sahel Supply Union",
-        "Its review was due",
+        "The mandate was due",
         "9 organisations",
     ):
         assert words in shown
@@ -202,7 +202,7 @@ def test_the_secretariats_tasks_give_way_to_a_members_own_votes(site: Website) -
     page = site.member("Ana Reyes").get("/chat")
 
     assert 'id="task-' not in page.html
-    assert find_in(page.html, r'href="/desk">(\d+) things for the secretariat<') == "4"
+    assert find_in(page.html, r'href="/desk">(\d+) tasks for the secretariat<') == "4"
 
 
 def read_fingerprint(site: Website, browser: Browser) -> str:
@@ -222,13 +222,13 @@ def test_the_fingerprint_ignores_a_notice_and_changes_with_a_question(site: Webs
     site.run(replan_prompts)  # otherwise the briefing brings a secretary's older questions with it
     before = read_fingerprint(site, chloe)
 
-    chloe.press(chloe.says("brief 2"), "Send the briefing")
+    chloe.press(chloe.says("brief 2"), "Send briefing")
 
     assert read_fingerprint(site, chloe) == before
     ((notice, _),) = site.run(lambda tx: tx.messages.list_sent_to(reader.id, 1))
     assert notice.kind == "briefing-again"
 
-    ana.press(ana.says("contact Is there parking?"), "Send the message")
+    ana.press(ana.says("contact Is there parking?"), "Send message")
 
     assert read_fingerprint(site, chloe) != before
 
@@ -239,5 +239,5 @@ def test_the_link_to_all_messages_in_a_mail_leads_to_the_readers_messages(site: 
 
     page = site.member("Ana Reyes").get(link.removeprefix(site.url))
 
-    assert "<h1>Messages to you</h1>" in page.html
-    assert "Sent Mon, 14 Sept, 08:00 A review is due: Preparedness" in page.text
+    assert "<h1>Your messages</h1>" in page.html
+    assert "Sent Mon, 14 Sept, 08:00 Mandate review due: Preparedness" in page.text

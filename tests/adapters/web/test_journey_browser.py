@@ -89,7 +89,7 @@ def test_a_secretary_needs_no_command_and_few_presses(
 
 def bring_in_people(office: Week, sol: Secretary) -> list[WebPerson]:
     sol.upload(LIST)
-    sol.press("Look at it", "Load them", "Invite them all", "Send invitations")
+    sol.press("Preview import", "Import now", "Invite everyone", "Send invitations")
     until(lambda: len(office.host.received) == len(PEOPLE))
     letters = dict(zip(office.host.recipients, office.host.received, strict=True))
     mails = {f"{short}@example.org": name for short, name in PEOPLE.items()}
@@ -97,18 +97,18 @@ def bring_in_people(office: Week, sol: Secretary) -> list[WebPerson]:
     sol.press("Create a group")
     sol.write(name="Training")
     sol.choose("lead", "Ana Reyes (Blue Ridge Relief)")
-    sol.press("Create the group")
+    sol.press("Create group")
     return people
 
 
 def plan_meeting(office: Week, sol: Secretary) -> None:
     day = datetime.now(UTC) + timedelta(days=office.days + DAYS_AHEAD)
-    sol.press("Plan a meeting")
+    sol.press("Schedule a meeting")
     sol.write(title="General Assembly", place="Nairobi", link="https://meet.example.org/a", chair="Ana Reyes")
     sol.write(**{"date.picked": f"{day:%Y-%m-%d}", "date.picked.from": "14:00", "date.picked.to": "17:00"})
-    sol.press("Plan the meeting")
+    sol.press("Schedule meeting")
     sol.open_tab("Home")
-    sol.press("Give my name")
+    sol.press("Add my name")
     sol.write(name="Sol Okoro")
     sol.press("Change my name")
 
@@ -118,19 +118,19 @@ def write_agenda(sol: Secretary) -> None:
     titles = page.get_by_label("Title", exact=True)
     sol.open_tab("Meeting")
     assert "Nairobi and online · chaired by Ana Reyes" in sol.read()
-    assert page.locator("main .primary").all_inner_texts() == ["Save the agenda"]
+    assert page.locator("main .primary").all_inner_texts() == ["Save agenda"]
     titles.first.fill("Welcome")
-    sol.press("Remind them")  # it is outside the agenda's form, and must not lose the new title
+    sol.press("Send reminder")  # it is outside the agenda's form, and must not lose the new title
     sol.press("Start a vote")
     sol.write(question=MOTION)
-    sol.press("Preview", "Put it on the agenda")
+    sol.press("Preview", "Add vote to agenda")
     for title in ADDED:
         page.get_by_label("Add an item").locator("visible=true").last.fill(title)
     sol.presses.append("Enter")
     with page.expect_navigation():
         page.keyboard.press("Enter")
-    assert "The agenda is saved" in sol.read()
-    sol.follow(page.get_by_role("button", name="Up", exact=True).nth(3), "Up")
+    assert "Agenda saved" in sol.read()
+    sol.follow(page.get_by_role("button", name="Move up", exact=True).nth(3), "Move up")
     assert [title.input_value() for title in titles.all()] == AGENDA
 
 
@@ -140,30 +140,30 @@ def hold_meeting(office: Week, sol: Secretary, people: list[WebPerson]) -> None:
         office.presses(office.sees(person, "/meetings/1"), "In the room")
     office.later(DAYS_AHEAD + 5.1 / 24)  # the clock begins at 09:00
     sol.open_tab("Meeting")
-    sol.press("Mark who is there")
+    sol.press("Take attendance")
     sol.tick(", Otter Logistics")
-    sol.press("Mark them", "Next item", "Next: Report of Training")
+    sol.press("Save attendance", "Next item", "Next: Report of Training")
     sol.page.fill("#notes", NOTES)
     sol.press("Record a decision")
     sol.page.locator("main [name^=field-]:visible").first.fill(DECISION)
-    sol.press("Record the decision", "Give an action")
+    sol.press("Record decision", "Assign action item")
     give_action(sol)
     sol.press("Ask the room")
     sol.write(question=HANDS)
-    sol.press("Preview", "Open the vote")
+    sol.press("Preview", "Open voting")
     vote(office, people, 2)
     sol.press(f"Next: {AGENDA[2]}", f"Next: open the vote on “{MOTION}”")
     office.later(0)  # Plenary opens the motion at its item
     vote(office, people, 1)
     sol.press(*(f"Next: {title}" for title in AGENDA[4:]))
-    sol.press("End the meeting", "End the meeting")
+    sol.press("End meeting", "End meeting")
 
 
 def give_action(sol: Secretary) -> None:
     sol.page.locator("main [name^=field-]:visible").first.fill(ACTION)
     sol.choose("person", "Marie Faye (Harbour Aid)")
     sol.page.fill("main input[type=date]", f"{datetime.now(UTC) + timedelta(days=90):%Y-%m-%d}")
-    sol.press("Give the action")
+    sol.press("Assign")
 
 
 def vote(office: Week, people: list[WebPerson], number: int) -> None:
@@ -177,11 +177,13 @@ def publish_minutes(office: Week, sol: Secretary, reader: WebPerson) -> None:
         office.later(days)
     office.later(0)
     sol.open_tab("Meeting")
-    sol.press("Send it round", "Send it round")
+    sol.press("Send for review", "Send for review")
     for days in (10.1, 1.1, 0):
         office.later(days)
     minutes = reader.opens("/notes/1").whole.text
     expected = ("Published", "Nairobi", "Ana Reyes", "Sol Okoro", "Otter Logistics", NOTES, DECISION, ACTION)
     results = (f"{question} Passed, with 3 for" for question in (MOTION, HANDS))
     assert [words for words in (*expected, *results) if words not in minutes] == [], minutes
-    assert [words for words in ("Not final", "sol@example.org") if words in minutes] == [], minutes
+    assert [words for words in ("Not final", "not final", "sol@example.org") if words in minutes] == [], (
+        minutes
+    )

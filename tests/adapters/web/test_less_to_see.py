@@ -136,6 +136,6 @@ def test_a_page_leaves_out_a_button_that_its_command_would_refuse(site: Website)
 
     needed = secretary.get("/meetings/2").text
 
-    assert "Change the date" in needed
-    assert "Cancel the meeting" not in needed
-    assert "Cancel the meeting" in secretary.get(f"/meetings/{spring}").text
+    assert "Change date" in needed
+    assert "Cancel meeting" not in needed
+    assert "Cancel meeting" in secretary.get(f"/meetings/{spring}").text

@@ -112,10 +112,10 @@ def test_a_check_in_sends_counts_to_the_hall_and_draws_only_its_own_page(
         other, own = hers.read(), his.read()
 
     assert list(other) == ["turnout"]
-    assert other["turnout"][f"room-{NUMBER}"]["here"] == "1 of 6 voting organisations is here"
-    assert "1 person is here" in other["turnout"][f"names-{NUMBER}"]["html"]
+    assert other["turnout"][f"room-{NUMBER}"]["here"] == "1 of 6 voting organisations is present"
+    assert "1 person is present" in other["turnout"][f"names-{NUMBER}"]["html"]
     assert list(own["news"]) == ["course"]
-    assert "you are checked in" in own["news"]["course"]
+    assert "You are checked in" in own["news"]["course"]
     assert [call.args[2].member.name for call in build.call_args_list] == ["Omar Haddad"]
 
 
@@ -153,7 +153,7 @@ def test_a_show_of_hands_reaches_all_pages_and_is_described_once(hall: Website, 
     chair = hall.member(CHAIR)
     ana = hall.member("Ana Reyes")
     streams = [follow(ana, PAGE) for _ in range(3)]
-    chair.press(chair.says("ask the room 1 “Shall we take a break?”"), "Open the vote")
+    chair.press(chair.says("ask the room 1 “Shall we take a break?”"), "Open voting")
 
     with mock.patch.object(meeting, "summarise", wraps=meeting.summarise) as summarise:
         hall.wait(hall.jobs.tick())
@@ -171,8 +171,8 @@ def test_a_button_in_a_part_that_was_sent_works_and_leads_back(hall: Website, fo
     form = Elements(stream.read()["news"]["course"]).forms[0]
     page = ana.post(form.action, form.fields | {"press": json.dumps(["attend", str(NUMBER), "in"])})
 
-    assert "you are checked in" in page.text
-    assert "Who is here" in page.text
+    assert "You are checked in" in page.text
+    assert "Who is present" in page.text
 
 
 @pytest.mark.parametrize("name", ["Ana Reyes", CHAIR])

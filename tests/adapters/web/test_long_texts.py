@@ -6,7 +6,7 @@ import pytest
 
 from tests.adapters.web.rig import Browser, Page, Website
 
-CUT = "Its end is missing"
+CUT = "Your text was too long, so the end was cut off"
 
 
 def write_text(length: int) -> str:
@@ -21,7 +21,7 @@ def announce(secretary: Browser, text: str, **changed: str) -> Page:
 def test_a_text_at_the_limit_is_in_its_form_again(secretary: Browser) -> None:
     page = announce(secretary, write_text(20_000))
 
-    assert "20000 characters of 3000" in page.text
+    assert "20000 characters, maximum 3000" in page.text
     assert page.form("field-text").fields["field-text"].strip() == write_text(20_000)
     assert CUT not in page.text
 
@@ -30,7 +30,7 @@ def test_a_text_at_the_limit_is_in_its_form_again(secretary: Browser) -> None:
 def test_a_longer_text_is_cut(secretary: Browser, length: int) -> None:
     page = announce(secretary, write_text(length))
 
-    assert f"{length} characters of 3000" in page.text
+    assert f"{length} characters, maximum 3000" in page.text
     assert page.form("field-text").fields["field-text"].strip() == f"{write_text(length)[:19_999]}…"
     assert CUT in page.text
     assert len(page.html) < 60_000

@@ -195,7 +195,7 @@ def test_a_process_that_fails_or_hangs_leads_to_a_page_that_says_so(site: Websit
         page = secretary.get(address, accept="text/html")
 
     assert page.status == 500
-    assert "I could not write this file." in page.text
+    assert "This file could not be created." in page.text
     assert b"Lima" in secretary.get(address).body
 
 
@@ -210,7 +210,7 @@ def test_a_page_leaves_the_memory_without_a_garbage_collection(site: Website) ->
     gc.disable()
     try:
         assert "Lima" in secretary.get(address.rpartition("/")[0]).text
-        assert "To decide" in secretary.get("/meetings/2/briefing").text
+        assert "For decision" in secretary.get("/meetings/2/briefing").text
         until(lambda: len(list_kept()) == len(before))
     finally:
         gc.enable()

@@ -94,7 +94,7 @@ def test_a_private_calendar_is_read_under_its_address_until_that_ends(site: Webs
     assert calendar(page)
     assert "private" in page.headers["cache-control"]
     assert "set-cookie" not in page.headers
-    member.press(member.says("calendar stop"), "Switch it off")
+    member.press(member.says("calendar stop"), "Turn off calendar")
 
     assert stranger.get(address).status == 404
     assert stranger.get("/calendar/own/short.ics").status == 404

@@ -48,7 +48,7 @@ def noted(site: Website, *, publish: bool = False) -> str:
 
 def send_round(site: Website) -> None:
     ingrid = site.member(SECRETARY)
-    ingrid.press(ingrid.says(f"note {address(site).rpartition('/')[2]} circulate"), "Send it round")
+    ingrid.press(ingrid.says(f"note {address(site).rpartition('/')[2]} circulate"), "Send for review")
 
 
 def address(site: Website) -> str:
@@ -67,7 +67,7 @@ def test_members_read_the_note_with_names_and_download_both_editions(site: Websi
     page = ana.get(address(site))
 
     assert page.status == 200
-    for words in ("Minutes: Dakar", "Sent round", "Send the list", f"{AUTHOR} (Cordillera Relief)"):
+    for words in ("Minutes: Dakar", "Under review", "Send the list", f"{AUTHOR} (Cordillera Relief)"):
         assert words in page.text
     assert len(list_files(page)) == 2
     assert all(ana.get(file).status == 200 for file in list_files(page))
@@ -146,12 +146,12 @@ def test_the_public_gets_the_published_edition_only_and_reads_no_person_in_it(si
 
 def test_the_board_leads_to_what_is_published(site: Website) -> None:
     noted(site)
-    assert "Minutes of meetings" not in site.visitor().get("/decisions").text
+    assert "Meeting minutes" not in site.visitor().get("/decisions").text
 
     site.run(lambda tx: tx.minutes.publish(int(address(site).rpartition("/")[2]), 2026))
 
     page = site.visitor().get("/decisions")
-    assert "Minutes of meetings Minutes NFR 2026/1: Dakar" in " ".join(page.text.split())
+    assert "Meeting minutes Minutes NFR 2026/1: Dakar" in " ".join(page.text.split())
     assert address(site) in {given["href"] for given in page.elements.of("a")}
 
 
@@ -246,7 +246,9 @@ def test_a_member_who_asks_for_a_draft_learns_when_to_come_back(site: Website) -
     page = site.member(AUTHOR).get(address(site))
 
     assert page.status == 403
-    assert "This is still a draft. You can read it when it is sent round." in page.text
+    assert (
+        "The minutes are still a draft. You can read them once they have been sent for review." in page.text
+    )
     assert list_pages_with_phone(site, AUTHOR) == []
     assert PHONE in site.member("Helena Brandt").get(address(site)).text
 
@@ -268,7 +270,10 @@ def test_a_struck_number_is_in_no_version_that_members_read(site: Website, line:
     ana = site.member(AUTHOR)
     assert list_pages_with_phone(site, AUTHOR) == []
     assert "Prices rose." in ana.get(address(site)).text
-    assert "Only the secretariat and the chair can read this version." in ana.get(f"{address(site)}/2").text
+    assert (
+        "Only the secretariat and the chair can read this version, because it was not sent for review "
+        "or some of its text was later removed."
+    ) in ana.get(f"{address(site)}/2").text
     assert f'{address(site)}/2"' not in ana.get(f"{address(site)}/downloads").html
     assert PHONE in ingrid.get(f"{address(site)}/2").text
 
@@ -312,7 +317,7 @@ def test_a_form_begins_with_the_present_text_and_never_brings_an_outdated_one_ba
     ingrid.says(f"decide {number}.1 “We meet in Dakar.”")
 
     refused = ingrid.post(form.action, form.fields | {"field-text-decisions": "We meet in Nairobi, in May."})
-    assert "Somebody has changed this since you opened it." in refused.text
+    assert "Someone else has made changes since you opened this form." in refused.text
     assert "We meet in Dakar." in refused.text
     assert "in May" in refused.form("field-text-decisions").fields["field-text-decisions"]
     ingrid.post(form.action, form.fields | {"field-text-attendance": "Everybody came."})
@@ -353,7 +358,7 @@ def test_an_item_has_one_editor_with_its_decisions_and_its_languages(site: Websi
     page = ingrid.get(address(site))
 
     assert page.html.count("Diesel is dear.</textarea>") == 1
-    for words in ("Edit item 1", "Withdraw", "Not translated", "Visitors read"):
+    for words in ("Edit item 1", "Withdraw", "Not translated", "Public version"):
         assert words in page.text
     form = ingrid.press(page, "Translate: French").form("field-text-agenda")
     ingrid.post(form.action, form.fields | {"field-text-agenda": "Le gazole est cher."})
@@ -377,13 +382,13 @@ def test_the_page_offers_a_suggestion_first_and_lets_an_objector_answer_correcti
     assert "I still object" not in buttons
 
     ana.says(f"object {call} “The list is due in May.”")
-    ingrid.press(ingrid.says(f"correct {meeting} agenda en The list is due in May."), "Save the correction")
-    question = ingrid.press(ingrid.get(address(site)), "Send the corrections")
+    ingrid.press(ingrid.says(f"correct {meeting} agenda en The list is due in May."), "Save correction")
+    question = ingrid.press(ingrid.get(address(site)), "Send corrections")
     assert "Cordillera Relief objects: “The list is due in May.”" in question.text
     form = next(form for form in question.elements.forms if form.fields.get("form") == "note")
     (box,) = (one for one in question.elements.of("input") if one.get("type") == "checkbox")
     assert "checked" in box
     sent = ingrid.post(form.action, form.fields | {box["name"]: box["value"]})
-    assert "I will ask Cordillera Relief whether this settles" in sent.text
+    assert "Cordillera Relief will be asked whether the corrections resolve" in sent.text
 
-    assert "You still object" in ana.press(ana.get(address(site)), "I still object").text
+    assert "Objection maintained" in ana.press(ana.get(address(site)), "I still object").text

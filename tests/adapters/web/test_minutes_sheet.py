@@ -122,7 +122,7 @@ def test_the_page_leads_to_the_languages_that_lack_a_correction(site: Website) -
     meeting, ingrid = draft(site), site.member(SECRETARY)
     assert "field-text-meeting" not in ingrid.get(f"/notes/{meeting}").html
 
-    ingrid.press(ingrid.says(f"correct {meeting} meeting en At noon, in Thiès."), "Save the correction")
+    ingrid.press(ingrid.says(f"correct {meeting} meeting en At noon, in Thiès."), "Save correction")
 
     page = ingrid.get(f"/notes/{meeting}")
     assert page.form("field-text-meeting").fields["field-text-meeting"].strip() == "At noon, in Thiès."

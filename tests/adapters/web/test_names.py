@@ -17,11 +17,11 @@ def test_home_asks_for_a_name_until_it_is_given(site: Website) -> None:
     secretary = site.member(SECRETARY)
     site.run(take_name)
 
-    form = secretary.press(secretary.get("/chat"), "Give my name").form("form")
+    form = secretary.press(secretary.get("/chat"), "Add my name").form("form")
     assert form.fields["field-name"] == ""
     secretary.post(form.action, form.fields | {"field-name": "Ingrid Berg"})
 
-    assert "Give my name" not in secretary.get("/chat").text
+    assert "Add my name" not in secretary.get("/chat").text
     assert secretary.press(secretary.get("/me"), "Name").form("form").fields["field-name"] == "Ingrid Berg"
 
 

@@ -59,7 +59,11 @@ def test_only_those_who_may_start_a_vote_see_the_doors(prepared_site: Website) -
     ("door", "said", "shown"),
     [
         ("decide", {}, "Yes No Abstain"),
-        ("choose", {"options": "Dakar\nNairobi"}, "What wins is decided for Training."),
+        (
+            "choose",
+            {"options": "Dakar\nNairobi"},
+            "The winning option will be adopted as a decision of Training.",
+        ),
     ],
 )
 def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
@@ -72,27 +76,27 @@ def test_a_vote_is_started_and_previewed_as_it_will_be_seen(
     preview = lead.fills(page, "question", group="training", question=question, **said)
 
     (vote,) = asking(prepared_site, question)
-    assert "Is this right?" in preview.text
+    assert "Check the details" in preview.text
     assert question in preview.text
     assert shown in preview.text
     assert "Open for" in preview.text
-    assert "Who can vote now: 9" in preview.text
+    assert "Currently eligible to vote: 9" in preview.text
     assert question not in prepared_site.member(MEMBER).get("/chat").text
     assert prepared_site.member(MEMBER).get(f"/drafts/{vote.id}").status == 404
-    assert "is open until" in lead.press(preview, "Open the vote").text
+    assert "is open until" in lead.press(preview, "Open voting").text
     assert question in prepared_site.member(MEMBER).get("/chat").text
 
 
 @pytest.mark.parametrize(
     ("door", "field", "value", "said"),
     [
-        ("decide", "question", " ", "This is missing."),
+        ("decide", "question", " ", "This field is required."),
         ("decide", "closes", "2026-09-16T10:00", "too soon"),
         ("decide", "closes", "2020-01-01T10:00", "in the past"),
-        ("decide", "closes", "whenever", "I cannot read “whenever” as a time"),
-        ("choose", "options", "Dakar", "name from 2 to 50"),
-        ("choose", "options", "", "name from 2 to 50"),
-        ("choose", "seats", "many", "options cannot win"),
+        ("decide", "closes", "whenever", "“whenever” is not a valid date or time"),
+        ("choose", "options", "Dakar", "needs between 2 and 50 options"),
+        ("choose", "options", "", "needs between 2 and 50 options"),
+        ("choose", "seats", "many", "is not a valid number of winners"),
     ],
 )
 def test_an_error_stands_beside_its_field_and_is_corrected_there(
@@ -114,7 +118,7 @@ def test_an_error_stands_beside_its_field_and_is_corrected_there(
     assert 'value="training" selected' in wrong.html or field == "group"
     assert not asking(prepared_site, question)
     mended = lead.fills(wrong, "question", **whole | {field: whole.get(field, "")})
-    assert "Is this right?" in mended.text
+    assert "Check the details" in mended.text
     assert len(asking(prepared_site, question)) == 1
 
 
@@ -124,11 +128,11 @@ def test_a_member_asks_a_group_after_a_preview_and_everybody_answers_once(prepar
 
     page = asker.get("/start/ask?group=training")
     preview = asker.fills(page, "question", group="training", question="Which day?", options="Mon\nFri")
-    assert re.search("gets? a message", preview.text)
-    asked = asker.press(preview, "Post it")
+    assert re.search("(person|people) will be notified", preview.text)
+    asked = asker.press(preview, "Post")
     assert "Which day?" in asked.text
 
-    assert "Remind those who have not answered" in asker.get("/chat").text
+    assert "Remind non-responders" in asker.get("/chat").text
 
     for day in ("Mon", "Fri", "Fri"):
         lead.press(lead.get("/chat"), day)
@@ -137,10 +141,10 @@ def test_a_member_asks_a_group_after_a_preview_and_everybody_answers_once(prepar
     assert answered.text.count("Which day?") == 1
     assert "Mon 1" in answered.text
     assert "Fri 1" in answered.text
-    assert "Aïssa Moussa" in asker.press(answered, "Who answered").text
+    assert "Aïssa Moussa" in asker.press(answered, "See who answered").text
     assert "Which day?" not in prepared_site.member(prepared_site.run(outsider)).get("/chat").text
-    asker.press(asker.get("/chat"), "Close the poll")
-    assert "with 1 of 2 answers each." in lead.get("/chat").text
+    asker.press(asker.get("/chat"), "Close poll")
+    assert "with 1 of 2 responses." in lead.get("/chat").text
 
 
 @pytest.mark.parametrize("name", [MEMBER, LEAD])
@@ -149,14 +153,14 @@ def test_the_form_of_a_typed_poll_shows_and_keeps_its_flags(prepared_site: Websi
 
     form = asker.says("poll Which hotel? Ibis, Novotel --several --anonymous")
     before_fold = form.html.partition("<summary>More<")[0]
-    assert all(label in before_fold for label in ("Several answers allowed", "Show no names"))
-    asked = asker.press(asker.fills(form, "question", group="training"), "Post it")
+    assert all(label in before_fold for label in ("Allow multiple answers", "Hide voters’ names"))
+    asked = asker.press(asker.fills(form, "question", group="training"), "Post")
     answered = asker.press(asked, "Ibis")
     answered = asker.press(answered, "Novotel")
 
     assert "Ibis 1 Choose Novotel 1 Choose" in answered.text
-    assert "Who answered" not in answered.text
-    asker.press(asker.get("/chat"), "Close the poll")
+    assert "See who answered" not in answered.text
+    asker.press(asker.get("/chat"), "Close poll")
 
 
 @pytest.mark.parametrize(
@@ -172,7 +176,7 @@ def test_an_error_in_a_quick_poll_is_corrected_in_its_form(
     wrong = member.fills(member.get("/start/ask"), "question", **whole | {field: value})
 
     assert said in wrong.error_at(field)
-    asked = member.press(member.fills(wrong, "question", **whole), "Post it")
+    asked = member.press(member.fills(wrong, "question", **whole), "Post")
     _, second = asked.form("press").buttons[1]
     assert second["aria-label"] == "Nairobi"
 
@@ -198,9 +202,9 @@ def test_the_page_of_a_groups_vote_lets_its_lead_send_a_reminder(prepared_site: 
     preview = lead.fills(
         lead.get("/start/decide?group=training"), "question", group="training", question=question
     )
-    opened = lead.press(preview, "Open the vote")
+    opened = lead.press(preview, "Open voting")
     (vote,) = asking(prepared_site, question)
-    label = "Remind those who have not answered"
+    label = "Remind non-responders"
 
     assert label in lead.get(f"/votes/{vote.id}").text, opened.text
     assert label not in prepared_site.member(MEMBER).get(f"/votes/{vote.id}").text
@@ -227,9 +231,9 @@ def test_what_was_written_when_the_session_had_ended_comes_back(prepared_site: W
     enter = other.get(f"/sign-in?code={prepared_site.code(LEAD)}").form("code")
     back = other.post(enter.action, enter.fields)
 
-    assert "Your session had ended" in back.text
+    assert "Your session expired" in back.text
     assert back.form("field-options").fields["field-options"].split() == ["Dakar", "Nairobi"]
-    assert "Is this right?" in other.fills(back, "question", group="training").text
+    assert "Check the details" in other.fills(back, "question", group="training").text
     assert len(asking(prepared_site, "Written too late?")) == 1
 
 
@@ -251,7 +255,7 @@ def test_a_draft_is_listed_changed_and_discarded(prepared_site: Website) -> None
     assert "25 Sept, 16:30" in changed.text
     assert [found.id for found in asking(prepared_site, "Better words?")] == [vote.id]
 
-    assert "Draft discarded" in lead.press(lead.press(changed, "Discard"), "Discard the draft").text
+    assert "Draft discarded" in lead.press(lead.press(changed, "Discard"), "Discard draft").text
     assert "Better words?" not in lead.get("/start").text
     assert prepared_site.member(MEMBER).get(f"/votes/{vote.id}").status == 404
     assert lead.get(f"/drafts/{vote.id}/change").text == lead.get("/start").text
@@ -353,7 +357,7 @@ def test_a_vote_is_started_by_keyboard_alone(prepared_site: Website, chromium: C
         tab = signed_in(prepared_site, member, LEAD)
         for link, then in (
             ("Start a vote", "a.link[href*=decide]"),
-            ("Decide formally", "[name=field-question]"),
+            ("New formal vote", "[name=field-question]"),
         ):
             _tabs_to(tab, link)
             tab.keyboard.press("Enter")
@@ -364,8 +368,8 @@ def test_a_vote_is_started_by_keyboard_alone(prepared_site: Website, chromium: C
         tab.keyboard.type("Training")
         _tabs_to(tab, "Preview")
         tab.keyboard.press("Enter")
-        tab.locator("h1", has_text="Is this right?").wait_for()
-        _tabs_to(tab, "Open the vote")
+        tab.locator("h1", has_text="Check the details").wait_for()
+        _tabs_to(tab, "Open voting")
         tab.keyboard.press("Enter")
         tab.locator(".answer", has_text="is open until").wait_for()
 
@@ -387,7 +391,7 @@ def test_without_scripts_an_error_is_corrected_and_the_vote_opened(
         assert tab.get_by_label("Closes").input_value() == "2026-09-16T10:00"
         tab.get_by_label("Closes").fill("2026-09-25T10:00")
         tab.get_by_role("button", name="Preview").click()
-        tab.get_by_role("button", name="Open the vote").click()
+        tab.get_by_role("button", name="Open voting").click()
         tab.locator(".answer", has_text="is open until").wait_for()
 
         assert [vote.state for vote in asking(prepared_site, "Without scripts?")] == [VoteState.OPEN]

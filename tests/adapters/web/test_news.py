@@ -50,7 +50,7 @@ def test_a_page_shows_whole_updates_newest_first(site: Website, path: str) -> No
     text = site.member(READER).get(path).text
 
     assert text.index("Depot 29") < text.index("The first end.")
-    assert "Read all" not in text.partition("The first end.")[0]
+    assert "Read more" not in text.partition("The first end.")[0]
 
 
 def test_home_posts_to_the_chosen_group(site: Website) -> None:
@@ -96,7 +96,11 @@ def test_a_refused_reply_stays_in_its_open_box(site: Website) -> None:
     page = reply(ana, ana.get("/chat"), number, STORY)
 
     below = page.html.partition("We need a reviewer.")[2]
-    assert below.index("Too long") < below.index('<details class="editor" open>') < below.index("24 people")
+    assert (
+        below.index("The text is too long")
+        < below.index('<details class="editor" open>')
+        < below.index("24 people")
+    )
     assert page.html.count("24 people") == STORY.count("24 people")
 
 
@@ -109,7 +113,7 @@ def test_long_updates_are_on_several_small_pages(site: Website, path: str, text:
         add_replies(site, number, [STORY[:1500]] * 4 * (step % 2))
 
     pages = [ana.get(path)]
-    while older := re.search(r'href="([^"]*)">Older news', pages[-1].html):
+    while older := re.search(r'href="([^"]*)">Older updates', pages[-1].html):
         pages.append(ana.get(older[1]))
 
     assert [step for page in pages for step in re.findall(r"Step (\d)", page.text)] == list("76543210")
@@ -142,7 +146,7 @@ def test_the_page_of_a_report_leads_through_its_updates(site: Website) -> None:
 
     ana = site.member(READER)
     pages = [ana.get(f"/updates/{site.run(report)}")]
-    while rest := re.search(r'href="([^"]*)">Read on', pages[-1].html):
+    while rest := re.search(r'href="([^"]*)">Continue reading', pages[-1].html):
         pages.append(ana.get(rest[1]))
 
     assert sorted(int(n) for page in pages for n in re.findall(r"Step (\d+)", page.text)) == list(range(20))

@@ -56,7 +56,7 @@ def test_the_text_stays_with_its_item_when_the_chair_goes_on(hall: Website, page
     page.wait_for_selector("#moved", state="visible")
 
     page.keyboard.type(" differ.")
-    page.get_by_role("button", name="Go to the current item").click()
+    page.get_by_role("button", name="Go to current item").click()
 
     page.wait_for_selector("#moved", state="hidden")
     assert page.input_value("#notes") == ""
@@ -67,7 +67,7 @@ def test_without_a_connection_the_page_stays_and_saves_later(hall: Website, page
     page.context.set_offline(True)
     page.fill("#notes", "Costs differ.")
     page.get_by_role("button", name="Next: ").click()
-    page.locator("#refused", has_text="No connection").wait_for()
+    page.locator("#refused", has_text="You are offline").wait_for()
     assert page.inner_text("#saved") == "not saved yet"
 
     page.context.set_offline(False)
@@ -85,7 +85,7 @@ def test_the_browser_saves_its_copy_after_a_reload(hall: Website, page: Page, si
     chair = hall.member(CHAIR)
     answer = chair.says(since)
     if since.startswith("end"):
-        chair.press(answer, "End the meeting")
+        chair.press(answer, "End meeting")
     assert list_notes(hall) == []
 
     page.goto(hall.url + PAGE)
@@ -112,7 +112,7 @@ def test_a_lost_answer_doubles_nothing(hall: Website, page: Page) -> None:
 def test_notes_are_saved_after_a_new_sign_in(hall: Website, page: Page) -> None:
     page.context.clear_cookies()
     page.fill("#notes", "Costs differ.")
-    page.locator("#refused", has_text="You are signed out").wait_for()
+    page.locator("#refused", has_text="You have been signed out").wait_for()
 
     signed_in(hall, page.context, SECRETARY)
 
@@ -137,11 +137,11 @@ def test_a_second_writer_appears_below_and_both_texts_are_kept(hall: Website, pa
 def test_notes_that_are_too_long_stay_on_the_page_also_after_a_reload(hall: Website, page: Page) -> None:
     long = "a" * (LONGEST_NOTES + 1)
     page.fill("#notes", long)
-    page.locator("#refused", has_text="Too long").wait_for()
+    page.locator("#refused", has_text="The text is too long").wait_for()
 
     page.reload()
 
-    page.locator("#refused", has_text="Too long").wait_for()
+    page.locator("#refused", has_text="The text is too long").wait_for()
     assert page.input_value("#notes") == long
     page.fill("#notes", "Short.")
     wait_until_saved(page)

@@ -14,7 +14,7 @@ from bot.ports import Transaction
 from tests.adapters.web.rig import Browser, Website, opened
 from tests.rigs.office import find_group
 
-TALLY = "Ballots for each"
+TALLY = "Votes per option"
 
 
 def pages(reader: Browser, number: int) -> dict[str, str]:
@@ -71,7 +71,7 @@ def test_a_confidential_straw_poll_shows_none(site: Website) -> None:
 
     number = site.run(opens)
     ana = site.member("Ana Reyes")
-    assert "Your vote for Cordillera Relief is in" in ana.says(f"vote {number} B").text
+    assert "Your vote on behalf of Cordillera Relief has been recorded" in ana.says(f"vote {number} B").text
 
     for text in pages(ana, number).values():
         assert "1 of 1 have voted" in text

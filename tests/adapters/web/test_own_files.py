@@ -44,4 +44,7 @@ def test_all_own_files_are_listed_and_the_kept_ones_have_links(site: Website) ->
 
 
 def test_the_privacy_page_mentions_files(site: Website) -> None:
-    assert "The files that you attach" in site.visitor().get("/privacy").text
+    assert (
+        "Files you attach (metadata such as the location is removed from images, but not from documents)"
+        in site.visitor().get("/privacy").text
+    )

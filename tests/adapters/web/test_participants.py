@@ -17,7 +17,7 @@ def test_a_secretary_adds_guests_and_apologies_and_visitors_get_only_their_numbe
     assert "Jane <b>Doe</b>, Li Na" in member.text
     assert member.text.count("Ana Reyes (") == 1
     assert "Add guests" not in member.text
-    assert "Erase a guest" in secretary.get(PAGE).text
+    assert "Erase guest names" in secretary.get(PAGE).text
     assert "Expected guests 2" in visitor.text
     assert "Apologies 1" in visitor.text
     for name in ("Jane", "Li Na", "Ana Reyes"):
@@ -33,10 +33,10 @@ def test_a_running_meeting_still_shows_how_many_have_signed_up(site: Website) ->
 def test_the_form_for_attendance_folds_no_ticked_name(site: Website) -> None:
     secretary = site.member(SECRETARY)
     names = site.run(lambda tx: [person.name for person in tx.people.list_all_confirmed()])
-    secretary.press(secretary.says(f"enter-sign-up {NUMBER} {', '.join(names)}"), "Sign them up")
+    secretary.press(secretary.says(f"enter-sign-up {NUMBER} {', '.join(names)}"), "Save sign-up")
     begins(site)
 
-    form = secretary.press(secretary.get(PAGE), "Mark who is there")
+    form = secretary.press(secretary.get(PAGE), "Take attendance")
 
     assert form.html.count(" checked>") > 8
-    assert "Look through all" not in form.html
+    assert "Show the full list" not in form.html

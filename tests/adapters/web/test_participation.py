@@ -13,8 +13,8 @@ def test_the_chart_of_a_group_shows_who_took_part_and_says_it_in_a_table(site: W
     page = ana.get("/groups/training/standing")
 
     assert page.status == 200
-    assert "Taking part: Training" in page.text
-    assert "that took part, up to each meeting" in page.text
+    assert "Participation: Training" in page.text
+    assert "in the period before each meeting" in page.text
     assert "update" in page.text
     assert len(page.elements.of("table")) == 1
     assert page.elements.of("svg")
@@ -29,7 +29,7 @@ def test_the_chart_of_an_organisation_has_a_row_for_each_of_its_groups(site: Web
     page = site.member("Ana Reyes").get(f"/organisations/{site.run(number)}/standing")
 
     assert page.status == 200
-    assert "Taking part: " in page.text
+    assert "Participation: " in page.text
 
 
 def test_a_visitor_is_sent_to_sign_in_and_what_is_not_there_is_not_found(site: Website) -> None:

@@ -53,7 +53,7 @@ def test_one_press_adds_the_organisation_of_a_newcomer(site: Website) -> None:
 
     page = secretary.press(secretary.get("/people"), "Add Atlas <Aid>")
 
-    assert "Nadia Ferhat is confirmed for Atlas <Aid>" in page.text
+    assert "Nadia Ferhat is now a confirmed member of Atlas <Aid>" in page.text
     assert "Atlas <Aid> NGO · 1 person" in secretary.get("/people").text
 
 

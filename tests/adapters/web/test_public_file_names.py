@@ -62,7 +62,7 @@ def test_visitors_keep_the_hash_of_an_endorsed_file_that_was_removed(site: Websi
     (vote,) = site.run(lambda tx: tx.votes.about_subject(ENDORSED))
     result = site.visitor().get(f"/votes/{vote.id}").text
     assert "SHA-256 of the removed file" in result
-    assert "The file of this version has been removed." in result
+    assert "The file for this version has been removed." in result
     assert "zebra" not in public
     assert "names a patient" not in public
 

@@ -122,9 +122,9 @@ def test_a_ranking_is_read_in_words_before_it_is_sent(site: Website, chromium: B
     ) as member:
         page = signed_in(site, member, "Ana Reyes")
         page.get_by_role("link", name="Rank 3 options").click()
-        look = page.get_by_role("button", name="Look at my ranking")
+        look = page.get_by_role("button", name="Review my ranking")
         look.click()
-        page.get_by_text("This is missing.").wait_for()
+        page.get_by_text("This field is required.").wait_for()
         rank(page, "Panama City", "1")
         rank(page, "Dakar", "2")
         assert page.evaluate("document.documentElement.scrollWidth") <= 320
@@ -132,6 +132,6 @@ def test_a_ranking_is_read_in_words_before_it_is_sent(site: Website, chromium: B
         page.get_by_text("You have not voted yet.").wait_for()
         if script:  # the check itself is a script
             assert_accessible(page)
-        page.get_by_role("button", name="Send my vote").click()
+        page.get_by_role("button", name="Submit vote").click()
 
         assert "You voted Panama City > Dakar" in page.inner_text(".answer")

@@ -15,7 +15,7 @@ from manifest import verify
 from tests.adapters.web.browsers import context, signed_in
 from tests.adapters.web.rig import Browser, Page, Website
 
-CODE = re.compile(r"Receipt (\S{4}-\S{4}-\S{4})")
+CODE = re.compile(r"Receipt: (\S{4}-\S{4}-\S{4})")
 
 
 def unpacked(page: Page) -> dict[str, bytes]:
@@ -72,8 +72,8 @@ def test_a_receipt_finds_ones_vote_and_proves_it_by_itself(site: Website) -> Non
     page = ana.get(f"/receipts?code={code.lower()}")
     kept = json.loads(ana.get(f"/receipts/{code}.json").body)
 
-    assert "Your vote is in the record" in page.text
-    assert "It says: Yes" in page.text
+    assert "Your vote has been recorded" in page.text
+    assert "Recorded choice: Yes" in page.text
     assert code in ana.get("/votes/3").text
     assert verify.leads_to(kept) == kept["root"]
     assert verify.receipt_of(json.loads(kept["entry"])) == code
@@ -85,8 +85,8 @@ def test_somebody_elses_receipt_tells_that_it_is_there_and_no_more(site: Website
 
     page = grace.get(f"/receipts/{code}")
 
-    assert "of the record, in vote 3" in page.text
-    assert "It says" not in page.text
+    assert "This ballot was cast in vote 3 and is entry" in page.text
+    assert "Recorded choice" not in page.text
     assert grace.get(f"/receipts/{code}.json").status == 404
 
 
@@ -106,20 +106,20 @@ def test_a_result_is_checked_on_a_phone(site: Website, chromium: Chromium, scrip
     with context(chromium, "en", java_script_enabled=script, viewport={"width": 360, "height": 800}) as phone:
         page = signed_in(site, phone, "Ana Reyes")
         page.goto(f"{site.url}/votes/{number}")
-        page.get_by_role("link", name="Check this result").click()
+        page.get_by_role("link", name="Verify this result").click()
         shown = page.get_by_role("status")
         if script:
             page.wait_for_selector("[data-when=counted]:visible")
-            assert "The result is right." in shown.inner_text()
+            assert "The result is correct." in shown.inner_text()
         else:
-            assert "Do it with Python, as below." in shown.inner_text()
+            assert "Use the Python script below instead." in shown.inner_text()
         assert f"python3 verify.py vote-{number}.zip" in page.inner_text("main")
 
 
 def test_who_exports_votes_leaves_a_trace_for_those_whose_they_are(site: Website) -> None:
     ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
     voted(site, ana)
-    assert "Nobody has exported votes of yours." in ana.says("who read").text
+    assert "No one has exported your votes." in ana.says("who read").text
 
     grace.get("/votes/3/record.zip")
 

@@ -12,7 +12,7 @@ from tests.rigs.finding import find_in
 def test_pressing_a_button_casts_the_ballot(site: Website) -> None:
     ana = site.member("Ana Reyes")
     page = ana.get("/chat")
-    assert "You vote for Cordillera Relief" in page.text
+    assert "You vote on behalf of Cordillera Relief" in page.text
     assert "4 of 9 have voted" in page.text
 
     answer = ana.press(page, "Yes")
@@ -112,7 +112,7 @@ def test_what_was_sent_is_there_as_it_reads_now(site: Website) -> None:
 
 def test_somebody_who_does_not_vote_is_told_and_may_ask_why(site: Website) -> None:
     helena = site.member("Helena Brandt")
-    assert "You are not in this vote" in helena.get("/chat").text
+    assert "You are not on the voter list for this vote" in helena.get("/chat").text
     page = helena.get("/votes/3")
 
     answer = helena.press(page, "Why?")
@@ -157,7 +157,7 @@ def test_the_page_of_an_announcement_offers_no_edit_after_the_office(site: Websi
     ana = site.member("Ana Reyes")
     (member,) = site.run(lambda tx: tx.people.find_by_name("Ana Reyes"))
     site.run(lambda tx: tx.people.grant(member.id, "secretary"))
-    ana.press(ana.says("announce everybody: The hall is closed"), "Send it")
+    ana.press(ana.says("announce everybody: The hall is closed"), "Send")
     (update,) = site.run(lambda tx: tx.updates.list_by_author(member.id, 1))
     assert "Edit" in ana.get(f"/updates/{update.id}").text
 

@@ -22,7 +22,7 @@ def test_an_update_is_posted_from_the_box_and_one_that_is_too_long_stays_in_it(s
     refused = ana.fills(posted, "text", text="word " * 700)
 
     assert "<li><strong>24</strong> people</li>" in posted.html
-    assert "Too long" in refused.text
+    assert "The text is too long" in refused.text
     assert refused.form("field-text").fields["field-text"].split() == ["word"] * 700
     assert "pilot is finished" not in site.visitor().get(GROUP).text
 
@@ -45,9 +45,9 @@ def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(s
     lead = site.member("Aïssa Moussa")
     lead.says("language en")
     page = lead.get(REPORT)
-    assert "Added for you" in page.text
+    assert "Activity since April (added automatically)" in page.text
     assert "We can host a course." in page.text
-    assert "updates never do" in page.text
+    assert "Updates are never made public" in page.text
     assert not page.form("field-text").fields["field-text"].strip()
     assert "field-state" not in page.form("field-text").fields
 
@@ -60,7 +60,7 @@ def test_a_lead_keeps_a_draft_and_sends_the_report_and_a_refusal_loses_nothing(s
 
     shown = site.member("Ana Reyes").get(GROUP).text
     assert "Training’s report: stalled All of it." in shown
-    assert "Being written" not in shown
+    assert "In progress" not in shown
 
 
 def test_only_those_who_write_a_report_see_its_draft(site: Website) -> None:
@@ -69,7 +69,7 @@ def test_only_those_who_write_a_report_see_its_draft(site: Website) -> None:
 
     page = site.member("Ana Reyes").get(REPORT)
 
-    assert "Being written" in page.text
+    assert "In progress" in page.text
     assert "Half of it." not in page.text
     assert site.visitor().get(REPORT).form("code")
 
@@ -125,11 +125,11 @@ def test_a_lead_chooses_whom_to_ask_from_the_page(site: Website) -> None:
     lead = site.member("Aïssa Moussa")
     lead.says("language en")
     page = lead.get(REPORT)
-    assert "not written for four weeks" in page.text
+    assert "not posted an update for four weeks" in page.text
 
-    asked = lead.fills(lead.press(page, "Choose whom to ask"), "text", text="How was Goma?")
+    asked = lead.fills(lead.press(page, "Choose who to ask"), "text", text="How was Goma?")
 
-    assert re.search(r"I ask \d+ (person|people) for news", asked.text)
+    assert re.search(r"Requesting updates from \d+ (person|people)", asked.text)
 
 
 def post_many_long_updates(site: Website) -> None:
@@ -152,7 +152,7 @@ def test_a_briefings_file_has_the_latest_updates_and_links_to_the_others(site: W
 
     file = ana.get("/meetings/2/briefing.md").body.decode()
 
-    notes = re.findall(r"room for (\d+) of (\d+) updates.*\[Read all\]\(.*(/updates/\d+)", file)
+    notes = re.findall(r"includes (\d+) of (\d+) updates.*\[Read more\]\(.*(/updates/\d+)", file)
     assert len(notes) == file.count("Week 39.") == len(site.run(lambda tx: tx.updates.list_reports(2)))
     assert sum(int(shown) for shown, _, _ in notes) == file.count("Week ")
     assert PRINTED_LINES * 0.9 < file.count("twelve offices") < PRINTED_LINES

@@ -24,7 +24,7 @@ def ask_room(
     preview = chair.says(f"motion plenary {words}")
     draft = site.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1])
     site.run(lambda tx: tx.votes.redraft(draft.id, replace(draft.rule, secrecy=secrecy)))
-    chair.press(preview, "Open the vote")
+    chair.press(preview, "Open voting")
 
     def read(tx: Transaction) -> tuple[int, list[str]]:
         vote = tx.votes.of_meeting(NUMBER)[-1]
@@ -40,17 +40,17 @@ def test_those_who_vote_are_present_and_the_chair_closes_once_all_have_voted(hal
         hall.member(name).says(f"vote {number} yes")
 
     screen = chair.get(SCREEN)
-    assert "Enough have voted." in screen.text
-    assert "5 of 6 voting organisations are here" in screen.text
+    assert "The quorum has been reached." in screen.text
+    assert "5 of 6 voting organisations are present" in screen.text
     assert "needed" not in screen.text
     code = segno.make_qr(f"http://127.0.0.1/votes/{number}", error="m").svg_inline(omitsize=True, border=3)
     assert code in screen.html
-    assert "Missing: 1." in chair.says(f"close {number} Done.").text
+    assert "Votes outstanding: 1." in chair.says(f"close {number} Done.").text
 
     hall.member(last).says(f"vote {number} no")
-    question = chair.press(chair.get(PAGE), "Close the vote")
+    question = chair.press(chair.get(PAGE), "Close voting")
     assert f"Close vote {number} now?" in question.text
-    chair.press(question, "Close the vote")
+    chair.press(question, "Close voting")
 
     assert hall.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1].state) is not VoteState.OPEN
     assert "Meet in Nairobi? Passed Yes 5 No 1 Abstain 0" in chair.get(SCREEN).text
@@ -68,7 +68,7 @@ def test_the_screen_names_the_version_and_says_that_a_newer_one_exists(hall: Web
 
     hall.member("Aïssa Moussa").says("output training “The first 72 hours”")
 
-    assert "A newer one exists: version 2." in chair.get(SCREEN).text
+    assert "This vote is on version 1, but a newer version (2) is available." in chair.get(SCREEN).text
     assert "une version plus récente existe" in hall.member("Aïssa Moussa").get(PAGE).text
 
 
@@ -84,10 +84,10 @@ def test_the_desk_offers_to_close_once_everybody_has_voted(hall: Website) -> Non
     number, voters = ask_room(hall)
     for name in voters[:-1]:
         hall.member(name).says(f"vote {number} yes")
-    assert "Close the vote" not in chair.get(PAGE).text
+    assert "Close voting" not in chair.get(PAGE).text
 
     hall.member(voters[-1]).says(f"vote {number} no")
-    desk = chair.press(chair.press(chair.get(PAGE), "Close the vote"), "Close the vote")
+    desk = chair.press(chair.press(chair.get(PAGE), "Close voting"), "Close voting")
 
     assert "Meet in Nairobi? Passed" in desk.text
     assert chair.get(SCREEN).text.count("Passed") == 1
@@ -96,23 +96,23 @@ def test_the_desk_offers_to_close_once_everybody_has_voted(hall: Website) -> Non
 def test_the_screen_announces_the_last_minute_of_a_show_of_hands(hall: Website) -> None:
     chair = hall.member("Helena Brandt")
     ask_room(hall)
-    assert "Last minute" not in chair.get(SCREEN).text
+    assert "One minute" not in chair.get(SCREEN).text
 
-    desk = chair.press(chair.press(chair.get(PAGE), "End in one minute"), "End in one minute")
+    desk = chair.press(chair.press(chair.get(PAGE), "Close in one minute"), "Close in one minute")
 
-    assert "End in one minute" not in desk.text
-    assert "Last minute to vote" in chair.get(SCREEN).text
+    assert "Close in one minute" not in desk.text
+    assert "One minute left to vote" in chair.get(SCREEN).text
 
 
 def test_the_desk_names_those_who_have_come_after_a_vote_has_opened(hall: Website) -> None:
     number, _ = ask_room(hall)
     hall.run(lambda tx: tx.organisations.add("Late Aid", "ngo", votes=True))
     secretary = hall.member("Ingrid Solberg")
-    secretary.press(secretary.says(f"attendance {NUMBER} “Late Aid” in"), "Mark them")
+    secretary.press(secretary.says(f"attendance {NUMBER} “Late Aid” in"), "Save attendance")
 
     desk = hall.member("Helena Brandt").get(PAGE)
 
-    assert f"Not in vote {number}, which has already opened: Late Aid." in desk.text
+    assert f"Vote {number} has already opened, so the following cannot take part: Late Aid." in desk.text
 
 
 def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: Website) -> None:
@@ -147,7 +147,7 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     assert "8 minutes left" in secretary.get(SCREEN).text
     assert "Two seats are vacant." in secretary.get(SCREEN).text
     hall.clock.step(hall.clock.now() + timedelta(minutes=8, seconds=30))
-    assert "1 minute over" in secretary.get(SCREEN).text
+    assert "1 minute over time" in secretary.get(SCREEN).text
 
 
 def test_the_next_day_opens_with_a_welcome_and_without_the_last_item(hall: Website) -> None:
@@ -198,13 +198,13 @@ def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: W
     chair, (number, voters) = hall.member("Helena Brandt"), ask_room(hall, Secrecy.SEALED)
     for name in voters[:4]:
         hall.member(name).says(f"vote {number} yes")
-    assert "4 of 6 voting organisations are here" in chair.get(SCREEN).text
-    assert "By name" not in chair.get(PAGE).text.partition("Who is here")[2].partition("Signed up")[0]
+    assert "4 of 6 voting organisations are present" in chair.get(SCREEN).text
+    assert "By name" not in chair.get(PAGE).text.partition("Who is present")[2].partition("Signed up")[0]
 
     hall.clock.step(hall.clock.now() + timedelta(minutes=11))
     hall.wait(hall.jobs.tick())
 
-    assert "Meet in Nairobi? Passed Vote and read along" in chair.get(SCREEN).text
+    assert "Meet in Nairobi? Passed Vote and follow the meeting" in chair.get(SCREEN).text
 
 
 def test_a_visitor_can_check_a_show_of_hands_once_it_has_closed(hall: Website) -> None:

@@ -29,7 +29,7 @@ def test_looking_at_a_private_link_does_not_use_it_up(site: Website) -> None:
 def test_a_code_signs_in_once(site: Website) -> None:
     code = site.code("Ana Reyes")
     first, second = site.visitor(), site.visitor()
-    for browser, words in ((first, "4 things to do"), (second, "unknown, used or too old")):
+    for browser, words in ((first, "4 things to do"), (second, "This code is not valid")):
         form = browser.get(f"/sign-in?code={code}").form("code")
         assert words in browser.post("/sign-in", form.fields).text
 
@@ -44,7 +44,7 @@ def test_a_made_up_code_signs_nobody_in(site: Website, code: str) -> None:
     page = browser.get(sent.headers["location"])
 
     assert sent.status == 303  # so that reloading the page does not send the form again
-    assert "unknown, used or too old" in page.text
+    assert "This code is not valid" in page.text
     assert page.form("code").fields["code"] == code.replace("\0", "").strip()[:100]
 
 

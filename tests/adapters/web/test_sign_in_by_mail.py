@@ -47,8 +47,8 @@ def test_a_secretary_named_by_an_address_signs_in_with_the_letter_sent_there(
     mail_site: Website, host: MailHost
 ) -> None:
     browser = mail_site.visitor()
-    assert "is on its way there" in asked(mail_site, browser, SOL.upper()).text
-    assert (host.recipients, host.received[0]["Subject"]) == ([SOL], "Your link to sign in")
+    assert "a sign-in link is on its way" in asked(mail_site, browser, SOL.upper()).text
+    assert (host.recipients, host.received[0]["Subject"]) == ([SOL], "Your sign-in link")
 
     page = browser.get(f"/sign-in?code={code(host)}")
     assert "Sign out" not in browser.get("/sign-in").text
@@ -57,7 +57,7 @@ def test_a_secretary_named_by_an_address_signs_in_with_the_letter_sent_there(
     assert SOL in signed_in.text
     assert "Sign out" in signed_in.text
     again = mail_site.visitor()
-    assert "does not work" in again.press(again.get(f"/sign-in?code={code(host)}"), "Sign in").text
+    assert "is not valid" in again.press(again.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
 
 def test_a_link_is_no_good_after_ten_minutes(mail_site: Website, host: MailHost) -> None:
@@ -65,7 +65,7 @@ def test_a_link_is_no_good_after_ten_minutes(mail_site: Website, host: MailHost)
     asked(mail_site, browser, SOL)
     mail_site.clock.step(mail_site.clock.now() + timedelta(minutes=10))
 
-    assert "too old" in browser.press(browser.get(f"/sign-in?code={code(host)}"), "Sign in").text
+    assert "expired" in browser.press(browser.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
 
 def test_whether_an_address_is_known_cannot_be_told_from_the_answer(
@@ -86,7 +86,7 @@ def test_an_address_gets_few_letters_however_often_it_is_asked_for(
     mail_site: Website, host: MailHost
 ) -> None:
     for _ in range(5):
-        assert "is on its way there" in asked(mail_site, mail_site.visitor(), SOL).text
+        assert "a sign-in link is on its way" in asked(mail_site, mail_site.visitor(), SOL).text
 
     assert len(host.received) == 3
 
@@ -95,7 +95,7 @@ def test_an_address_gets_few_letters_however_often_it_is_asked_for(
 def test_what_is_no_address_is_said_to_be_none(mail_site: Website, host: MailHost, address: str) -> None:
     answer = asked(mail_site, mail_site.visitor(), address)
 
-    assert "This is not a mail address" in answer.text
+    assert "Enter a valid email address" in answer.text
     assert answer.form("mail").fields["mail"] == address.strip()
     assert host.received == []
 
@@ -149,12 +149,12 @@ def follow(reader: Browser, *press: str) -> Page:
 @pytest.mark.parametrize(
     ("press", "shown", "asks"),
     [
-        (("show", "training"), "What is new?", False),
-        (("update", "training"), "Two lines are enough", False),
+        (("show", "training"), "What’s new?", False),
+        (("update", "training"), "A couple of lines is enough", False),
         (("agenda", "2"), "Agenda", False),
-        (("vote", "1", "1"), "vote 1 is closed", False),
-        (("attend", "1", "online"), "I cannot find a coming meeting", False),
-        (("no-news", "training"), "no news Group Training", True),
+        (("vote", "1", "1"), "Vote 1 has already closed", False),
+        (("attend", "1", "online"), "was not found among the upcoming meetings", False),
+        (("no-news", "training"), "nothing to report Group Training", True),
         (("leave", "training"), "Group Training", True),
     ],
 )
@@ -167,8 +167,9 @@ def test_a_link_changes_nothing_and_asks_only_if_its_button_would(
         page = follow(ana, *press)
         assert list(database.iterdump()) == before
     assert shown in page.text
-    assert ("Nothing is sent yet." in page.text) is asks
+    assert ("Nothing has been sent yet." in page.text) is asks
     assert "does not count" not in page.text
+    assert "was not counted" not in page.text
 
 
 def test_a_form_that_a_link_has_opened_keeps_a_refused_text(site: Website) -> None:
@@ -189,7 +190,7 @@ def test_the_way_in_by_mail_stands_open_to_everybody(mail_site: Website, chromiu
         page = visitor.new_page()
         page.goto(f"{mail_site.url}/sign-in")
         assert_accessible(page)
-        page.get_by_label("Mail address").fill(SOL)
+        page.get_by_label("Email address").fill(SOL)
         page.keyboard.press("Enter")
         page.get_by_role("status").wait_for()
         assert_accessible(page)
@@ -232,10 +233,10 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
     assert host.recipients[1:] == ["lena@example.org"] * 2  # the request to sign up is due as well
     assert "Invitations: 1 of 1 sent" in secretary.get("/desk").text
     assert sum("Votre invitation" in mail["Subject"] for mail in host.received) == 1
-    assert "Invited, not here yet" in secretary.says("invitations").text
+    assert "Invited, not joined yet" in secretary.says("invitations").text
     lena = mail_site.visitor()
     assert "Lena Listed" in lena.press(lena.get(f"/sign-in?code={code(host)}"), "Sign in").text
-    assert "Have come" in secretary.says("invitations").text
+    assert "Joined" in secretary.says("invitations").text
 
     for days in (100, 100):  # each visit extends the session
         mail_site.clock.step(mail_site.clock.now() + timedelta(days=days))
@@ -261,7 +262,7 @@ def test_the_link_for_fewer_mails_needs_no_sign_in(mail_site: Website, host: Mai
     assert "Fewer messages" in reader.get(link).text
     assert "Sign in" in reader.post(f"{link}0", {}).text
     assert not mail_site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
-    assert "You get fewer messages" in reader.post(link, {"List-Unsubscribe": "One-Click"}).text
+    assert "You will receive fewer messages" in reader.post(link, {"List-Unsubscribe": "One-Click"}).text
     assert mail_site.run(lambda tx: tx.people.member(sol.id).wants_fewer)
 
     mail_site.run(lambda tx: tx.mailboxes.confirm(sol.id, "new@example.org"))
@@ -291,7 +292,7 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
 
     assert SOL in invitation["Reply-To"]
     assert link in read_text(invitation)
-    assert "You will not hear of votes" in reader.get(link).text
+    assert "You will not be notified about votes" in reader.get(link).text
     assert mail_site.run(lambda tx: find_obstacle(tx, tx.people.member(number))) is Unreachable.INVITED
     assert reader.post(f"{link}0", {}).status == 404
     assert reader.get("/mails?reader=99999999999999999999999.%C3%A9").status == 404
@@ -300,8 +301,8 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
     mail_site.run(invite)
     assert len(list_mails()) == 2
     mail_site.run(lambda tx: send_sign_in_link(tx, "ida@example.org"))
-    assert list_mails()[-1]["Subject"] == "Your link to sign in"
-    assert "You get mails again" in reader.press(stopped, "Get mails again").text
+    assert list_mails()[-1]["Subject"] == "Your sign-in link"
+    assert "You will receive emails again" in reader.press(stopped, "Turn emails back on").text
     mail_site.run(invite)
     subjects = {mail["Subject"] for mail in list_mails()[3:]}
     assert subjects == {invitation["Subject"]}

@@ -61,7 +61,7 @@ def test_the_import_reads_the_members_and_finds_nothing_new(site: Website, secre
     assert (rows["Ana Reyes"]["organisation"], rows["Ana Reyes"]["role"]) == ("Cordillera Relief", "delegate")
     assert "Training" in rows["Ana Reyes"]["group"]
     assert rows["Empty Aid"]["class"] == "ngo"
-    assert "0 people would be new. 0 organisations would be new." in uploads(secretary, content).text
+    assert "0 people will be added. 0 organisations will be added." in uploads(secretary, content).text
 
 
 def test_a_club_gets_its_members_without_organisations(tmp_path: Path) -> None:
@@ -95,7 +95,7 @@ def test_a_button_in_the_chat_leads_to_the_file(tmp_path: Path, line: str, path:
         club.member("Ana")
         club.do(lambda tx: tx.meetings.add("Spring", tx.now + HOUR, tx.now + 2 * HOUR, "UTC", "key"))
 
-        link = club.presses("Sam", club.chats("Sam", line), "Download the list")
+        link = club.presses("Sam", club.chats("Sam", line), "Download list")
 
         assert f"&to={path}" in repr(link)
-        assert "Download the list" not in repr(club.chats("Ana", line))
+        assert "Download list" not in repr(club.chats("Ana", line))

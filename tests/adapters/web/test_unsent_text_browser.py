@@ -63,8 +63,8 @@ def test_the_browser_warns_until_the_agenda_is_saved(site: Website, writer: Writ
     page = writer.page
     page.goto(site.url + PAGE)
     title = page.get_by_label("Title", exact=True).first
-    minutes = page.get_by_label("Minutes needed").first
-    save = page.get_by_role("button", name="Save the agenda")
+    minutes = page.get_by_label("Duration (minutes)").first
+    save = page.get_by_role("button", name="Save agenda")
 
     title.fill("Welcome")
     writer.try_to_leave()
@@ -88,14 +88,14 @@ def test_saving_one_box_of_the_minutes_keeps_the_text_of_another(site: Website, 
     fuel.locator("textarea").fill("Diesel is dear.")
     writer.open_box(1).locator("textarea").fill("Roads are shut.")
 
-    writer.send(fuel.get_by_role("button", name="Save the item"))
+    writer.send(fuel.get_by_role("button", name="Save item"))
 
     kept = page.locator("details[open]:has(textarea)")
     assert kept.locator("textarea").input_value() == "Roads are shut."
     assert writer.warnings == []
     kept.locator("textarea").click()
     writer.try_to_leave()
-    writer.send(kept.get_by_role("button", name="Save the item"))
+    writer.send(kept.get_by_role("button", name="Save item"))
     stored = site.run(lambda tx: tx.decisions.of_meeting(number))
     assert [entry.text for entry in stored] == ["Diesel is dear.", "Roads are shut."]
     assert page.evaluate("sessionStorage.length") == 0

@@ -145,14 +145,25 @@ def test_a_name_may_hold_any_letter(says: BallotForm) -> None:
 @pytest.mark.parametrize(
     ("says", "words", "said"),
     [
-        (BallotForm.ORDER, ">", ("You have ranked nobody.", "Rank at least one, or abstain.")),
-        (BallotForm.ANY, "a, abstain", ("To abstain is to choose nothing.", "Choose options, or abstain.")),
+        (
+            BallotForm.ORDER,
+            ">",
+            ("You have not ranked any options.", "Rank at least one option, or abstain."),
+        ),
+        (
+            BallotForm.ANY,
+            "a, abstain",
+            (
+                "You cannot abstain and choose an option at the same time.",
+                "Either choose options or abstain.",
+            ),
+        ),
         (
             BallotForm.ORDER,
             "a > a",
             (
-                "You named an option twice, or together with an abstention.",
-                "Give each option one place.",
+                "You listed an option twice, or combined an option with an abstention.",
+                "Rank each option only once.",
             ),
         ),
     ],

@@ -186,7 +186,7 @@ def test_an_active_group_takes_members_motions_and_votes(state: GroupState) -> N
 @pytest.mark.parametrize(
     ("state", "said"),
     [
-        (GroupState.PROPOSED, "is only proposed"),
+        (GroupState.PROPOSED, "is still awaiting approval"),
         (GroupState.DORMANT, "is dormant"),
         (GroupState.CLOSING, "is closing"),
         (GroupState.COMPLETING, "is closing"),

@@ -96,24 +96,24 @@ def test_deliverables_are_lines_that_end_with_a_day_or_follow_each_other() -> No
     ("said", "words"),
     [
         ({"purpose": " "}, "needs a purpose"),
-        ({"objectives": "\n •\n"}, "needs an objective"),
+        ({"objectives": "\n •\n"}, "needs at least one objective"),
         ({"objectives": "x" * 501}, "too long"),
-        ({"objectives": "\n".join(f"Goal {n}" for n in range(MOST + 1))}, "At most"),
-        ({"deliverables": "A module"}, "when it is due"),
-        ({"deliverables": "A module 2026-06-30 and more"}, "when it is due"),
-        ({"deliverables": "A module 2026-02-30"}, "as a date"),
-        ({"end": "soon"}, "as a date"),
+        ({"objectives": "\n".join(f"Goal {n}" for n in range(MOST + 1))}, "You can enter up to"),
+        ({"deliverables": "A module"}, "has no due date"),
+        ({"deliverables": "A module 2026-06-30 and more"}, "has no due date"),
+        ({"deliverables": "A module 2026-02-30"}, "is not a valid date"),
+        ({"end": "soon"}, "is not a valid date"),
         ({"end": "2025-12-31"}, "cannot end before"),
-        ({"review": "0"}, "not a number from"),
-        ({"review": "²"}, "not a number from"),
-        ({"units": "9" * 5000}, "not a number from"),
+        ({"review": "0"}, "not a number between"),
+        ({"review": "²"}, "not a number between"),
+        ({"units": "9" * 5000}, "not a number between"),
     ],
 )
 def test_what_cannot_be_a_mandate_is_refused(said: dict[str, str], words: str) -> None:
     refusal = refusal_of(revise_charter, BASE, said, "en")
 
     assert words in refusal.phrase.message
-    assert refusal.remedy is not None or words.startswith(("not a number", "At most"))
+    assert refusal.remedy is not None or words.startswith(("not a number", "You can enter up to"))
 
 
 def test_a_first_mandate_needs_what_every_mandate_has() -> None:
@@ -150,7 +150,7 @@ def test_a_translation_is_set_line_by_line_and_an_empty_one_taken_out() -> None:
     assert translate_charter(BASE, write_charter_fields(BASE, "fr"), "fr") == BASE
     for lines in ("2. Rien", "Un\nDeux\nTrois", "1. Un\n1. Encore"):
         refusal = refusal_of(translate_charter, BASE, {"objectives": lines}, "fr")
-        assert "translates nothing" in refusal.phrase.message
+        assert "does not match any line in the original" in refusal.phrase.message
         assert refusal.remedy is not None
 
 
@@ -231,7 +231,7 @@ def test_first_deliverables_are_numbered_from_one_and_those_of_the_same_title_ke
 def test_words_before_the_first_deliverable_or_between_two_are_no_deliverable() -> None:
     for text in ("Soon\nA module 2026-06-30 or later", "A module 2026-06-30\nA glossary"):
         refusal = refusal_of(revise_charter, BASE, {"deliverables": text}, "en")
-        assert "does not say when" in refusal.phrase.message
+        assert "has no due date" in refusal.phrase.message
         assert refusal.remedy is not None
 
 

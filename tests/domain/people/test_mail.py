@@ -82,7 +82,7 @@ def test_what_stands_around_an_address_is_no_part_of_it(written: str) -> None:
     ],
 )
 def test_what_may_be_another_address_is_refused(written: str) -> None:
-    with pytest.raises(Refusal, match="is not a mail address"):
+    with pytest.raises(Refusal, match="is not a valid email address"):
         check_address(written)
 
 

@@ -240,7 +240,7 @@ def test_a_class_is_known_by_a_part_of_its_name_that_no_other_has(word: str, kin
 def test_a_cell_under_no_header_is_not_lost() -> None:
     (problem,) = problems("Heron,ngo,lost", header="name,class,")
 
-    assert said(problem.what) == "3 cells under 2 columns"
+    assert said(problem.what) == "there are 3 cells but only 2 columns"
 
 
 @pytest.mark.parametrize("word", ["red-cross", "RED CROSS", "Croix-Rouge", "croix-rouge"])
@@ -291,30 +291,58 @@ def test_a_wrong_parent_is_compared_with_few_names_however_long_the_list(
 @pytest.mark.parametrize(
     ("line", "what", "remedy"),
     [
-        ("Heron,", "no class", "known here: ngo, red-cross, private"),
-        ("Heron,ngoo", "`ngoo` is no class of organisations", "did you mean `ngo`?"),
-        (",ngo", "no name", "write the organisation’s name"),
-        ("...,ngo", "no name", "write the organisation’s name"),
-        ("OTTER,ngo", "`OTTER` is on line 2 already", "one line for each"),
-        ("Heron,ngo,Ottre", "no organisation is called `Ottre`", "did you mean `Otter`?"),
-        ("Heron,ngo,Albatross", "no organisation is called `Albatross`", "a line of its own"),
-        ("Heron,ngo,Heron", "`Heron` is its own parent", "topmost"),
-        ("Heron,ngo,,maybe", "votes: `maybe` is neither yes nor no", "write yes, no or nothing"),
-        ("Heron,ngo,,,Ana,ana", "`Ana` is both delegate and alternate", "name two people"),
-        ("Heron,ngo,,,Ana,,ana@heron", "`ana@heron` is no mail address", "such as `name@example.org`"),
-        ("Heron,ngo,,,Ana,,ana@heron.example; bo@heron.example", "no mail address", "`name@example.org`"),
-        ("Heron,ngo,,,,,,Klingon", "`Klingon` is no language", "its code, such as `en`, `fr`"),
-        ("Heron,ngo,,,,,,French and English", "is no language", "its code, such as `en`, `fr`"),
-        ('=HYPERLINK("x"),ngo', "name: `=HYPERLINK(", "remove its first character, `=`"),
-        ("+Heron,ngo", "name: `+Heron` begins like a formula", "`+`"),
-        ("Heron,ngo,,,@SUM(A1)", "delegate: `@SUM(A1)` begins like a formula", "`@`"),
-        ("Heron,ngo,,,  -2+3", "delegate: `  -2+3` begins like a formula", "`-`"),
-        ("Heron,ngo,,,#N/A", "delegate: `#N/A` is the error of a formula", "write what belongs there"),
-        ("#¿NOMBRE?,ngo", "name: `#¿NOMBRE?` is the error of a formula", "write what belongs there"),
-        ("＝Heron,ngo", "begins like a formula", "`＝`"),
-        ("Her\x07on,ngo", "name: a line break or control character", "on one line"),
+        ("Heron,", "the category is missing", "use one of these values: ngo, red-cross, private"),
+        ("Heron,ngoo", "`ngoo` is not an organisation category", "did you mean `ngo`?"),
+        (",ngo", "the name is missing", "enter the organisation’s name"),
+        ("...,ngo", "the name is missing", "enter the organisation’s name"),
+        ("OTTER,ngo", "`OTTER` already appears on line 2", "one line for each"),
+        ("Heron,ngo,Ottre", "no organisation called `Ottre` was found", "did you mean `Otter`?"),
+        ("Heron,ngo,Albatross", "no organisation called `Albatross` was found", "add a separate line"),
+        ("Heron,ngo,Heron", "`Heron` is listed as its own parent organisation", "top-level"),
+        (
+            "Heron,ngo,,maybe",
+            "`maybe` is not a valid value in the votes column",
+            "enter yes or no, or leave the cell empty",
+        ),
+        (
+            "Heron,ngo,,,Ana,ana",
+            "`Ana` is listed as both delegate and alternate",
+            "enter two different people",
+        ),
+        (
+            "Heron,ngo,,,Ana,,ana@heron",
+            "`ana@heron` is not a valid email address",
+            "such as `name@example.org`",
+        ),
+        (
+            "Heron,ngo,,,Ana,,ana@heron.example; bo@heron.example",
+            "not a valid email address",
+            "`name@example.org`",
+        ),
+        (
+            "Heron,ngo,,,,,,Klingon",
+            "`Klingon` is not a recognised language",
+            "a language code such as `en`, `fr`",
+        ),
+        (
+            "Heron,ngo,,,,,,French and English",
+            "is not a recognised language",
+            "a language code such as `en`, `fr`",
+        ),
+        ('=HYPERLINK("x"),ngo', '`=HYPERLINK("x")` in column name', "remove the `=` at the start"),
+        ("+Heron,ngo", "`+Heron` in column name looks like a formula", "`+`"),
+        ("Heron,ngo,,,@SUM(A1)", "`@SUM(A1)` in column delegate looks like a formula", "`@`"),
+        ("Heron,ngo,,,  -2+3", "`  -2+3` in column delegate looks like a formula", "`-`"),
+        (
+            "Heron,ngo,,,#N/A",
+            "`#N/A` in column delegate is a formula error",
+            "enter the correct value",
+        ),
+        ("#¿NOMBRE?,ngo", "`#¿NOMBRE?` in column name is a formula error", "enter the correct value"),
+        ("＝Heron,ngo", "looks like a formula", "`＝`"),
+        ("Her\x07on,ngo", "column name contains a line break or control character", "on one line"),
         ("H" * 300 + ",ngo", "longer than 200 characters", "shorten"),
-        ("Heron,ngo,,,,,,,x", "9 cells under 8 columns", "in quotes"),
+        ("Heron,ngo,,,,,,,x", "there are 9 cells but only 8 columns", "put quotation marks around"),
     ],
 )
 def test_what_is_wrong_with_a_line_is_said_with_its_remedy(line: str, what: str, remedy: str) -> None:
@@ -328,7 +356,7 @@ def test_what_is_wrong_with_a_line_is_said_with_its_remedy(line: str, what: str,
 def test_a_class_that_is_missing_is_not_called_unknown() -> None:
     (problem,) = problems("Heron,")
 
-    assert said(problem.what) == "no class"
+    assert said(problem.what) == "the category is missing"
 
 
 def test_a_cell_may_be_as_long_as_the_limit() -> None:
@@ -345,17 +373,29 @@ def test_a_circle_of_parents_is_told_once() -> None:
     (problem,) = problems("Heron,ngo,Otter", "Otter,ngo,Ibis", "Ibis,ngo,Heron", "Crane,ngo,Ibis")
 
     assert problem.line == 2
-    assert said(problem.what) == "`Heron` is its own parent, through `Otter`, `Ibis`"
+    assert said(problem.what) == "`Heron` is listed as its own parent organisation, via `Otter`, `Ibis`"
 
 
 @pytest.mark.parametrize(
     ("header", "what", "remedy"),
     [
-        ("name,klass", "no column `class`", "add it"),
-        ("name,parent", "no column `class`", "add it; known here: ngo, red-cross, private"),
-        ("name,class,name", "`name` is one of two columns for name", "keep one"),
-        ("Organization,class,Organisation", "`Organisation` is one of two columns for name", "keep one"),
-        ("Who,class", "no column `name`", f"the first line is `{HEADER}`"),
+        ("name,klass", "the `class` column is missing", "add the column"),
+        (
+            "name,parent",
+            "the `class` column is missing",
+            "add the column and use these values: ngo, red-cross, private",
+        ),
+        (
+            "name,class,name",
+            "the `name` column and another column would both be imported as name",
+            "keep only one",
+        ),
+        (
+            "Organization,class,Organisation",
+            "the `Organisation` column and another column would both be imported as name",
+            "keep only one",
+        ),
+        ("Who,class", "the `name` column is missing", f"the first line should be `{HEADER}`"),
     ],
 )
 def test_a_wrong_header_is_said_with_its_remedy(header: str, what: str, remedy: str) -> None:
@@ -368,18 +408,20 @@ def test_a_wrong_header_is_said_with_its_remedy(header: str, what: str, remedy: 
 @pytest.mark.parametrize(
     ("source", "line", "what"),
     [
-        (b"", 1, "an empty list"),
-        (b"\n , \n", 1, "an empty list"),
-        ("name,class\nЗвезда,ngo\n".encode("cp1251"), 2, "not UTF-8"),
-        ("name,class\nÉtoile,ngo\n".encode() + b"Zo\xeb,ngo\n", 3, "not UTF-8"),
-        (b"name,class\nOtter\0,ngo", 2, "not a text file"),
-        (b"\xd0\xcf\x11\xe0\xa1\xb1", 0, "an old Excel file (.xls)"),
-        (b"PK\x03\x04 and no more", 0, "a spreadsheet that cannot be read"),
-        (b'name,class\nOtter,ngo\n"Heron,ngo\n', 3, "not CSV"),
-        (b'name,class\n"Her"on,ngo\n', 2, "not CSV"),
-        (b"x" * (LARGEST + 1), 0, "larger than 5 MB"),
-        pytest.param(b"name,parent\n" + b"Otter,Nobody\n" * 50_000, 0, "more than 50", id="long"),
-        pytest.param(b"name,class\nOtter" + b"," * 1_000 + b"ngo", 2, "more than 1", id="wide"),
+        (b"", 1, "the list is empty"),
+        (b"\n , \n", 1, "the list is empty"),
+        ("name,class\nЗвезда,ngo\n".encode("cp1251"), 2, "the encoding is not UTF-8"),
+        ("name,class\nÉtoile,ngo\n".encode() + b"Zo\xeb,ngo\n", 3, "the encoding is not UTF-8"),
+        (b"name,class\nOtter\0,ngo", 2, "this is not a text file"),
+        (b"\xd0\xcf\x11\xe0\xa1\xb1", 0, "this is an old Excel file (.xls)"),
+        (b"PK\x03\x04 and no more", 0, "the spreadsheet could not be read"),
+        (b'name,class\nOtter,ngo\n"Heron,ngo\n', 3, "the text is not valid CSV"),
+        (b'name,class\n"Her"on,ngo\n', 2, "the text is not valid CSV"),
+        (b"x" * (LARGEST + 1), 0, "the list is larger than 5 MB"),
+        pytest.param(
+            b"name,parent\n" + b"Otter,Nobody\n" * 50_000, 0, "the list has more than 50", id="long"
+        ),
+        pytest.param(b"name,class\nOtter" + b"," * 1_000 + b"ngo", 2, "the list has more than 1", id="wide"),
     ],
 )
 def test_what_is_no_table_is_refused_at_once(source: bytes, line: int, what: str) -> None:
@@ -392,13 +434,13 @@ def test_what_is_no_table_is_refused_at_once(source: bytes, line: int, what: str
     assert problem.line == line
     assert said(problem.what).startswith(what)
     is_encoded_wrongly = what not in {
-        "an empty list",
-        "not CSV",
-        "larger than 5 MB",
-        "more than 50",
-        "more than 1",
+        "the list is empty",
+        "the text is not valid CSV",
+        "the list is larger than 5 MB",
+        "the list has more than 50",
+        "the list has more than 1",
     }
-    assert is_encoded_wrongly == ("File, Save as, `CSV UTF-8`" in said(problem.remedy))
+    assert is_encoded_wrongly == ("File > Save As > `CSV UTF-8`" in said(problem.remedy))
 
 
 def test_the_columns_are_those_of_the_command_line() -> None:
@@ -522,7 +564,9 @@ def test_a_row_of_tags_explains_unknown_headings_and_is_no_organisation() -> Non
     listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
 
     assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), ("Short", "Code"))
-    assert [(note.line, said(note.what)) for note in listed.notes] == [(1, "above the headings")]
+    assert [(note.line, said(note.what)) for note in listed.notes] == [
+        (1, "this text is above the column headings")
+    ]
 
 
 def test_one_wrong_class_on_many_lines_hides_no_other() -> None:
@@ -533,7 +577,7 @@ def test_one_wrong_class_on_many_lines_hides_no_other() -> None:
 
 def test_a_long_list_of_wrong_lines_is_not_read_to_its_end() -> None:
     assert len(problems(*(f"Heron {number},class {number}" for number in range(5000)))) == 500
-    assert said(problems(*["x"] * 200_001)[0].what) == "more than 50000 lines"
+    assert said(problems(*["x"] * 200_001)[0].what) == "the list has more than 50000 lines"
 
 
 @pytest.mark.parametrize(

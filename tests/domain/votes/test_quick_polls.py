@@ -46,7 +46,11 @@ def test_a_poll_keeps_each_option_once(given: tuple[str, ...], kept: tuple[str, 
 
 @pytest.mark.parametrize(
     ("given", "why"),
-    [(("a", "A"), "at least"), ((*MOST, "a"), "at most"), (("a", "b" * (LONGEST_OPTION + 1)), "too long")],
+    [
+        (("a", "A"), "at least"),
+        ((*MOST, "a"), "can have up to"),
+        (("a", "b" * (LONGEST_OPTION + 1)), "too long"),
+    ],
 )
 def test_too_few_too_many_and_too_long_options_are_refused(given: tuple[str, ...], why: str) -> None:
     assert why in refusal_of(check_options, given).phrase.message

@@ -12,7 +12,7 @@ from tests.faults.rules.run import Run, Violation
 
 Slot = tuple[str, str]
 CLOSED = ("closed", "certified")
-OLDER = "You voted again since"
+OLDER = "You have already submitted a more recent vote, and that is the one that counts"
 """The text with which the bot refuses a press if a newer one is valid."""
 
 

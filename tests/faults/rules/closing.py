@@ -9,7 +9,7 @@ from tests.faults.history import Kind, Outcome
 from tests.faults.rules.run import Run, Violation
 
 OVER = ("closed", "certified", "void")
-TOO_LATE = "and does not count"
+TOO_LATE = "and was not counted"
 """The text with which the bot refuses a ballot after the close."""
 
 

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from tests.faults.evidence import Vote
 from tests.faults.rules.run import Run, Violation
 
-_TURNOUT = r"\d+ of \d+ have voted(; \d+ stays? out)?"
-_MARK = "^The same message again: "
+_TURNOUT = r"\d+ of \d+ have voted(, \d+ recused \(conflict of interest\))?"
+_MARK = "^Resent: "
 _CHANGES = re.compile(f"{_TURNOUT}|{_MARK}")
 """Parts that may change: the turnout, and the mark of a repetition, which disappears with the first edit."""
 
