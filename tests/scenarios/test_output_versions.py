@@ -53,6 +53,7 @@ def test_a_reply_in_the_thread_of_a_version_reaches_the_other_platforms(circle: 
     do(circle.teams, f"output {GROUP} “Storage standard” https://files.example/a.docx")
     news = "has published “Storage standard”, version 1"
     until(lambda: circle.in_slack(news) and circle.in_teams(news))
+    circle.town.rests()  # until Plenary has stored which message it has sent
 
     circle.says_in_thread("slack", news, "Chapter 3 needs a table.")
 
