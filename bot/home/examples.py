@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from itertools import islice
 
+from bot.commands.command import Command, Takes
 from bot.commands.context import Context
-from bot.commands.params import list_own_groups, shorten_name
+from bot.commands.params import list_own_groups, shorten_name, write_example
 from bot.commands.preconditions import predict_refusal
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import can_be_joined
@@ -18,6 +20,7 @@ from bot.requests import Args
 
 MOST_TRIED = 20
 """Groups or numbers for one example, because each needs some queries."""
+_FIRST_NUMBER = re.compile(r"\D+ (\d+)(?!\S)")
 
 
 def can_post(ctx: Context) -> bool:
@@ -62,6 +65,18 @@ def _list_lines(ctx: Context, noun: str, verb: Verb, route: Route) -> Iterator[s
             yield f"{line} {number}"
     elif _can_begin(trial, route):
         yield write_line(noun, verb, route, "", ctx.l10n)
+
+
+def write_command_example(ctx: Context, command: Command) -> str:
+    """The command's own example, with the number of a real vote, meeting or other subject if there is one."""
+    line = write_example(ctx.l10n, command, ctx.tx.community)
+    subject = command.subject
+    sample = _FIRST_NUMBER.match(line)
+    has_picker = subject is not None and subject.options and subject.takes in (Takes.NUMBER, Takes.MEETING)
+    if not (sample and has_picker and command.is_open_to(ctx.actor)):
+        return line
+    numbers = _list_numbers(_prepare_trial(ctx, command.name, line), Route(command.name))
+    return line[: sample.start(1)] + next(numbers, sample[1]) + line[sample.end(1) :]
 
 
 def has_subject(ctx: Context, name: str) -> bool:

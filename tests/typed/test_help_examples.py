@@ -8,11 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from bot.domain.expecting import expect
 from bot.home.grammar import NOUNS
-from bot.views import Text, Typed
+from bot.home.listed_commands import is_listed
+from bot.views import Button, Text, Typed
 from tests.crowd.screens import read_view
 from tests.rigs.makers import Makers
-from tests.rigs.office import WORDS, Office, as_card
+from tests.rigs.office import REGISTRY, WORDS, Office, as_card
 from tests.typed.slash import CHANNEL, prepare_team, slash
 
 pytestmark = pytest.mark.slow
@@ -111,3 +113,27 @@ def test_examples_have_real_names_and_numbers(tmp_path: Path) -> None:
         }
 
     assert lines >= {"vote 1 yes", "update show 1", "update edit 1", "poll close 1", "group close training"}
+
+
+def test_the_example_of_a_command_has_the_number_of_the_coming_meeting(tmp_path: Path) -> None:
+    with prepare_club_after_meeting(tmp_path) as club:
+        club.chats("Mia", "me")
+        coming = expect(club.do(lambda tx: tx.meetings.next()))
+
+        shown = read_view(slash(club, "Mia", "help attend").reply.view)
+
+        assert coming.id != 1
+        assert f"attend {coming.id} online" in shown
+        assert "Replace the values in the example with your own." in shown
+        assert not slash(club, "Mia", f"attend {coming.id} online").reply.refused
+
+
+@pytest.mark.parametrize("name", ["Mia", "Sam"])
+def test_every_command_has_help_with_an_example(tmp_path: Path, name: str) -> None:
+    with prepare_club(tmp_path) as club:
+        club.chats(name, "me")
+        offered = club.do(lambda tx: [one.name for one in REGISTRY.commands.values() if is_listed(tx, one)])
+
+        for command in offered:
+            shown = club.chats(name, Button("Details", "help", ("command", command)))
+            assert "Example" in read_view(shown), command

@@ -10,7 +10,7 @@ from itertools import islice
 from bot.commands.command import Command, Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import shorten_name, write_example
+from bot.commands.params import shorten_name
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
@@ -25,7 +25,7 @@ from bot.facts.to_do import list_waiting_votes
 from bot.facts.usage import uses_outputs
 from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
-from bot.home.examples import has_subject
+from bot.home.examples import has_subject, write_command_example
 from bot.home.grammar import NOUNS
 from bot.home.listed_commands import is_in_use, is_listed, list_params
 from bot.phrases import Localizer, gettext_noop
@@ -239,7 +239,7 @@ def _show_command(ctx: Context, about: str) -> Reply:
     command = _find_command(ctx, about)
     if command is None or not command.is_offered(ctx.tx):
         return _search(ctx, about)
-    example = Typed(write_example(ctx.l10n, command, ctx.tx.community))
+    example = Typed(write_command_example(ctx, command))
     fields: list[tuple[str, Spans]] = [(ctx.l10n.words("Example"), (example,))]
     if others := _list_verbs(ctx, command)[1:]:
         fields.append((ctx.l10n.words("Other names for this command"), (", ".join(others),)))
@@ -253,6 +253,7 @@ def _show_command(ctx: Context, about: str) -> Reply:
         "Help",
         ctx.l10n.text(command.summary),
         ctx.l10n.fields(fields),
+        ctx.muted("Replace the values in the example with your own.") if needs else None,
         *needs,
         ctx.button("Try it", command.name) if command.is_open_to(ctx.actor) else None,
     )

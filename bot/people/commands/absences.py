@@ -54,7 +54,7 @@ def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="away until 2027-05-14",
     params=(
         Param("answer", Takes.MOMENT, "Answer", optional=True, typed_only=True),
-        Param("since", Takes.MOMENT, "Start date (if not today)", optional=True, after="from", day=True),
+        Param("since", Takes.MOMENT, "Start date, if not today", optional=True, after="from", day=True),
         Param(
             "until",
             Takes.MOMENT,
