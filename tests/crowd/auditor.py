@@ -72,7 +72,10 @@ _FIGURES = (
     r"was endorsed by (?P<yes>\d+) votes to (?P<no>\d+)",
 )
 _BARS = r"^Yes: (?P<yes>\d+)\s+No: (?P<no>\d+)(?:\s+Abstain: (?P<abstained>\d+))?$"
-_TITLES = {"passed": r"Vote \d+ passed(?! but)", "not-passed": r"Vote \d+ was rejected"}
+_TITLES = {
+    "passed": r"(Passed: |Vote \d+ passed(?! but))",
+    "not-passed": r"(Rejected: |Vote \d+ was rejected)",
+}
 """Above bars, only the title says these outcomes."""
 _OUTCOMES = {
     "passed": r"(Passed|Endorsed)\.|.* was endorsed by \d+ votes to \d+",
