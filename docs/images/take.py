@@ -19,7 +19,7 @@ HALF_YEAR = (
     (5, "3 · Get reminded", "slack", "report is due"),
     (9, "4 · Read the briefing", "teams", "Briefing for"),
     (11, "5 · Vote", "slack", "has not voted"),
-    (14, "6 · Hear what was decided", "teams", "meeting decided"),
+    (14, "6 · Hear what was decided", "teams", "Decisions made at"),
 )
 REMOVE = "all => all.forEach(one => one.remove())"
 GATHER = """panels => {
@@ -64,6 +64,7 @@ def save(page: Page, name: str) -> None:
 def copy_panel(page: Page, caption: str, program: str, words: str, *, is_cut: bool = False) -> str:
     """The messages with these words, in a window of their own. A cut message ends at its first divider."""
     found = page.locator(f"#{program} li", has_text=words)
+    assert found.count(), f"{caption}: no message has “{words}”"  # noqa: S101
     if is_cut:
         found.locator("hr, hr ~ *").evaluate_all(REMOVE)
     messages = "".join(f"<li>{one.inner_html()}</li>" for one in found.all())
