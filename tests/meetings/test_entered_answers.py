@@ -72,6 +72,7 @@ def test_the_person_can_change_an_entered_apology(club: Makers) -> None:
         ("enter-apology 1 ,", "Enter at least one name"),
         ("enter-apology 9 Ana", "Meeting 9 was not found"),
         ("withdraw-apology 1 Ana", "There are no apologies to withdraw for Ana"),
+        ("withdraw-apology 1", "No apologies were recorded after this meeting"),
     ],
 )
 def test_a_list_with_a_mistake_saves_nothing(club: Makers, line: str, refusal: str) -> None:
@@ -164,6 +165,9 @@ def test_a_late_apology_reaches_the_draft_and_can_be_undone(minuted: HeldMeeting
     assert "Apologies: 1\n" in read(minuted.edition(Edition.PUBLIC))
     assert "recorded your apologies" in list_notices(minuted.office)["Dede"]
     assert set(list_registered(minuted.office)) == {Attendance.IN}
+    (people,) = as_form(minuted.office.chats_form("clerk", "withdraw-apology 1")).inputs
+    assert isinstance(people, Several)
+    assert len(people.options) == 1
     minuted.office.presses("clerk", receipt, "Undo")
     assert "Apologies" not in read(minuted.edition())
 

@@ -32,7 +32,7 @@ from tests.votes.versions import (
 pytestmark = pytest.mark.slow
 
 ABOUT_FIRST = "refers to version 1"
-NEWER = "This vote is on version 1, but a newer version (2) is available."
+NEWER = "This vote is on version 1, but version 2 is now available."
 
 
 @pytest.fixture
@@ -125,7 +125,7 @@ def test_switching_keeps_the_number_the_item_and_the_background(planned: Timely)
     assert "The vote is on version 2." in lines(redraw(planned))
     assert "Request endorsement" not in list_labels(planned.chats("Ana", "outputs training"))
     open_at_meeting(planned)
-    assert "a newer version" not in planned.reads("Ana", "vote 1")
+    assert "is now available" not in planned.reads("Ana", "vote 1")
 
 
 def test_a_typed_question_keeps_its_words_and_gets_the_new_number_and_link(publishers: Timely) -> None:

@@ -89,6 +89,15 @@ def _list_missing_people(ctx: Context) -> list[tuple[str, str]]:
     return [(key, name) for key, name in _list_people(ctx) if key in missing]
 
 
+def _list_late_apologisers(ctx: Context) -> list[tuple[str, str]]:
+    """The people whose apologies were recorded after the meeting."""
+    if not (ctx.text("meeting") and ctx.is_allowed(Action.ADMINISTER)):
+        return _list_people(ctx)
+    late = ctx.tx.sign_ups.list_late_apologies(find_meeting(ctx))
+    keys = {f"#{apology.member_id}" for apology in late.values()}
+    return [(key, name) for key, name in _list_people(ctx) if key in keys]
+
+
 def _list_present_ids(ctx: Context, meeting: Meeting) -> set[int | None]:
     return {row.member_id for row in list_participants(ctx.tx, meeting) if row.has_come}
 
@@ -188,15 +197,21 @@ def enter_apology(ctx: Context) -> Reply:
     return show_changed_list(ctx, meeting, title, undo)
 
 
+def _require_late_apologies(ctx: Context) -> None:
+    require_open_list(ctx)
+    if not (ctx.text("people") or ctx.tx.sign_ups.list_late_apologies(find_held_meeting(ctx))):
+        raise Refusal("No apologies were recorded after this meeting.")
+
+
 @router.command(
     "withdraw-apology",
     Action.ADMINISTER,
     hidden=True,
     summary="Remove a member’s apologies for absence from a past meeting",
     example="withdraw-apology 1 Ana Reyes",
-    params=(replace(ANY_MEETING, key=True), _PEOPLE),
+    params=(replace(ANY_MEETING, key=True), replace(_PEOPLE, options=_list_late_apologisers)),
     title="Withdraw apologies",
-    requires=require_open_list,
+    requires=_require_late_apologies,
 )
 def withdraw_apology(ctx: Context) -> Reply:
     meeting = find_held_meeting(ctx)

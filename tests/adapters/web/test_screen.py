@@ -68,7 +68,7 @@ def test_the_screen_names_the_version_and_says_that_a_newer_one_exists(hall: Web
 
     hall.member("Aïssa Moussa").says("output training “The first 72 hours”")
 
-    assert "This vote is on version 1, but a newer version (2) is available." in chair.get(SCREEN).text
+    assert "This vote is on version 1, but version 2 is now available." in chair.get(SCREEN).text
     assert "une version plus récente existe" in hall.member("Aïssa Moussa").get(PAGE).text
 
 
