@@ -161,7 +161,7 @@ def test_an_old_list_brings_back_no_organisation_person_or_role(staffed: Office)
 
     assert "membership has ended: Harbour Aid" in preview
     assert "Lines 5, 6: `Ben Birch` has left" in preview
-    assert "Line 2: `Ada Alder` has left `Training`" in preview
+    assert "Line 2: `Ada Alder` has left the group `Training`" in preview
     assert staffed.do(lambda tx: tx.organisations.find_by_name("Harbour Aid")) is None
     assert list_roles(staffed, "Ben") == list_roles(staffed, "Cleo") == set()
     assert "training representative" not in list_roles(staffed, "Ada")
