@@ -28,7 +28,7 @@ TABLE = ROOT / "bot" / "locales" / "labels.tsv"
 RELEASED = TABLE.with_name("released_labels.tsv")
 UNKNOWN = "987"
 """Stands for an argument that depends on the message, such as the number of a vote."""
-_NO_ACT = "Go on"
+_NO_ACT = "Continue"
 """The label of many forms that only lead to their next step."""
 _LAST = 2
 """The rank of a button that ends with a keyword, which a row cannot hold: `meeting 1 date`."""

@@ -84,6 +84,10 @@ def test_every_reworded_label_leads_to_a_text_of_today() -> None:
     assert labels - texts.found().texts.keys() == set()
 
 
+def test_the_label_that_only_continues_a_form_names_no_command() -> None:
+    assert "Continue" not in list_plain_labels()
+
+
 def test_every_released_label_has_its_command() -> None:
     assert {label.command for label in WORDS("en").list_released_labels()} <= REGISTRY.commands.keys()
 
