@@ -52,7 +52,8 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
     Hidden sheets are ignored, but hidden rows and columns are read. Raises ListRefused if the file is not a
     spreadsheet, or is locked, damaged or too large.
     """
-    what, remedy = phrase("the spreadsheet could not be read"), SAVE_AS
+    what = phrase("the spreadsheet could not be read")
+    remedy = SAVE_AS
     try:
         with ZipFile(BytesIO(source)) as file:
             if other := _name_format(file):
