@@ -170,12 +170,23 @@ def _read_label(line: Line) -> Intent | None:
     latest = _find_labelled(line, ctx.question)
     if latest and ctx.question.no:  # the proposal for their own last line
         return answer_proposal(latest[0])
+    if _is_older_command(line):
+        return None
     questions = [find_question(Reply(card)) for card in _list_questions(ctx)]
     matches = [_find_labelled(line, question) for question in questions]
     buttons = latest or [button for some in matches for button in some]
     if len({(button.command, button.args) for button in buttons}) != 1:
         return None
     return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
+
+
+def _is_older_command(line: Line) -> bool:
+    """Whether the line named a command before a button was reworded to the same words: “cancel call”."""
+    if line.attempt is None or line.attempt.args.tokens:
+        return False
+    typed = split_texts(line.text)
+    labels = (button.label for button in line.ctx.question.buttons if split_texts(button.label) == typed)
+    return any(len(line.ctx.l10n.list_wordings(label)) > 1 for label in labels)
 
 
 def read_spoken_label(line: Line) -> Intent | None:
