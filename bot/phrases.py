@@ -1,7 +1,14 @@
-"""Texts in each language, from gettext catalogues whose message ids are the English sentences.
+"""Translates Plenary's texts into one language, and builds views from them.
 
-`Localizer` is bound to one language. Placeholders may be spans, so that a translation can put a `Moment` or a
-`Person` where it belongs.
+The texts come from gettext catalogues whose message ids are the English sentences. A `Localizer`, called
+`l10n` everywhere, is bound to one language. Its main methods differ in what they return:
+
+    l10n.words("Join {group}", group=group)  # a plain `str`, for a label or a title
+    l10n.say("Closes {at}.", at=deadline)    # `Spans`, to be combined with other spans
+    l10n.text("Closes {at}.", at=deadline)   # a `Text`, which is a paragraph of a card
+
+A span is a piece of a sentence, such as a string, a `Moment` or a `Person`. A placeholder can be filled with
+spans, so that each translation can put them where its grammar needs them.
 """
 
 from __future__ import annotations
@@ -25,7 +32,9 @@ from bot.domain.spelling import replace_ids
 from bot.domain.vocabulary import NO_WORDS, Vocabulary
 from bot.domain.zones import ZonesOf, name_zone
 
-Value = views.Span | views.Spans | Phrase | ToType | Group | Meeting | int | datetime | date | timedelta
+PlaceholderValue = (
+    views.Span | views.Spans | Phrase | ToType | Group | Meeting | int | datetime | date | timedelta
+)
 """What can fill a placeholder. Groups and meetings are named in the reader's language. An instant becomes a
 `Moment`, which each reader sees in their own time zone.
 """
@@ -35,7 +44,7 @@ Cell = views.Span | views.Spans | datetime
 
 _PLACEHOLDER = re.compile(r"\{(\w+)\}")
 _SENTENCE_END = re.compile(r"(?<=[.?!])\s+")
-_KEPT = 4096  # parsed sentences to keep, in all languages
+_CACHE_SIZE = 4096  # parsed sentences to keep, in all languages
 
 
 class Catalogue(Protocol):
@@ -48,80 +57,104 @@ class Catalogue(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Label:
-    """The text of a button, with its command and the values that it always has."""
+class ButtonLabel:
+    """A button's label with its command, so that people can type the label instead of pressing."""
 
     text: str
-    """English for today's buttons. The label of a released version is in any language."""
+    """In English for a current button. A label from a released version can be in any language."""
     command: str
     values: Mapping[str, str]
+    """The arguments that every button with this label has, by parameter name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Rewording:
-    """Today's English label of a button, and one that it had in a released version, in any language."""
+    """A button's current label, paired with a label that it had in a released version."""
 
     label: str
+    """The current label, in English."""
     former: str
+    """The earlier label, in any language."""
 
 
 @dataclass(frozen=True, slots=True)
 class Localizer:
+    """The texts and formats of one language.
+
+    `adapters.text.catalogues` creates one for each language. It passes in the functions that format dates and
+    read Markdown, because the core uses only the standard library.
+    """
+
     language: views.Language
     catalogue: Catalogue
     vocabulary: Vocabulary = NO_WORDS
-    """words that members type in this language"""
+    """The words that the parser knows, such as the names of weekdays."""
     day: Callable[[date], str] = date.isoformat
-    """writes a date in words: “31 Dec 2026”"""
+    """Formats a date: “31 Dec 2026”."""
     month: Callable[[date], str] = "{:%B}".format
-    """names the month of a date"""
+    """Returns the name of a date's month."""
     zones_of: ZonesOf = lambda _: ()
+    """Returns the IANA time zones of a country or a city, such as “Londres”."""
     length: Callable[[timedelta], str] = str
-    """a length of time in words: “48 hours”"""
+    """Formats a duration: “48 hours”."""
     weekday: Callable[[date], str] = date.isoformat
-    """writes a near date with its day of the week: “Tue, 6 Oct”"""
+    """Formats a near date with its day of the week: “Tue, 6 Oct”."""
     read_markdown: Callable[[str], Lines] = read_plain
+    """Parses Markdown into formatted lines."""
     place: Callable[[str], str] = name_zone
-    """names the place of an IANA zone: “Rome”"""
-    list_labels: Callable[[], Sequence[Label]] = tuple
-    list_released_labels: Callable[[], Sequence[Label]] = tuple
-    """the labels of released versions in all languages, which people may still type"""
+    """Returns the place name of an IANA time zone: “Rome”."""
+    list_labels: Callable[[], Sequence[ButtonLabel]] = tuple
+    """Returns the labels of the current buttons, which people may type."""
+    list_released_labels: Callable[[], Sequence[ButtonLabel]] = tuple
+    """Returns the labels of released versions in all languages, which people may still type."""
     list_rewordings: Callable[[], Sequence[Rewording]] = tuple
+    """Returns the labels that have been reworded, each with its earlier text."""
     for_people: Localizer | None = None
-    """the same language for a community of people, in which no sentence speaks of organisations"""
+    """The variant for a community whose members are people, in which no sentence mentions organisations.
+
+    See `fit`.
+    """
     for_minutes: Localizer | None = None
+    """The variant for the minutes of meetings. See `minutes`."""
 
     @property
     def minutes(self) -> Localizer:
-        """This language with the texts that are printed in minutes. Their words never change."""
+        """The localizer for texts that are printed in minutes, whose wording never changes."""
         return self.for_minutes or self
 
     def fit(self, community: Community) -> Localizer:
-        """This language with the sentences for the community's kind of members."""
+        """Returns the variant that suits the community's members: people or organisations."""
         return self.for_people if self.for_people and community.is_of_people else self
 
     def words(self, message: str, **values: str | int | Group | Meeting) -> str:
-        """A label or title, as plain text."""
+        """Translates `message`, fills its placeholders, and returns plain text for a label or a title."""
         return views.plain(self.say(message, **values))
 
     def title(self, meeting: Meeting, *, is_dated: bool = False) -> str:
-        """The name of a meeting: as the secretary typed it, or from the calendar rule.
+        """Returns a meeting's name, as the secretary typed it or as its calendar rule gives it.
 
-        The latter ends with the month, unless the meeting `is_dated` by other words.
+        A name from a rule ends with the month and the year. Pass `is_dated` to leave them out if the text
+        around the name already gives the date.
         """
         if not meeting.names:
             return meeting.title
-        name, begins = choose_name(meeting.names, self.language), to_local(meeting.starts_at, meeting.zone)
+        name, local_start = (
+            choose_name(meeting.names, self.language),
+            to_local(meeting.starts_at, meeting.zone),
+        )
         if is_dated:
             return name
         message = minutes_noop("{meeting} {month} {year}")
-        title = self.minutes.words(message, meeting=name, month=self.month(begins), year=begins.year)
+        title = self.minutes.words(
+            message, meeting=name, month=self.month(local_start), year=local_start.year
+        )
         return title[:1].upper() + title[1:]
 
     def hour(self, local: datetime | time, zone: str) -> str:
-        """An hour in a zone with its place, for titles and labels, which cannot hold a `Moment`.
+        """Formats a time of day with its time zone: “14:00 (Rome time)”.
 
-        Even one reader needs the place, because they may have travelled since we learnt their zone.
+        It is for titles and labels, which cannot contain a `Moment`. Even a single reader needs the zone,
+        because they may have travelled since we learnt theirs.
         """
         hour, place = f"{local:%H:%M}", self.place(zone)
         if place.startswith("UTC"):
@@ -129,92 +162,106 @@ class Localizer:
         return self.minutes.words(minutes_noop("{hour} ({place} time)"), hour=hour, place=place)
 
     def day_and_hour(self, at: datetime, zone: str) -> str:
-        """The same for an instant, with its day: “Tue, 6 Oct, 14:00 (Rome time)”."""
+        """Formats an instant in a time zone: “Tue, 6 Oct, 14:00 (Rome time)”."""
         local = to_local(at, zone)
         return f"{self.weekday(local.date())}, {self.hour(local, zone)}"
 
-    def join_some(self, names: Sequence[str], of: int) -> str:
-        """The first names of a longer list, and how many more there are."""
-        joined, more = ", ".join(names), of - len(names)
-        both = gettext_noop("{names} and {count} more")
-        return self.words(both, names=joined, count=more) if more > 0 else joined
+    def join_some(self, names: Sequence[str], total: int) -> str:
+        """Joins the first names of a list that has `total` entries: “Ana, Ben and 3 more”."""
+        joined, more = ", ".join(names), total - len(names)
+        message = gettext_noop("{names} and {count} more")
+        return self.words(message, names=joined, count=more) if more > 0 else joined
 
-    def say(self, message: str, **values: Value) -> views.Spans:
-        """A sentence with its placeholders filled."""
-        return self._fill(_sentence(self.catalogue, message), values)
+    def say(self, message: str, **values: PlaceholderValue) -> views.Spans:
+        """Translates `message`, fills its placeholders, and returns the spans."""
+        return self._fill(_translate_and_split(self.catalogue, message), values)
 
-    def count(self, one: str, many: str, count: int, **values: Value) -> views.Spans:
-        """A sentence that depends on a number, which is available as {count}."""
-        pieces = _pieces(self.catalogue.ngettext(one, many, count))
+    def count(self, one: str, many: str, count: int, **values: PlaceholderValue) -> views.Spans:
+        """Like `say`, but chooses the singular or the plural for `count`, which also fills `{count}`."""
+        pieces = _split_template(self.catalogue.ngettext(one, many, count))
         return self._fill(pieces, {**values, "count": count})
 
-    def count_words(self, one: str, many: str, count: int, **values: Value) -> str:
-        """The same as plain text."""
+    def count_words(self, one: str, many: str, count: int, **values: PlaceholderValue) -> str:
+        """Like `count`, but returns plain text."""
         return views.plain(self.count(one, many, count, **values))
 
     def count_text(
-        self, one: str, many: str, count: int, style: views.Style = views.Style.NORMAL, **values: Value
+        self,
+        one: str,
+        many: str,
+        count: int,
+        style: views.Style = views.Style.NORMAL,
+        **values: PlaceholderValue,
     ) -> views.Text:
-        """The same as a paragraph."""
+        """Like `count`, but returns a paragraph."""
         return views.Text(self.count(one, many, count, **values), self.language, style)
 
     def count_more(self, count: int) -> list[views.Text]:
-        """The line after a list that is cut: how many more there are. Nothing if there are none."""
+        """Returns the line “and 3 more” for a shortened list, or no line if `count` is not positive."""
         line = self.count_text("and {count} more", "and {count} more", count, views.Style.MUTED)
         return [line] if count > 0 else []
 
     def name(self, context: str, message: str) -> str:
-        """The name of something whose translation depends on its context, such as a role or a choice."""
+        """Translates a key within a gettext context (`msgctxt`), such as "role" or "choice"."""
         return self.names(context, message)[0]
 
     def names(self, context: str, message: str) -> tuple[str, ...]:
-        """Every name that members may type. Translators separate them by "|"; the first one is shown."""
-        return _alternatives(self.catalogue.pgettext(context, message))
+        """Returns every translation of a key that members may type.
+
+        Translators separate them with "|". The first is the one that Plenary shows.
+        """
+        return _split_alternatives(self.catalogue.pgettext(context, message))
 
     def list_wordings(self, label: str) -> tuple[str, ...]:
-        """A button's translated label, and the labels that it had before. People may type any of them."""
+        """Returns a button's translated label and its earlier labels. People may type any of them."""
         return (label, *_index_rewordings(self.catalogue, self.list_rewordings).get(label, ()))
 
     def phrase(self, phrase: Phrase) -> views.Spans:
-        """A sentence that the domain chose."""
+        """Translates a `Phrase`, which is an English message together with its placeholders' values."""
         return self.say(phrase.message, **phrase.values)
 
     def split_phrase(self, phrase: Phrase) -> tuple[views.Spans, views.Spans]:
-        """The first sentence without its full stop, and the rest."""
+        """Translates a `Phrase`, and returns its first sentence (without the full stop) and the rest."""
         first, *others = _SENTENCE_END.split(self.catalogue.gettext(phrase.message), 1)
         return (
-            self._fill(_pieces(first.removesuffix(".")), phrase.values),
-            self._fill(_pieces(others[0]), phrase.values) if others else (),
+            self._fill(_split_template(first.removesuffix(".")), phrase.values),
+            self._fill(_split_template(others[0]), phrase.values) if others else (),
         )
 
     def write_command(self, verb: str, *rest: str | int | Phrase) -> views.Typed:
+        """Returns a command for the reader to type, with its name translated and `rest` as arguments."""
         words = (views.plain(self.phrase(part)) if isinstance(part, Phrase) else str(part) for part in rest)
         return views.Typed(" ".join((self.name("verb", verb), *words)))
 
-    def text(self, message: str, style: views.Style = views.Style.NORMAL, **values: Value) -> views.Text:
+    def text(
+        self, message: str, style: views.Style = views.Style.NORMAL, **values: PlaceholderValue
+    ) -> views.Text:
+        """Like `say`, but returns a paragraph."""
         return views.Text(self.say(message, **values), self.language, style)
 
     def paragraph(self, *spans: views.Span, style: views.Style = views.Style.NORMAL) -> views.Text:
-        """A paragraph of spans that are already translated or need no translation."""
+        """Returns a paragraph of spans that are already translated or need no translation."""
         return views.Text(spans, self.language, style)
 
     def prose(self, markdown: str) -> views.Prose:
-        """A member's text in its shape. Pass plain text through `quote_plain` first."""
+        """Parses a member's Markdown text for display. Pass plain text through `quote_plain` first."""
         return views.Prose(self.read_markdown(markdown), self.language)
 
     def excerpt(self, text: str, characters: int) -> str:
-        """How a plain text begins, in one line and with no address cut."""
+        """Returns the beginning of a plain text as one line, without cutting through a URL."""
         beginning = replace_ids(text)[: characters + LONGEST_LINK]
         return self.prose(quote_plain(" ".join(beginning.split()))).excerpt(characters)
 
     def fields(self, pairs: Iterable[tuple[str, Cell]]) -> views.Fields:
-        return views.Fields(tuple((label, _fill_cell(cell)) for label, cell in pairs), self.language)
+        return views.Fields(tuple((label, _cell_to_spans(cell)) for label, cell in pairs), self.language)
 
     def table(self, header: Iterable[str], rows: Iterable[Sequence[Cell]]) -> views.Table:
-        return views.Table(tuple(header), tuple(tuple(map(_fill_cell, row)) for row in rows), self.language)
+        return views.Table(
+            tuple(header), tuple(tuple(map(_cell_to_spans, row)) for row in rows), self.language
+        )
 
     def explain(self, refusal: Refusal) -> views.Text:
-        """A refusal as a notice, in place of the button that would get it."""
+        """Renders a refusal as a notice, to show in place of a button that would be refused."""
         remedy = self.phrase(refusal.remedy) if refusal.remedy else ()
         return self.paragraph(
             *views.join_sentences(self.phrase(refusal.phrase), remedy), style=views.Style.NOTICE
@@ -230,29 +277,35 @@ class Localizer:
         form: bool = False,
         **values: str | int | Group,
     ) -> views.Button:
-        """A button with an English label, which is translated. `values` fill its placeholders."""
+        """Returns a button. It translates the English label and fills its placeholders with `values`."""
         return views.Button(self.words(label, **values), command, args, style, form)
 
     def card(self, title: str, *body: views.Element | views.Button | None) -> views.Card:
-        """A card whose title is already translated. Buttons are put at the end, and None is left out."""
+        """Returns a card. `title` is already translated. Buttons move to the end, and None is skipped."""
         elements = (part for part in body if part is not None and not isinstance(part, views.Button))
         row = views.Actions(tuple(part for part in body if isinstance(part, views.Button)))
         return views.Card(title, (*elements, row), self.language)
 
-    def _fill(self, pieces: tuple[str, ...], values: Mapping[str, Value]) -> views.Spans:
+    def _fill(self, pieces: tuple[str, ...], values: Mapping[str, PlaceholderValue]) -> views.Spans:
+        """Fills the placeholders of a template that `_split_template` has split."""
         if len(pieces) == 1:
             return pieces
         spans: list[views.Span] = []
         for index, piece in enumerate(pieces):
             if index % 2 == 0:
                 spans.append(_shorten_possessive(spans, piece))
-            elif index == 1 and _is_sentence(pieces) and isinstance(group := values[piece], Group):
+            # A group at the start of a sentence gets a capital letter.
+            elif (
+                index == 1
+                and _is_sentence_with_leading_placeholder(pieces)
+                and isinstance(group := values[piece], Group)
+            ):
                 spans.append(group.title_in(self.language))
             else:
-                spans.extend(self._spans(values[piece]))
-        return tuple(filter(None, spans))  # only a text can be empty
+                spans.extend(self._to_spans(values[piece]))
+        return tuple(filter(None, spans))  # drops empty strings; other spans are always true
 
-    def _spans(self, value: Value) -> views.Spans:
+    def _to_spans(self, value: PlaceholderValue) -> views.Spans:
         match value:
             case str():  # shows the name instead of the id of somebody who was mentioned
                 return (replace_ids(value),)
@@ -278,44 +331,44 @@ class Localizer:
                 return (value,)
 
 
-def _is_sentence(pieces: tuple[str, ...]) -> bool:
+def _is_sentence_with_leading_placeholder(pieces: tuple[str, ...]) -> bool:
     """Whether a text begins with a placeholder and ends like a sentence."""
     return not pieces[0] and pieces[-1].endswith((".", "?"))
 
 
 def _shorten_possessive(before: list[views.Span], piece: str) -> str:
-    """“Events’ report”, not “Events’s report”."""
+    """Drops the possessive “s” after a name that ends in “s”: “Events’ report”, not “Events’s report”."""
     follows_s = piece.startswith("’s ") and views.plain(tuple(before)).endswith("s")
     return piece.replace("s", "", 1) if follows_s else piece
 
 
-def _fill_cell(cell: Cell) -> views.Spans:
+def _cell_to_spans(cell: Cell) -> views.Spans:
     if isinstance(cell, tuple):
         return cell
     return (views.Moment(cell) if isinstance(cell, datetime) else cell,)
 
 
-@lru_cache(_KEPT)
-def _sentence(catalogue: Catalogue, message: str) -> tuple[str, ...]:
-    return _pieces(catalogue.gettext(message))
+@lru_cache(_CACHE_SIZE)
+def _translate_and_split(catalogue: Catalogue, message: str) -> tuple[str, ...]:
+    return _split_template(catalogue.gettext(message))
 
 
-@lru_cache(_KEPT)
-def _pieces(template: str) -> tuple[str, ...]:
-    """Literal text and names of placeholders in turns, with text first and last."""
+@lru_cache(_CACHE_SIZE)
+def _split_template(template: str) -> tuple[str, ...]:
+    """Splits a template into literal text (even indexes) and placeholder names (odd indexes)."""
     return tuple(_PLACEHOLDER.split(template))
 
 
-@lru_cache(_KEPT)
-def _alternatives(words: str) -> tuple[str, ...]:
-    return tuple([word.strip() for word in words.split("|")])
+@lru_cache(_CACHE_SIZE)
+def _split_alternatives(translation: str) -> tuple[str, ...]:
+    return tuple([word.strip() for word in translation.split("|")])
 
 
 @cache
 def _index_rewordings(
     catalogue: Catalogue, list_rewordings: Callable[[], Sequence[Rewording]]
 ) -> Mapping[str, Sequence[str]]:
-    """The former labels by today's translated label."""
+    """Maps each current label, translated, to its earlier labels."""
     index: dict[str, list[str]] = {}
     for rewording in list_rewordings():
         index.setdefault(catalogue.gettext(rewording.label), []).append(rewording.former)
@@ -327,14 +380,15 @@ Localizers = Callable[[views.Language], Localizer]
 
 
 def fit_localizers(localizers: Localizers, community: Community) -> Localizers:
+    """Wraps `localizers` so that each result suits the community's members; see `Localizer.fit`."""
     return lambda language: localizers(language).fit(community)
 
 
 def gettext_noop(message: str) -> str:
-    """Returns `message` unchanged. It marks a text for translation that is shown elsewhere."""
+    """Returns `message` unchanged. It marks a text for the catalogues that other code translates later."""
     return message
 
 
 def minutes_noop(message: str) -> str:
-    """The same for a text that `Localizer.minutes` shows."""
+    """Like `gettext_noop`, for a text that `Localizer.minutes` translates."""
     return message

@@ -1,4 +1,10 @@
-"""Writes replies and views as JSON, and reads them again."""
+"""Serialises replies and views as JSON, and reads them back.
+
+Replies are stored so that a retried request gets the same answer, and the JSON of minutes is hashed. So the
+format must stay stable. Each object names its class under the key "is":
+
+    Strong("Yes")  ->  {"is": "Strong", "text": "Yes"}
+"""
 
 from __future__ import annotations
 
@@ -13,7 +19,7 @@ from bot import views
 from bot.domain.prose import ProseLine, Run
 from bot.requests import Reply
 
-_SHAPES = {
+_CLASSES_BY_NAME = {
     shape.__name__: shape
     for shape in (
         Reply, views.Strong, views.Link, views.Person, views.Moment, views.Code, views.Typed, views.Text,
@@ -22,7 +28,7 @@ _SHAPES = {
         views.Prose, ProseLine, Run, views.OptionRows, views.OptionRow, views.Picture,
     )
 }  # fmt: skip
-_HOW_SHOWN = frozenset(
+_OMITTED_FIELDS = frozenset(
     {
         "about",
         "above",
@@ -52,9 +58,11 @@ _HOW_SHOWN = frozenset(
         "unsaved_texts",
     }
 )
-"""Fields without content. Leaving them out keeps the hashes of minutes, and older versions can read each
-answer."""
-_IF_SET = frozenset(
+"""Fields that are never written, because they say how something is shown and have no content.
+
+Leaving them out keeps the hashes of minutes stable, and lets older versions read every stored reply.
+"""
+_FIELDS_OMITTED_IF_EMPTY = frozenset(
     {
         "file_ids",
         "folded",
@@ -68,7 +76,7 @@ _IF_SET = frozenset(
     }
 )
 """Fields that are only written if they are set, for the same reasons."""
-_PLAIN = frozenset({str, int, bool, NoneType})
+_JSON_SCALARS = frozenset({str, int, bool, NoneType})
 
 
 def encode_reply(reply: Reply) -> str:
@@ -82,21 +90,23 @@ def decode_reply(text: str) -> Reply:
 
 
 @cache
-def _list_content(kind: type) -> tuple[str, ...] | None:
-    """The fields of a dataclass that hold content; None for any other type."""
-    return tuple(f.name for f in fields(kind) if f.name not in _HOW_SHOWN) if is_dataclass(kind) else None
+def _list_written_fields(kind: type) -> tuple[str, ...] | None:
+    """Returns the names of a dataclass's fields that have content; None for any other type."""
+    return (
+        tuple(f.name for f in fields(kind) if f.name not in _OMITTED_FIELDS) if is_dataclass(kind) else None
+    )
 
 
 def to_json(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
-    """A view or a part of one, as values that JSON can hold."""
+    """Converts a reply, a view or a part of one into values that `json.dumps` accepts."""
     kind: type = type(value)
-    if kind in _PLAIN:  # most values are
+    if kind in _JSON_SCALARS:  # the most common case
         return value
-    if (names := _list_content(kind)) is not None:
+    if (names := _list_written_fields(kind)) is not None:
         pairs = {"is": kind.__name__}
         for name in names:
             part = getattr(value, name)
-            if part or name not in _IF_SET:
+            if part or name not in _FIELDS_OMITTED_IF_EMPTY:
                 pairs[name] = to_json(part)
         return pairs
     match value:
@@ -111,7 +121,7 @@ def to_json(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
 
 
 def from_json(value: Any) -> Any:  # noqa: ANN401
-    """The view that `to_json` turned into JSON values."""
+    """Rebuilds the value that `to_json` has converted."""
     match value:
         case list():
             return tuple(from_json(item) for item in value)
@@ -120,6 +130,8 @@ def from_json(value: Any) -> Any:  # noqa: ANN401
         case {"is": "style", "style": str(style)}:
             return views.Style(style)
         case {"is": str(name)}:
-            return _SHAPES[name](**{key: from_json(item) for key, item in value.items() if key != "is"})
+            return _CLASSES_BY_NAME[name](
+                **{key: from_json(item) for key, item in value.items() if key != "is"}
+            )
         case _:
             return value

@@ -63,9 +63,9 @@ def test_every_element_span_and_input_can_be_kept() -> None:
     """A repeated request would fail if the codec did not know a new type."""
     shapes = [*get_args(views.Span), *get_args(views.Element), *get_args(views.Input), *get_args(views.View)]
 
-    from bot.reply_json import _SHAPES
+    from bot.reply_json import _CLASSES_BY_NAME
 
-    assert {shape.__name__ for shape in shapes if shape is not str} <= _SHAPES.keys()
+    assert {shape.__name__ for shape in shapes if shape is not str} <= _CLASSES_BY_NAME.keys()
 
 
 def test_a_kept_answer_has_only_fields_that_the_first_release_reads() -> None:

@@ -41,9 +41,9 @@ def test_nothing_typed_is_lost(source: str) -> None:
     args = Args.from_text(source)
 
     if len(args.tokens) != 1:
-        assert args.rest(0) == source.strip()
+        assert args.text_from(0) == source.strip()
     for index, start in enumerate(args.starts[:-1]):
-        assert source[start:].strip() == args.rest(index)
+        assert source[start:].strip() == args.text_from(index)
 
 
 def test_the_search_for_a_closing_single_mark_ends_after_a_hundred_apostrophes() -> None:
@@ -56,14 +56,14 @@ def test_the_rest_keeps_its_own_lines_and_spacing() -> None:
     args = Args.from_text("training First line.\n\n  • second   line “as it is”")
 
     assert args.tokens[0] == "training"
-    assert args.rest(1) == "First line.\n\n  • second   line “as it is”"
-    assert args.rest(0) == args.source
-    assert args.rest(99) == ""
+    assert args.text_from(1) == "First line.\n\n  • second   line “as it is”"
+    assert args.text_from(0) == args.source
+    assert args.text_from(99) == ""
 
 
 def test_a_last_passage_loses_its_marks_only_when_it_stands_alone() -> None:
-    assert Args.from_text("training “All of it”").rest(1) == "All of it"
-    assert Args.from_text("training “Some” of it").rest(1) == "“Some” of it"
+    assert Args.from_text("training “All of it”").text_from(1) == "All of it"
+    assert Args.from_text("training “Some” of it").text_from(1) == "“Some” of it"
 
 
 @pytest.mark.parametrize("source", ['"open', "“open", "it's", 'a"b"c', "«half”", '""', "12”", "„"])
@@ -81,8 +81,8 @@ def test_the_words_of_a_button_stay_whole_whatever_they_contain(words: list[str]
     assert args.tokens == tuple(words)
     for index in range(len(words)):
         wanted = words[index] if index == len(words) - 1 else " ".join(words[index:]).strip()
-        assert args.rest(index) == wanted
-    assert args.rest(len(words)) == ""
+        assert args.text_from(index) == wanted
+    assert args.text_from(len(words)) == ""
 
 
 def test_the_inputs_of_a_form_come_by_name() -> None:
@@ -119,7 +119,7 @@ def test_the_first_word_typed_is_the_command(text: str, word: str, tokens: tuple
 def test_a_text_on_the_commands_own_line_keeps_its_lines() -> None:
     _, args = split_command("update training\nFirst.\n\nSecond.")
 
-    assert args.rest(1) == "First.\n\nSecond."
+    assert args.text_from(1) == "First.\n\nSecond."
 
 
 PLACES = st.dictionaries(st.sampled_from("abcdef"), st.integers(1, 6), min_size=1)

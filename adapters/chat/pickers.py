@@ -13,7 +13,7 @@ from typing import Literal
 
 from bot.commands.seen_values import write_seen
 from bot.phrases import Localizer
-from bot.requests import DIFFERS
+from bot.requests import CONFLICT_SEPARATOR
 from bot.views import Holds, Line
 
 PICKED = ".picked"
@@ -69,7 +69,7 @@ def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
 
 def build_words_line(field: Line, l10n: Localizer) -> Line:
     """The input below the pickers. It has the value if they cannot show it."""
-    value = field.value.partition(DIFFERS)[2] if _split_value(field) else field.value
+    value = field.value.partition(CONFLICT_SEPARATOR)[2] if _split_value(field) else field.value
     label = l10n.words("Or type a name") if field.holds == "person" else l10n.words("Or type a date or time")
     return replace(field, label=label, value=value, optional=True, holds="")
 
@@ -81,7 +81,7 @@ def say_one_is_required(field: Line, l10n: Localizer) -> str:
 
 def note_shown(field: Line) -> dict[str, str]:
     """The hidden value by which `merge_picked` knows pickers or words that nobody has touched."""
-    if not (field.holds and field.value) or DIFFERS in field.value:
+    if not (field.holds and field.value) or CONFLICT_SEPARATOR in field.value:
         return {}
     if _split_value(field):
         return {f"{field.name}{_SHOWN}": field.value}
@@ -104,7 +104,7 @@ def _choose_value(fields: Mapping[str, str], name: str) -> str:
         return words
     if words.strip() in ("", picked) or _digest(words) == fields.get(f"{name}{_WORDS}"):
         return picked
-    return f"{picked}{DIFFERS}{words}"
+    return f"{picked}{CONFLICT_SEPARATOR}{words}"
 
 
 def _digest(words: str) -> str:
@@ -127,7 +127,7 @@ def _join_parts(fields: Mapping[str, str], name: str) -> str:
 
 
 def _split_value(field: Line) -> dict[str, str]:
-    picked = field.value.partition(DIFFERS)[0]
+    picked = field.value.partition(CONFLICT_SEPARATOR)[0]
     match = _FORMATS[field.holds].fullmatch(picked) if field.holds in _FORMATS else None
     parts = match.groupdict("") if match else {}
     try:

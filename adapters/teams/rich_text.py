@@ -17,10 +17,10 @@ from adapters.teams.html_text import Reading, read_html
 from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions, write_tag
 from adapters.text.prose import LONGEST_URL, name_file
 from bot.domain.prose import Lines, ProseLine, Run, read_plain
-from bot.requests import LONGEST_LINE, Download, Written
+from bot.requests import MAX_LINE_LENGTH, Download, Written
 from bot.views import Prose
 
-LONGEST_HTML = 2 * LONGEST_LINE  # Teams sends messages of up to 100 KB
+LONGEST_HTML = 2 * MAX_LINE_LENGTH  # Teams sends messages of up to 100 KB
 MOST_TAGS = 10_000  # more would keep others waiting for seconds
 LONGEST_QUOTE = 40  # characters by which we name a quoted message
 
@@ -69,7 +69,7 @@ def read_chosen_message(message: Json, bot: TeamsConnection, mentioned: Iterable
         shape = _read_shape(content, attachments, {name: write_tag(name) for name in mentioned}, bot)
     else:
         shape = Shape(read_plain(content), tuple(_list_files(attachments, Reading(), bot)))
-    subject = " ".join(as_text(message.get("subject"), LONGEST_LINE).split())
+    subject = " ".join(as_text(message.get("subject"), MAX_LINE_LENGTH).split())
     lines = (ProseLine((Run(subject),), is_heading=True), *shape.lines) if subject else shape.lines
     return add_attached(Written("\n".join(line.words for line in lines), lines), shape.files)
 

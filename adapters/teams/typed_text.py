@@ -27,11 +27,11 @@ from adapters.teams.rich_text import read_activity_shape, read_chosen_message
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
 from bot.domain.prose import LONGEST_SHAPE, Lines, join_lines, mend_paste, write_markdown
-from bot.requests import LONGEST_LINE, Written
+from bot.requests import MAX_LINE_LENGTH, Written
 
 log = logging.getLogger("plenary.teams")
 
-LONGEST_TEXT = 2 * LONGEST_LINE  # a text that is cut here is still refused
+LONGEST_TEXT = 2 * MAX_LINE_LENGTH  # a text that is cut here is still refused
 _OURSELVES: Json = {"id": US}
 _ENTITY = re.compile(r"&#?\w+;")
 """An entity needs its semicolon: “&region=” in an address must not become “®ion=”."""

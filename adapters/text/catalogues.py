@@ -16,7 +16,7 @@ from adapters.text.po_files import Translation, read_plural_rule, read_translati
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_length
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
-from bot.phrases import Label, Localizer, Localizers, Rewording
+from bot.phrases import ButtonLabel, Localizer, Localizers, Rewording
 from bot.views import Language
 
 SOURCE = "en"
@@ -91,9 +91,9 @@ def _read_vocabulary(language: Language) -> Vocabulary:
 
 
 @cache
-def _read_labels(file_name: str) -> list[Label]:
+def _read_labels(file_name: str) -> list[ButtonLabel]:
     return [
-        Label(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
+        ButtonLabel(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
         for text, command, *values in _read_rows(file_name)
     ]
 

@@ -245,11 +245,17 @@ class Renderer:
         ]
         at_once = sum(1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons))
         return self._call(
-            "actions", buttons=described[: at_once or None], folded=described[at_once:] if at_once else (),
-            more=self._reader.l10n.words("More"), keys=self.keys, root=self._root, kind=kind,
-            labelled_by=labelled_by, form_id=self._form_id,
+            "actions",
+            buttons=described[: at_once or None],
+            folded=described[at_once:] if at_once else (),
+            more=self._reader.l10n.words("More"),
+            keys=self.keys,
+            root=self._root,
+            kind=kind,
+            labelled_by=labelled_by,
+            form_id=self._form_id,
             reason=reason,
-        )  # fmt: skip
+        )
 
     def _find_address(self, button: views.Button) -> str:
         return button.url or (button.page and f"{self._root}/{button.page}")
@@ -275,9 +281,15 @@ class Renderer:
         self.offered.add(button)
         press = json.dumps((command, *button.args))
         return self._call(
-            "button", label=label, value=press, style=self._choose_look(style), described_by=described_by,
-            keys=self.keys, root=self._root, form_id=self._form_id,
-        )  # fmt: skip
+            "button",
+            label=label,
+            value=press,
+            style=self._choose_look(style),
+            described_by=described_by,
+            keys=self.keys,
+            root=self._root,
+            form_id=self._form_id,
+        )
 
     def upload(self, subject: str, style: str = "") -> str:
         """Renders *Add a file* for a subject such as "update:12", unless the reader would be refused."""
@@ -318,16 +330,24 @@ class Renderer:
             for row in options.rows
         ]
         return self._call(
-            "options", rows=rows, choose=options.choose, keys=self.keys if offered else None,
-            root=self._root, form_id=self._form_id, lang=self._lang(options.language),
-        )  # fmt: skip
+            "options",
+            rows=rows,
+            choose=options.choose,
+            keys=self.keys if offered else None,
+            root=self._root,
+            form_id=self._form_id,
+            lang=self._lang(options.language),
+        )
 
     def _render_table(self, table: views.Table) -> str:
         rows = [[self.linking(cell) for cell in row] for row in table.rows]
         return self._call(
-            "table", header=table.header, rows=rows, lang=self._lang(table.language),
+            "table",
+            header=table.header,
+            rows=rows,
+            lang=self._lang(table.language),
             label=", ".join(table.header),
-        )  # fmt: skip
+        )
 
     def form(self, form: views.Form, level: int = 0, wrong: Mapping[str, str] | None = None) -> str:
         """Renders a form, with the errors in `wrong` next to their inputs."""

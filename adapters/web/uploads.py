@@ -19,7 +19,7 @@ from bot.domain.files import FileProblem, FileState, StoredFile, clean_name, pre
 from bot.home.commands.files import ADD_FILE
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
-from bot.requests import FILE_IDS, Args, Reply
+from bot.requests import FILE_IDS_FIELD, Args, Reply
 
 AT_ONCE = 3
 """Uploads that one member can have in progress. A retry must not have to wait for a stalled one."""
@@ -96,7 +96,7 @@ class Upload:
             new = [file.id for file in self.files if file.id in self._added]
             if not new:
                 return None
-            args = Args.from_names({"subject": self.subject.key, FILE_IDS: write_ids(new)})
+            args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: write_ids(new)})
             reply = await self.site.dispatch(self.visit.request(secrets.token_hex(16), ADD_FILE, args))
         by_id = {file.id: file for file in await self._list_attached()}
         if not by_id.keys() >= set(new):

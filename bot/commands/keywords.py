@@ -38,7 +38,7 @@ def read_keywords(
         is_flag = keyword.param.takes is Takes.FLAG
         value = keyword.param.after if is_flag else " ".join(words)
         if keyword.param.shaped and len(words) > 1:
-            value = args.join(range(keyword.value_at, end))
+            value = args.raw_text(range(keyword.value_at, end))
         values[keyword.param.name] = drop_elision(args.tokens[keyword.value_at - 1], value)
         left += words if is_flag else ()
     return values, starts[0], left
@@ -147,9 +147,9 @@ def quote_items(command: Command, args: Args, keywords: Mapping[str, str], start
     first = _find_first_item(args, question, lines) if asks else 0
     if first is None or not any(lines):
         return args
-    passages = {row.start: args.join(row) for row in lines[first:] if not _has_passages(args, row)}
+    passages = {row.start: args.raw_text(row) for row in lines[first:] if not _has_passages(args, row)}
     if first:
-        above = [args.join(row) for row in (question, *lines[:first])]
+        above = [args.raw_text(row) for row in (question, *lines[:first])]
         is_heading = announces_items(above[-1]) and len(above[-1].split()) < 3  # a longer one may ask
         passages[question.start] = " ".join(above[:-1] if is_heading and above[0] else above)
         question = question[:1]
@@ -167,7 +167,7 @@ def _has_passages(args: Args, row: range) -> bool:
 
 def _find_first_item(args: Args, question: range, rows: Sequence[range]) -> int | None:
     """The first line that is an item and not part of the question. None if there is no list."""
-    lines = [args.join(row) for row in rows]
+    lines = [args.raw_text(row) for row in rows]
     if len(lines) < 2:
         return None
     if len(question) == 1 and args.is_quoted(question.start):
@@ -175,7 +175,7 @@ def _find_first_item(args: Args, question: range, rows: Sequence[range]) -> int 
     marked = next((at for at in range(len(lines) - 1) if drop_marks(lines[at:])), None)
     if marked is not None:
         return marked
-    bare = (line.rstrip(_AROUND) for line in (args.join(question), *lines))
+    bare = (line.rstrip(_AROUND) for line in (args.raw_text(question), *lines))
     first = next((at for at, line in enumerate(bare) if line.endswith(_ASKS)), 0)
     items = lines[first:]
     is_text = any(len(line) > LONGEST_ITEM or _SENTENCE.fullmatch(line) for line in items)

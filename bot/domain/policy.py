@@ -255,10 +255,19 @@ def _is_same_person(actor: Actor, target: Target) -> bool:
 
 _PERSONAL = frozenset(
     {
-        Who.VOTER, Who.ON_ROLL, Who.CONCERNED, Who.UNIT_DELEGATE, Who.OBJECTOR, Who.SELF, Who.AUTHOR,
-        Who.OWNER, Who.RELATED, Who.OWN_DELEGATE, Who.RELATED_DELEGATE,
+        Who.VOTER,
+        Who.ON_ROLL,
+        Who.CONCERNED,
+        Who.UNIT_DELEGATE,
+        Who.OBJECTOR,
+        Who.SELF,
+        Who.AUTHOR,
+        Who.OWNER,
+        Who.RELATED,
+        Who.OWN_DELEGATE,
+        Who.RELATED_DELEGATE,
     }
-)  # fmt: skip
+)
 
 _OF_ANYBODY = frozenset({Who.EVERYONE, Who.ADMITTED, Who.SELF})
 

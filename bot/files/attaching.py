@@ -14,7 +14,7 @@ from bot.commands.proposals import EDIT
 from bot.domain.files import MOST_FILES, FileProblem, StoredFile, read_ids, write_ids
 from bot.domain.refusal import Refusal
 from bot.ports import Transaction
-from bot.requests import FILE_IDS, Args, Reply
+from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.views import Form
 
 MOST_CARRIED = 4 * MOST_FILES
@@ -25,7 +25,7 @@ HEAD_START = timedelta(seconds=30)
 
 def list_offered_files(ctx: Context) -> list[StoredFile]:
     """The files that came with the request's message, and the sender's own that its button or form names."""
-    carried = read_ids(ctx.request.args.by_name.get(FILE_IDS, ""))[:MOST_CARRIED]
+    carried = read_ids(ctx.request.args.by_name.get(FILE_IDS_FIELD, ""))[:MOST_CARRIED]
     own = [file for file in ctx.tx.files.list_by_ids(carried) if file.member_id == ctx.member.id]
     return sorted({*own, *ctx.tx.files.list_by_ids(ctx.request.file_ids)}, key=lambda file: file.id)
 
@@ -72,7 +72,7 @@ def allow_download(tx: Transaction, file_id: int) -> None:
 def write_file_ids(file_ids: Iterable[int]) -> dict[str, str]:
     """The value with which a button or a form carries these files; nothing without files."""
     ids = write_ids(file_ids)
-    return {FILE_IDS: ids} if ids else {}
+    return {FILE_IDS_FIELD: ids} if ids else {}
 
 
 def carry_files(ctx: Context, reply: Reply) -> Reply:

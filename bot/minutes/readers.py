@@ -13,7 +13,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.minutes import read_minutes_state
 from bot.minutes.content import read_content
 from bot.ports import Transaction
-from bot.views import write_words
+from bot.views import to_plain_text
 
 
 def is_for_members(tx: Transaction, minutes: Minutes, version: Version) -> bool:
@@ -55,4 +55,4 @@ def _has_struck_words(tx: Transaction, minutes: Minutes, version: Version) -> bo
 def _count_words(tx: Transaction, version: Version) -> Counter[str]:
     content = read_content(version.content)
     cards = (content.part(part, language) for part in Part for language in tx.community.languages)
-    return Counter(word for card in cards for word in split_for_index(write_words(card.body)))
+    return Counter(word for card in cards for word in split_for_index(to_plain_text(card.body)))

@@ -11,7 +11,7 @@ from bot.minutes.content import read_content
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
-from bot.views import write_words
+from bot.views import to_plain_text
 
 EDITIONS = {PieceKind.MINUTES: Edition.MEMBERS, PieceKind.PUBLIC_MINUTES: Edition.PUBLIC}
 
@@ -19,7 +19,7 @@ EDITIONS = {PieceKind.MINUTES: Edition.MEMBERS, PieceKind.PUBLIC_MINUTES: Editio
 def write_edition(tx: Transaction, minutes: Minutes, kind: PieceKind, l10n: Localizer) -> str:
     content = read_content(minutes.latest.content)
     card = render_edition(tx, minutes, content, minutes.latest, EDITIONS[kind], l10n)
-    return f"{write_words(card.body)}\n{card.title}"
+    return f"{to_plain_text(card.body)}\n{card.title}"
 
 
 def index_minutes(tx: Transaction, minutes: Minutes, localizers: Localizers) -> None:

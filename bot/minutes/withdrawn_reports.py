@@ -16,7 +16,7 @@ from bot.minutes.sections import Section, join_sections, read_heading, read_numb
 from bot.minutes.texts import Texts
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
-from bot.views import Person, Style, Text, write_words
+from bot.views import Person, Style, Text, to_plain_text
 
 
 def drop_withdrawn(tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers) -> Content:
@@ -76,7 +76,7 @@ def _find_group(
             report.member_id in authors,
             numbers.get(report.id, 0) == read_number(signed),
             tx.groups.get(report.group_id).name_in(l10n.language) in read_heading(signed),
-            bool(report.text) and l10n.prose(report.markdown).words in write_words(signed),
+            bool(report.text) and l10n.prose(report.markdown).words in to_plain_text(signed),
         )
         return clues.count(True)
 

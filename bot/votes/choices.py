@@ -15,7 +15,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.stamps import stamp_number
 from bot.domain.votes.votes import Vote
-from bot.requests import ODD_PLACE
+from bot.requests import INVALID_RANK_PREFIX
 from bot.votes.cards.ballots import build_ballot_buttons, name_choice, name_option, name_with_letter
 from bot.votes.options import match_option
 
@@ -131,7 +131,7 @@ def _build_reader(
 
 
 def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
-    key = _find_option(ctx, vote.rule, word[1:]) if word.startswith(ODD_PLACE) else None
+    key = _find_option(ctx, vote.rule, word[1:]) if word.startswith(INVALID_RANK_PREFIX) else None
     if key is not None:
         raise Refusal(
             "Rank {option} with a whole number, such as 1, 2 or 3.",

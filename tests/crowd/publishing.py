@@ -10,7 +10,7 @@ from bot.domain.meetings.minutes import Part, Version
 from bot.facts.minutes import list_minutes_calls
 from bot.minutes.content import read_content
 from bot.ports import Transaction
-from bot.views import Card, write_words
+from bot.views import Card, to_plain_text
 from tests.rigs.office import WORDS
 
 _SUMMARY = "summary"
@@ -56,7 +56,7 @@ def _read_cards(version: Version) -> dict[tuple[str, str], Card]:
 
 
 def _count_words(card: Card) -> Counter[str]:
-    return Counter(_split_words(f"{write_words(card.body)} {_write_people(card)}"))
+    return Counter(_split_words(f"{to_plain_text(card.body)} {_write_people(card)}"))
 
 
 def _write_people(card: Card) -> str:

@@ -9,7 +9,7 @@ import pytest
 from bot.commands.rich_text import offer_as_update
 from bot.domain.files import LARGEST_FILE, FileState
 from bot.domain.people.people import IdentityKey, Platform
-from bot.requests import FILE_IDS, Args, Reply
+from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.service.messages.live_answers import render_answer
 from bot.views import Button, Card, Form, Text
 from tests.crowd.screens import read_view
@@ -285,7 +285,7 @@ def test_a_suggested_message_is_downloaded_only_after_its_author_has_agreed(club
 
 def test_nobody_posts_the_file_of_another_member(club: FileClub) -> None:
     club.sends("Kim", NEWS, PLAN, expires=True)
-    values = {"group": "woodwork", "text": "Mine", FILE_IDS: "1"}
+    values = {"group": "woodwork", "text": "Mine", FILE_IDS_FIELD: "1"}
 
     receipt = club.clicks("Lee", Button("", "update", Args.from_names(values).to_button()))
 
@@ -324,7 +324,7 @@ def test_a_receipt_in_a_teams_channel_says_how_to_add_a_document(club: FileClub)
 def test_a_posted_file_is_not_lost_if_another_update_has_no_room_for_it(club: FileClub) -> None:
     club.sends("Kim", "update woodwork: The plan.", PLAN)
     club.sends("Kim", f"update woodwork: {NEWS}", {f"{n}.pdf": make_pdf(str(n)) for n in range(5)})
-    adding = Args.from_names({"subject": "update:2", FILE_IDS: "1"})
+    adding = Args.from_names({"subject": "update:2", FILE_IDS_FIELD: "1"})
 
     reply = club.clicks("Kim", Button("", "add-file", adding.to_button()))
 

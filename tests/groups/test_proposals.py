@@ -13,7 +13,7 @@ from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
 from bot.ports import Transaction
 from bot.requests import Args, split_command
-from bot.views import write_words
+from bot.views import to_plain_text
 from tests.groups.steps import founding_again
 from tests.rigs.office import Office, as_form, find_group, read_untouched
 from tests.rigs.timely import Timely
@@ -234,4 +234,4 @@ def test_the_empty_form_says_what_a_working_group_needs(timely: Timely) -> None:
 
     form = as_form(timely.chats_form("Sam", "propose"))
 
-    assert "A working group also needs objectives, a purpose and an end date." in write_words(form.intro)
+    assert "A working group also needs objectives, a purpose and an end date." in to_plain_text(form.intro)

@@ -13,7 +13,7 @@ from adapters.teams.render import render_view, summarise_view
 from adapters.teams.spans import Reader
 from bot.domain.groups.groups import Role
 from bot.groups.cards.update_lists import PAGE
-from bot.requests import IN_PLACE, Args
+from bot.requests import IN_PLACE_FIELD, Args
 from bot.views import Button, Card
 from tests.rigs.office import WORDS
 from tests.rigs.room import DAY, Room, words
@@ -186,7 +186,7 @@ def test_keep_it_puts_the_update_back_in_place_of_the_question(room: Room) -> No
 def test_keep_it_in_an_old_question_shows_only_its_update(room: Room) -> None:
     room.says("ana", "update training: Earlier.")
     room.says("ana", "update training: Tested in Dakar.")
-    args = Args.from_names({"group": "training", "before": "3", IN_PLACE: "yes"})
+    args = Args.from_names({"group": "training", "before": "3", IN_PLACE_FIELD: "yes"})
 
     kept = room.office.chats("ana", Button("Keep it", "updates", args.to_button()))
 

@@ -21,7 +21,7 @@ from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.kinds import render_afterwards
 from bot.prompts.upcoming import forecast_steps
-from bot.views import Button, write_words
+from bot.views import Button, to_plain_text
 from tests.meetings.noting import DELEGATES, HeldMeeting
 from tests.rigs.communities import described
 from tests.rigs.office import WORDS, Office
@@ -343,8 +343,8 @@ def test_an_endorsement_follows_its_meeting_to_a_later_day(running: HeldMeeting)
 def test_the_draft_of_an_endorsement_names_the_month_of_its_meeting(running: HeldMeeting) -> None:
     draft = running.office.chats("clerk", f"motion plenary {ENDORSEMENT}")
 
-    assert f"The global meeting will vote in {running.first.starts_at:%B}." in write_words(draft.body)
-    assert "Quorum: more than 1/2 of eligible voters." in write_words(draft.body)
+    assert f"The global meeting will vote in {running.first.starts_at:%B}." in to_plain_text(draft.body)
+    assert "Quorum: more than 1/2 of eligible voters." in to_plain_text(draft.body)
 
 
 def test_a_cancelled_meeting_gets_no_minutes(running: HeldMeeting) -> None:

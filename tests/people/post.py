@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from bot.domain.people.people import Member
 from bot.people.cards.claims import ClaimConfirmed
 from bot.ports import Address, Deferred
-from bot.views import Card, write_words
+from bot.views import Card, to_plain_text
 from tests.rigs.finding import code_in
 from tests.rigs.office import Office
 
@@ -53,7 +53,7 @@ class Post:
 
     def code(self) -> str:
         _, card = self.mailbox.taken[0]
-        return code_in(write_words(card.body))
+        return code_in(to_plain_text(card.body))
 
     def prove(self, address: str) -> None:
         """Ana gives this address and enters the code that she gets there."""

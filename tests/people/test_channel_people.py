@@ -17,7 +17,7 @@ from bot.ports import Transaction, Uncertain
 from bot.requests import Args, ConversationKey, Hints
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
-from bot.views import Form, write_words
+from bot.views import Form, to_plain_text
 from tests.rigs.club import Club
 from tests.rigs.office import Office
 from tests.rigs.recorder import Recorder
@@ -87,7 +87,7 @@ def test_the_preview_offers_to_add_people_until_a_secretary_has_decided(club: Ne
 
     card = club.chats("Sam", MOTION)
 
-    first, second = write_words(card.body).splitlines()
+    first, second = to_plain_text(card.body).splitlines()
     assert first.startswith("All 2 members can vote. Voting will be open until ")
     assert second == "1 other person in the channel is not a member yet and cannot vote."
     assert [button.label for button in card.buttons[:3]] == ["Add these people first", "Open voting", "Edit"]
@@ -153,7 +153,9 @@ def test_an_invited_member_gets_their_account_and_no_second_vote(club: NewClub) 
 def test_lookups_go_on_after_a_failure_and_the_preview_says_that_they_are_not_done(club: NewClub) -> None:
     club.slack.fails_at = "Ben"
     assert club.list_offered() == ["Ana"]
-    assert "The list of people in the channel is still loading" in write_words(club.chats("Sam", MOTION).body)
+    assert "The list of people in the channel is still loading" in to_plain_text(
+        club.chats("Sam", MOTION).body
+    )
 
     club.slack.fails_at = ""
 

@@ -168,7 +168,7 @@ def test_the_command_loads_a_list_with_an_unknown_heading(tmp_path: Path) -> Non
     file = tmp_path / "list.csv"
     file.write_text(write_list("Member,Email|Ada Quill,ada@|Bo Marsh,bo@"), "utf-8")
     environment = {"PLENARY_DATA": str(tmp_path / "data"), "PLENARY_COMMUNITY": CLUB}
-    program = cli.build(cast(Program, root.Plenary()))
+    program = cli.build(cast(Program, root.LazyProgram()))
 
     def load(*options: str) -> str:
         return (

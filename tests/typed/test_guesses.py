@@ -10,7 +10,7 @@ import pytest
 from bot.commands.proposals import SAID
 from bot.home.cards.offers import ENDING, OFFERS, TELLING
 from bot.requests import Args
-from bot.views import Card, Prose, write_words
+from bot.views import Card, Prose, to_plain_text
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
 from tests.typed.stage import Stage
 
@@ -65,7 +65,7 @@ def test_a_first_guess_that_would_be_refused_gets_the_reason_instead(stage: Stag
     card = ask(stage, "update my email address")
 
     assert "mail" not in [button.command for button in card.buttons]
-    assert "My email address: Email is not set up for this community" in write_words(card.body)
+    assert "My email address: Email is not set up for this community" in to_plain_text(card.body)
 
 
 def test_no_other_guess_is_offered_that_would_be_refused(stage: Stage) -> None:
@@ -79,7 +79,7 @@ def test_an_objection_is_not_offered_for_a_vote_that_takes_none(stage: Stage) ->
     card = ask(stage, "I object to the minutes")
 
     assert "object" not in [button.command for button in card.buttons]
-    assert "There are no votes to choose from at the moment" in write_words(card.body)
+    assert "There are no votes to choose from at the moment" in to_plain_text(card.body)
 
 
 @pytest.mark.parametrize("line", ["please add me to Procurement", "I object to the minutes", "sign me up"])

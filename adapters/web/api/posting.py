@@ -20,7 +20,7 @@ from bot.domain.spelling import hash_text
 from bot.domain.tools.tokens import MOST_POSTS, DailyLimitReached, KeyReused, Token, TokenUse
 from bot.ports import CommitUnknown, Transaction
 from bot.requests import Args, ConversationKey, Reply, Request
-from bot.views import Card, write_words
+from bot.views import Card, to_plain_text
 
 LARGEST_BODY = 64 * 1024
 """In bytes. The longest text fits, even if each character is escaped."""
@@ -47,7 +47,7 @@ async def submit_post(site: Site, kind: type[Post], token: Token, received: Http
 
     reply = await _dispatch(site, request)
     if reply.refused:
-        reason = write_words(reply.view.body if isinstance(reply.view, Card) else reply.view.intro)
+        reason = to_plain_text(reply.view.body if isinstance(reply.view, Card) else reply.view.intro)
         raise Unprocessable(reason, FIELD_NAMES.get(reply.about, reply.about))
     thing, number = split_key(reply.created)
     folder = "polls" if thing == Key.POLL else "updates"

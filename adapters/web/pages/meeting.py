@@ -53,7 +53,7 @@ from bot.minutes.cards.item_names import name_item
 from bot.minutes.readers import find_members_version
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import VALUES
+from bot.requests import NAMED_VALUES_MARKER
 from bot.views import Actions, Element, Style, join_facts
 
 DAY = timedelta(days=1)
@@ -142,7 +142,7 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         "is_whole": False,
         "room": None,
         "is_edited": is_edited,
-        "by_name": VALUES,
+        "by_name": NAMED_VALUES_MARKER,
         "hall": hall,
         "votes": votes,
         "coming": tx.meetings.next() if is_over and not hall else None,

@@ -48,11 +48,19 @@ def routes(site: Site) -> list[Route]:
         code, press, to = (answered.get(name, query.get(name, "")) for name in ("code", "press", "to"))
         html = site.make_renderer(visit, forms=True)
         return await site.page(
-            visit, "sign_in.html", html, code=code[:LONGEST_CODE], press=press,
-            to=own_path(to), failed="failed" in answered, mailed=answered.get("mailed", "") if mails else "",
-            odd=answered.get("odd"), mails=mails, kept=bool(unsent_forms.read_kept_form(request)),
+            visit,
+            "sign_in.html",
+            html,
+            code=code[:LONGEST_CODE],
+            press=press,
+            to=own_path(to),
+            failed="failed" in answered,
+            mailed=answered.get("mailed", "") if mails else "",
+            odd=answered.get("odd"),
+            mails=mails,
+            kept=bool(unsent_forms.read_kept_form(request)),
             is_for_file=bool(FILE.fullmatch(to)),
-        )  # fmt: skip
+        )
 
     async def enter(request: HttpRequest) -> Response:
         visit = await site.visit(request)

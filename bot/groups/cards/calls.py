@@ -22,7 +22,7 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.overtaken import mark_overtaken
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.requests import IN_PLACE, Args
+from bot.requests import IN_PLACE_FIELD, Args
 from bot.views import (
     Actions,
     Button,
@@ -158,7 +158,7 @@ def offer_reminders(tx: Transaction, group_id: int, reader: Member, l10n: Locali
 
 def put_in_place(button: Button) -> Button:
     """Lets the answer to a call's button replace its private message."""
-    return replace(button, args=Args.from_names({"call": button.args[0], IN_PLACE: "yes"}).to_button())
+    return replace(button, args=Args.from_names({"call": button.args[0], IN_PLACE_FIELD: "yes"}).to_button())
 
 
 def list_buttons(call: Call, now: datetime, l10n: Localizer, excuse: Button | None = None) -> list[Button]:

@@ -12,7 +12,7 @@ from bot.facts.groups import list_group_voters, list_held_roles
 from bot.facts.organisations import has_organisations
 from bot.groups.notices import GroupNotice
 from bot.notifications.notification import RenderContext
-from bot.phrases import Localizer, Value
+from bot.phrases import Localizer, PlaceholderValue
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style, Text
 
@@ -59,7 +59,7 @@ def render_losses(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
 
 
 def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Localizer) -> Text:
-    names: dict[str, Value] = {
+    names: dict[str, PlaceholderValue] = {
         "person": Strong(change.person.name),
         "group": Strong(group.name_in(l10n.language)),
     }

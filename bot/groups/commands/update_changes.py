@@ -37,7 +37,7 @@ from bot.groups.commands.new_update import (
 )
 from bot.groups.commands.updates import find_update
 from bot.groups.report_drafts import list_copying_reports
-from bot.requests import IN_PLACE, Args, Reply
+from bot.requests import IN_PLACE_FIELD, Args, Reply
 from bot.views import Element, Form, Style
 
 router = Router()
@@ -232,7 +232,7 @@ def withdraw_update(ctx: Context) -> Reply:
 
 def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> None:
     """Shows the update. The number may be meant for a draft of a vote, which is offered too."""
-    place = {IN_PLACE: "yes"} if IN_PLACE in ctx.request.args.by_name else {}
+    place = {IN_PLACE_FIELD: "yes"} if IN_PLACE_FIELD in ctx.request.args.by_name else {}
     keeping = Args.from_names({"update": str(update.id), **place})
     title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(

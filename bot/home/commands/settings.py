@@ -22,7 +22,7 @@ from bot.people.cards.offices import list_seat_fields
 from bot.phrases import Cell, gettext_noop
 from bot.prompts.cards import reminders
 from bot.requests import Reply
-from bot.views import PAGES, Link, Strong
+from bot.views import PAGE_PATHS, Link, Strong
 
 router = Router()
 
@@ -218,7 +218,7 @@ def give_private_link(ctx: Context, page: str) -> Reply:
     ctx.secret = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)
-    to = f"&to=/{page}" if PAGES.fullmatch(page) else ""
+    to = f"&to=/{page}" if PAGE_PATHS.fullmatch(page) else ""
     pattern = next(pattern for pattern in _LINK_NAMES if fnmatchcase(page if to else "", pattern))
     name = ctx.l10n.words(_LINK_NAMES[pattern])
     link = ctx.l10n.paragraph(Link(name, f"{ctx.url}/sign-in?code={code}{to}"))

@@ -21,7 +21,7 @@ from bot.commands.registry import Registry
 from bot.domain.expecting import expect
 from bot.domain.typed_words import split_texts
 from bot.facts.meetings import find_current_meeting
-from bot.phrases import Label
+from bot.phrases import ButtonLabel
 from bot.reading import commands, wishes
 from bot.reading.intents import Intent, Understood, read_as_press
 from bot.reading.line import Line
@@ -63,7 +63,7 @@ def read_label(line: Line) -> Understood | None:
     return _choose(line, _prefer_listed(ctx, ready))
 
 
-def _prefer_listed(ctx: Context, labels: Sequence[Label]) -> Sequence[Label]:
+def _prefer_listed(ctx: Context, labels: Sequence[ButtonLabel]) -> Sequence[ButtonLabel]:
     return [label for label in labels if not ctx.commands[label.command].hidden] or labels
 
 
@@ -77,7 +77,7 @@ def _is_command(line: Line) -> bool:
     return has_values or all(line.ctx.means("choice", "me", words) for words in loose)
 
 
-def _is_wish(line: Line, labels: Sequence[Label]) -> bool:
+def _is_wish(line: Line, labels: Sequence[ButtonLabel]) -> bool:
     """A wish has its words in any order, so that it may misread a longer label: “Record a vote”."""
     wish = wishes.read_wish(line)
     if not isinstance(wish, Intent) or line.ctx.commands[wish.command].searches:
@@ -86,9 +86,9 @@ def _is_wish(line: Line, labels: Sequence[Label]) -> bool:
 
 
 @lru_cache(1)
-def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[Label]]:
+def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
     """The labels by their words, in every language and for both kinds of members. Today's come first."""
-    index: dict[_Words, list[Label]] = defaultdict(list)
+    index: dict[_Words, list[ButtonLabel]] = defaultdict(list)
     for l10n in registry.localizers:
         catalogues = (l10n.catalogue, (l10n.for_people or l10n).catalogue)
         for label in l10n.list_labels():
@@ -106,19 +106,19 @@ def _split_label(text: str) -> _Words:
     return tuple(words)
 
 
-def _find_labels(line: Line) -> list[Label]:
+def _find_labels(line: Line) -> list[ButtonLabel]:
     """The labels with these words, one for each command. A group or a number in the line is a value."""
     if len(line.words) > _LONGEST:
         return []
     index = _index_labels(line.fitter.registry)
     found = index.get(split_texts(line.text)) or index.get(tuple(filter(None, line.plain)))
-    first: dict[str, Label] = {}
+    first: dict[str, ButtonLabel] = {}
     for label in found or _fill_labels(line, index):
         first.setdefault(label.command, label)
     return [*first.values()]
 
 
-def _fill_labels(line: Line, index: Mapping[_Words, Sequence[Label]]) -> Iterator[Label]:
+def _fill_labels(line: Line, index: Mapping[_Words, Sequence[ButtonLabel]]) -> Iterator[ButtonLabel]:
     for placeholder, names in (("{group}", line.groups), ("{number}", line.numbers)):
         for named in names:
             words = (*line.texts[: named.places.start], placeholder, *line.texts[named.places.stop :])
@@ -128,7 +128,7 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[Label]]) -> Iterato
                     yield replace(label, values={**label.values, param.name: named.value})
 
 
-def _find_latest(ctx: Context, labels: Sequence[Label]) -> Button | None:
+def _find_latest(ctx: Context, labels: Sequence[ButtonLabel]) -> Button | None:
     """The one button of the latest message with this label, unless it says “yes” to a question."""
     names = {name for label in labels for name in (label.text, ctx.l10n.catalogue.gettext(label.text))}
     named = (b for b in ctx.question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label)))
@@ -136,7 +136,7 @@ def _find_latest(ctx: Context, labels: Sequence[Label]) -> Button | None:
     return buttons.pop() if len(buttons) == 1 else None
 
 
-def _choose(line: Line, labels: Sequence[Label]) -> Understood:
+def _choose(line: Line, labels: Sequence[ButtonLabel]) -> Understood:
     """The only command, or a button for each."""
     ctx = line.ctx
     buttons = {button.label: button for button in (_build_button(ctx, label) for label in reversed(labels))}
@@ -149,7 +149,7 @@ def _choose(line: Line, labels: Sequence[Label]) -> Understood:
     return read_as_press(first) if first.args else Intent(first.command, Args())
 
 
-def _build_button(ctx: Context, label: Label) -> Button:
+def _build_button(ctx: Context, label: ButtonLabel) -> Button:
     """If the label's values are about a thing, it takes the only one, or opens the form to choose it."""
     command = ctx.commands[label.command]
     values = dict(label.values)
@@ -161,12 +161,12 @@ def _build_button(ctx: Context, label: Label) -> Button:
     return Button(name_form(command, ctx.l10n), command.name, args, form=EDIT in values)
 
 
-def _list_options(ctx: Context, label: Label, param: Param) -> list[str]:
+def _list_options(ctx: Context, label: ButtonLabel, param: Param) -> list[str]:
     options = param.options(replace(ctx, command=ctx.commands[label.command])) if param.options else ()
     return [value for value, _ in options]
 
 
-def _find_missing(ctx: Context, label: Label) -> Param | None:
+def _find_missing(ctx: Context, label: ButtonLabel) -> Param | None:
     """The thing that the command needs, if its form would not let the reader choose one.
 
     People do not know the numbers and codes that only buttons carry.

@@ -43,9 +43,15 @@ TITLES = {
     Part.ACTIONS: minutes_noop("Actions"),
 }
 ORDER = (
-    Part.AGENDA, Part.UPDATES, Part.DECISIONS, Part.ACTIONS, Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE,
+    Part.AGENDA,
+    Part.UPDATES,
+    Part.DECISIONS,
+    Part.ACTIONS,
+    Part.VOTES,
+    Part.ELECTIONS,
+    Part.ATTENDANCE,
     Part.MEETING,
-)  # fmt: skip
+)
 """The order of the parts in a form, and in versions that were drafted without item numbers."""
 NO_ITEM = "–"
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from bot.commands.command import Command
 from bot.commands.proposals import EDIT, SURE
-from bot.requests import IN_PLACE, TYPED, Args, Reply, Request
+from bot.requests import IN_PLACE_FIELD, TYPED_LINE_COMMAND, Args, Reply, Request
 from bot.views import Form
 
 
@@ -58,7 +58,7 @@ def _mark_step(reply: Reply) -> Reply:
 
 def _replaces_step(reply: Reply, request: Request, command: Command | None) -> bool:
     """Whether the request comes from a step, and the reply is its result or its next version."""
-    if IN_PLACE in request.args.by_name and not reply.refused:  # the button itself asks for it
+    if IN_PLACE_FIELD in request.args.by_name and not reply.refused:  # the button itself asks for it
         return True
     comes_from_step = request.from_step or _is_confirmation(request)
     if not comes_from_step or reply.public:
@@ -111,4 +111,4 @@ def _build_opener(request: Request, line: str) -> tuple[str, ...]:
         return (request.command, *only_open.to_button())
     if args.pressed or args.by_name:
         return (request.command, *args.to_button())
-    return (TYPED, line)
+    return (TYPED_LINE_COMMAND, line)

@@ -54,7 +54,7 @@ def _find_alias(line: Line) -> tuple[Alias, Args] | None:
     if not words.tokens or words.is_quoted(0):
         return None
     for end in range(min(_LONGEST_ALIAS, len(words.tokens)), 0, -1):
-        if alias := aliases.get(fold_text(words.join(range(end)))):
+        if alias := aliases.get(fold_text(words.raw_text(range(end)))):
             return Alias(alias), cut_words(words, end)
     return None
 
@@ -108,7 +108,7 @@ def _read_standup(rest: Args, line: Line) -> Understood:
     if not command.is_open_to(line.ctx.actor):
         return explain_standup(line.ctx, rest.source)
     named = line.fitter.names[Takes.GROUP].measure(rest.tokens)
-    values = {"group": rest.join(range(named))} if named else {}
+    values = {"group": rest.raw_text(range(named))} if named else {}
     text = cut_words(rest, named).source
     if split_schedule(text, line.vocabulary) or line.ctx.means("schedule", "stop", text):
         return Intent(command.name, Args.from_names({**values, "text": text}))

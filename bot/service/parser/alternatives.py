@@ -16,7 +16,7 @@ from bot.facts.votes import list_open_votes
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizers
 from bot.reading.intents import Intent, Understood
-from bot.requests import PROPOSE, Args, Reply
+from bot.requests import PROPOSE_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
 from bot.views import Actions, Button, Form, Style
 
@@ -78,7 +78,7 @@ def offer_literal_command(preferred: Intent, message: Message, match: Attempt) -
     is_available = match.command.is_open_to(ctx.actor) and is_in_use(ctx.tx, match.command)
     if not is_available or len(line) > LONGEST_ARGUMENT:
         return replace(preferred, is_certain=False)
-    button = Button(_label_command(match.command, ctx), PROPOSE, (line,))
+    button = Button(_label_command(match.command, ctx), PROPOSE_LINE_COMMAND, (line,))
     return replace(preferred, is_certain=False, others=(button, *preferred.others))
 
 

@@ -14,7 +14,7 @@ from bot.files.attaching import write_file_ids
 from bot.groups.commands.outputs import offer_publishing
 from bot.home.commands.files import OFFER_FILES
 from bot.reading.intents import Intent
-from bot.requests import FILE_IDS, Args, Reply
+from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.views import Button
 
 _POSTS_PREVIEW = ("post-update", "join-and-post")
@@ -24,7 +24,7 @@ def list_awaiting_files(question: Question) -> tuple[int, ...]:
     """The files that came without words, if Plenary has just asked where they should go."""
     if question.text is None or not question.awaits_confirmation:
         return ()
-    return read_ids(dict(question.text.args).get(FILE_IDS, ""))
+    return read_ids(dict(question.text.args).get(FILE_IDS_FIELD, ""))
 
 
 def read_files_alone(ctx: Context) -> Intent:

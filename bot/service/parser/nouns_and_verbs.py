@@ -90,7 +90,7 @@ def _names_only_a_thing(pair: Pair, line: Line) -> bool:
     if pair.verb is not Verb.NEW and FLAG.match(rest.source):
         return True
     named = count_naming_words(rest, line)
-    if named and pair.verb in (Verb.NEW, Verb.EDIT) and rest.rest(named)[:1].isupper():
+    if named and pair.verb in (Verb.NEW, Verb.EDIT) and rest.text_from(named)[:1].isupper():
         return True  # “update edit 7 The course has moved”
     return all(map(rest.is_quoted, range(named, len(rest.tokens))))
 
@@ -109,8 +109,8 @@ def _follow_route(pair: Pair, line: Line) -> Understood | None:
 
     size = len(pair.rest.tokens)
     named = count_naming_words(pair.rest, line) or size
-    name = Args.from_text(pair.rest.join(range(named)).rstrip(",:"))
-    more = pair.rest.join(range(named, size))
+    name = Args.from_text(pair.rest.raw_text(range(named)).rstrip(",:"))
+    more = pair.rest.raw_text(range(named, size))
     if more[:1].islower() and not pair.is_noun_first:  # a sentence: “cancel vote 1 because …”
         return None
     for route in routes:

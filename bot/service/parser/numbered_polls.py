@@ -23,7 +23,7 @@ def read_numbered_poll(line: Line) -> Intent | None:
     """None for other lines, and for a question such as “poll add 2 more days?”."""
     words = Args.from_text(line.text)
     verb, number, end = _read_opening(words, line)
-    rest = words.rest(end).lstrip(": \u00a0\u202f")
+    rest = words.text_from(end).lstrip(": \u00a0\u202f")
     if not number:
         return Intent(_PICKERS[verb], Args(line=line.text)) if verb in _PICKERS and not rest else None
     if rest == "?":

@@ -117,7 +117,7 @@ def find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:
     """The noun at `start` and the place after it; an empty noun if there is none."""
     nouns = collect_words("noun", tuple(NOUNS), registry)
     for end in range(start + 1, min(start + _LONGEST_NOUN, len(words.tokens)) + 1):
-        if noun := nouns.get(fold_text(words.join(range(start, end)))):
+        if noun := nouns.get(fold_text(words.raw_text(range(start, end)))):
             return noun, end
     return "", start
 
@@ -133,7 +133,7 @@ def is_own_word(words: Args, registry: Registry) -> bool:
 
 def cut_words(words: Args, start: int) -> Args:
     """The words from `start` on, without a colon before them."""
-    rest = words.join(range(start, len(words.tokens)))
+    rest = words.raw_text(range(start, len(words.tokens)))
     return Args.from_text(rest.lstrip(": \u00a0\u202f"), words.source)
 
 

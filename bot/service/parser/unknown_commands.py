@@ -18,7 +18,7 @@ from bot.home.cards.unknown_commands import refuse_command, suggest_command
 from bot.home.listed_commands import is_in_use, is_listed
 from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
-from bot.requests import PROPOSE, TYPED, Args, Reply
+from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
 from bot.service.parser.pairs import cut_words, find_noun, find_verb, is_own_word
 from bot.views import Button
@@ -46,13 +46,13 @@ def read_misspelt_command(message: Message) -> Reply | None:
     meant = known[close[0]]
     if isinstance(meant, Alias):
         corrected = f"{close[0]} {rest}".strip()
-        button = Button(close[0].capitalize(), TYPED, (corrected,))
+        button = Button(close[0].capitalize(), TYPED_LINE_COMMAND, (corrected,))
     elif rest and not meant.casts:  # a button must not carry a ballot's choice
         corrected = f"{close[0]} {rest}"
         attempt = line.fitter.try_command(corrected)
         if attempt is None or not attempt.fits:
             return None
-        button = Button(close[0].capitalize(), PROPOSE, (corrected,))
+        button = Button(close[0].capitalize(), PROPOSE_LINE_COMMAND, (corrected,))
     else:
         corrected = ctx.l10n.name("verb", meant.name)
         button = Button(corrected.capitalize(), meant.name)
@@ -91,7 +91,7 @@ def _quote_command(words: Args, line: Line) -> str:
         return words.source
     registry = line.fitter.registry
     if is_own_word(words, registry) or find_verb(words.tokens[0], registry):
-        return f"{words.join(range(_QUOTED_WORDS))} …"
+        return f"{words.raw_text(range(_QUOTED_WORDS))} …"
     return words.tokens[0]
 
 

@@ -47,7 +47,7 @@ def _list_quoted(line: Line) -> set[str]:
     """The passages in matched quotation marks. A word keeps a mark that is not matched."""
     args = Args.from_text(line.text)
     marked = (at for at in range(len(args.tokens)) if args.is_quoted(at))
-    return {args.tokens[at] for at in marked if args.tokens[at] != args.typed(at).strip()}
+    return {args.tokens[at] for at in marked if args.tokens[at] != args.raw_token(at).strip()}
 
 
 def read_poll_line(line: Line) -> Intent | None:

@@ -34,7 +34,7 @@ def read_new_question(line: Line) -> Intent | None:
 def read_motion(args: Args, line: Line) -> Intent:
     """The form of a new vote, with the group, the question and the settings in `args`."""
     count = line.fitter.names[Takes.GROUP].measure(args.tokens) if args.tokens[0].islower() else 0
-    values = _read_values(args.join(range(count, len(args.tokens))), line)
+    values = _read_values(args.raw_text(range(count, len(args.tokens))), line)
     group = " ".join(args.tokens[:count]) or values.get("group") or _find_everybody(line)
     if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
         choices = read_choices(line.ctx.commands["motion"], args, line)

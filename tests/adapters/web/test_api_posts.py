@@ -15,7 +15,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.groups.cards.updates import render_notice
-from bot.views import write_words
+from bot.views import to_plain_text
 from tests.adapters.web.api_client import TOOL, Script, create_script, read_api_example, read_json
 from tests.adapters.web.rig import SECRETARY, Website
 from tests.rigs.digest import digest
@@ -86,7 +86,7 @@ def test_the_card_in_a_channel_names_the_token(script: Script) -> None:
         lambda tx: render_notice(tx, expect(tx.updates.get(created["id"])), WORDS("en"), script.site.url)
     )
 
-    assert f"via {TOOL}" in write_words(card.body)
+    assert f"via {TOOL}" in to_plain_text(card.body)
 
 
 def test_a_member_answers_a_poll_on_its_page(script: Script) -> None:
