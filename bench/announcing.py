@@ -22,7 +22,7 @@ from bench.seeding import (
     without_prompts,
 )
 from bench.sink import Sink
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args
@@ -86,7 +86,9 @@ async def _prepare(bench: Bench) -> None:
 
 def _confirm(slack: SlackBallots, command: str, **values: str) -> list[bytes]:
     """The first voter's press on the button of a preview."""
-    button = Button("Yes", command, Args.from_names({**values, SURE: CONFIRMED}).to_button())
+    button = Button(
+        "Yes", command, Args.from_names({**values, AGREEMENT_FIELD: WARNING_ACCEPTED}).to_button()
+    )
     return slack.requests(render_notice(button), Press.lot(1, 1))
 
 

@@ -26,7 +26,7 @@ from bench.processes import ROOT, Server, read_memory
 from bench.product import build_server, count_rows, find_database
 from bench.seeding import OpenVote, opened, render_notice, seed_slack
 from bench.sink import Sink
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.domain.expecting import expect
 from bot.domain.files import LARGEST_FILE, MEGABYTE, MOST_FILES, StoredFile
 from bot.domain.keys import Key
@@ -203,7 +203,9 @@ class Hall:
 
     async def withdraw(self, first: Author, stored: int, url: str) -> None:
         """The first voter withdraws their update. Returns when the last chunk of its files is deleted."""
-        args = Args.from_names({"update": str(first.update_id), SURE: CONFIRMED}).to_button()
+        args = Args.from_names(
+            {"update": str(first.update_id), AGREEMENT_FIELD: WARNING_ACCEPTED}
+        ).to_button()
         press = self.slack.requests(render_notice(Button("Yes", "withdraw", args)), Press.lot(1, 1))
         deleted = min(MOST_FILES, stored) * LARGEST_FILE // CHUNK
         left = count_rows(url, "file_chunks") - deleted

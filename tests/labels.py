@@ -17,7 +17,7 @@ from jinja2 import Environment, nodes
 
 from adapters.text.catalogues import languages, load_localizers
 from bot.commands.command import Takes
-from bot.commands.parsing import NameLength, place_words
+from bot.commands.parsing import NameMatcher, assign_words
 from bot.commands.registry import Registry
 from bot.home.cards.offers import OFFERS
 from bot.requests import Args
@@ -43,14 +43,16 @@ def write_table() -> str:
     An offer is made for typed words, so that of a listed command replaces other buttons with its label.
     """
     registry = all_commands(map(load_localizers(), languages()))
-    names = dict.fromkeys(Takes, NameLength([UNKNOWN]))
+    names = dict.fromkeys(Takes, NameMatcher([UNKNOWN]))
     buttons = [*_list_buttons(), *_list_page_buttons(), *_list_forms(registry)]
     rows: dict[str, dict[int, dict[str, str]]] = defaultdict(lambda: defaultdict(dict))
     for rank, found in enumerate((_list_offers(registry), buttons)):
         for label, name, args in found:
             command, meant = registry.resolve(name, Args.from_button(*args))
             if command and not (name == "web" and UNKNOWN in args):
-                values = {} if command.casts else place_words(command, meant, registry.keywords, names)[0]
+                values = (
+                    {} if command.casts_ballot else assign_words(command, meant, registry.keywords, names)[0]
+                )
                 place = max(rank, command.hidden) if all(values.values()) else _LAST
                 rows[label][place].setdefault(command.name, _write_values(values))
     best = ((label, *row) for label, ranked in rows.items() for row in ranked[min(ranked)].items())

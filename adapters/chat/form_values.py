@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 
 from adapters.chat.pickers import merge_picked, note_shown
 from adapters.text.emoji_names import replace_emoji_names
-from bot.commands.seen_values import SEEN, write_seen
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD, format_seen_digests
 from bot.views import Choice, Form, Input, Line, Paragraph, Ranking, Several
 
 _UNTOUCHED = ".untouched"
@@ -29,11 +29,11 @@ def predict_untouched(field: Input) -> str:
 def list_carried(form: Form, predict: Callable[[Input], str] = predict_untouched) -> dict[str, str]:
     """The hidden values of a form: its arguments, and what `read_values` needs."""
     carried = dict(form.args)
-    stored = carried.get(SEEN, "").split(",")
+    stored = carried.get(SEEN_DIGESTS_FIELD, "").split(",")
     for field in form.inputs:
         if isinstance(field, Line):
             carried |= note_shown(field)
-        if SEEN in carried and (shown := _digest(field.name, _get_value(field))) in stored:
+        if SEEN_DIGESTS_FIELD in carried and (shown := _digest(field.name, _get_value(field))) in stored:
             sent = _digest(field.name, predict(field))
             if sent != shown:
                 carried[f"{field.name}{_UNTOUCHED}"] = sent
@@ -62,4 +62,4 @@ def _get_value(field: Input) -> str:
 
 
 def _digest(name: str, value: str) -> str:
-    return write_seen({name: value})
+    return format_seen_digests({name: value})

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Literal
 
-from bot.commands.seen_values import write_seen
+from bot.commands.seen_values import format_seen_digests
 from bot.phrases import Localizer
 from bot.requests import CONFLICT_SEPARATOR
 from bot.views import Holds, Line
@@ -108,7 +108,7 @@ def _choose_value(fields: Mapping[str, str], name: str) -> str:
 
 
 def _digest(words: str) -> str:
-    return write_seen({"": words})
+    return format_seen_digests({"": words})
 
 
 def list_picked_users(fields: Mapping[str, str]) -> list[str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.phrases import Localizer
 from bot.views import NO_OPINION, Card, Form, Ranking, Several, Style, Typed, ranking_field
 
@@ -56,7 +56,9 @@ def is_ballot(form: Form) -> bool:
 
 def refer_elsewhere(form: Form, l10n: Localizer, platform: str) -> Card:
     """Says where to fill in a form that is too long for the platform."""
-    typed = " ".join((l10n.name("verb", form.command), *(value for name, value in form.args if name != SEEN)))
+    typed = " ".join(
+        (l10n.name("verb", form.command), *(value for name, value in form.args if name != SEEN_DIGESTS_FIELD))
+    )
     command = form.instead or typed
     too_long = l10n.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
     to_type = Typed(command[:LONGEST_COMMAND])

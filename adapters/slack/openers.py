@@ -6,7 +6,7 @@ import secrets
 from dataclasses import replace
 
 from adapters.slack.button_data import fits_button
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.requests import Args, Request
 from bot.sending.bounded_dict import BoundedDict
 
@@ -26,7 +26,7 @@ class Openers:
             return button
         token = secrets.token_urlsafe(8)
         self._buttons[user, token] = button
-        return (form_command, *Args.from_names({EDIT: "yes", _KEPT: token}).to_button())
+        return (form_command, *Args.from_names({OPEN_FORM_FIELD: "yes", _KEPT: token}).to_button())
 
     def unpack(self, request: Request) -> Request:
         token = request.args.named.get(_KEPT)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from adapters.web.render import Reader, is_empty
 from bot import views
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.requests import Reply
 
 
@@ -22,7 +22,9 @@ class Fault:
 
 def refill_form(form: views.Form, fields: Mapping[str, str]) -> views.Form:
     """Fills a form with the values that were sent. `fields` contains them by the inputs' names."""
-    args = tuple((name, fields.get(name, value) if name == SEEN else value) for name, value in form.args)
+    args = tuple(
+        (name, fields.get(name, value) if name == SEEN_DIGESTS_FIELD else value) for name, value in form.args
+    )
     return replace(form, args=args, inputs=tuple(_refill_input(field, fields) for field in form.inputs))
 
 

@@ -15,7 +15,7 @@ from adapters.text.times import format_length, format_near
 from adapters.web.answers import Answer
 from adapters.web.render import Reader
 from adapters.web.session import Session
-from bot.commands.access import Asker, find_actor
+from bot.commands.access import MemberActor, find_actor
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
 from bot.phrases import Localizer
@@ -110,7 +110,7 @@ class Visit:
         has_chat_account = signed_in.identity.platform is not Platform.WEB  # only in the demo
         return replace(request, in_chat=False) if has_chat_account and args.pressed else request
 
-    def find_asker(self, tx: Transaction) -> Asker:
+    def find_asker(self, tx: Transaction) -> MemberActor:
         """The reader with their present rights. Only for members."""
         return find_actor(tx, expect(self.session).identity, expect(self.member))
 

@@ -1,7 +1,11 @@
-"""Finds the words of a message's shape in its plain line.
+"""Matches the plain text of a chat message with its formatted version.
 
-The two differ: the line may have marks for emphasis and lists, the ids of mentioned people, an address in
-place of its title, and no blank between paragraphs. Tables and forwarded messages may be only in the shape.
+A message arrives twice: as plain text (`line`), from which the command is parsed, and with formatting
+(`lines`). To give a parameter its formatting, `rich_text.py` must find the same words in both.
+
+The two differ. The plain text may have markup for emphasis and lists, the ids of mentioned people, a URL
+instead of its title, and no space between paragraphs. Tables and forwarded messages may be only in the
+formatted version.
 """
 
 from __future__ import annotations
@@ -17,40 +21,47 @@ from bot.domain.titled_links import TITLED_LINK
 from bot.requests import Written
 
 _WORD = re.compile(r"[^\W_]+|\S")
-_ACCOUNT = re.compile(r"<@[^|<>\s]+\|")
-_SIGNS = re.compile(r"[\W_]{0,200}")
-_ITEM_MARK = re.compile(r"(?:[^\W_]{1,4}[.)]|[xX]\\?\])[\W_]{0,200}")
-_CONTEXT = 20
-"""Characters that must be the same to go on after words that only the line has."""
+"""A run of letters and digits, or any other single character except whitespace."""
+_MENTION_ID = re.compile(r"<@[^|<>\s]+\|")
+"""The “<@U123|” that precedes the name in a mention."""
+_PUNCTUATION = re.compile(r"[\W_]{0,200}")
+_LIST_MARKER = re.compile(r"(?:[^\W_]{1,4}[.)]|[xX]\\?\])[\W_]{0,200}")
+"""A list marker that contains letters or digits, such as “1.”, “a)” or the end of “[x]”."""
+_RESYNC_LENGTH = 20
+"""How many characters must match before words that only the plain text has are skipped."""
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
-    """A word, a sign or a whole link that is in both."""
+class AlignedPiece:
+    """A word, a punctuation character or a whole link, with its position in both versions."""
 
     line: int
-    shaped: range
-    """its characters in that line of the shape"""
-    typed: range
-    """its characters in the plain line"""
+    """The index of its line in the formatted version."""
+    formatted_range: range
+    """Its characters in that formatted line."""
+    plain_range: range
+    """Its characters in the plain text."""
 
 
-def align(written: Written) -> list[Piece]:
-    typed = _blank_accounts(written.line)
-    pieces: list[Piece] = []
+def align_message(written: Written) -> list[AlignedPiece]:
+    """Returns the pieces that are in both versions of a message, in order."""
+    plain_text = _mask_mention_ids(written.line)
+    pieces: list[AlignedPiece] = []
     for number, line in enumerate(written.lines):
         for start, part in split_at_links(line):
-            at = pieces[-1].typed.stop if pieces else 0
-            if part.url and (place := _find_address(typed, part.url, at)):
-                pieces.append(Piece(number, range(start, start + len(part.text)), place))
+            offset = pieces[-1].plain_range.stop if pieces else 0
+            if part.url and (span := _find_url(plain_text, part.url, offset)):
+                pieces.append(AlignedPiece(number, range(start, start + len(part.text)), span))
                 continue
-            for word, place in _find_words(typed, _blank_accounts(part.text), at, may_skip=not line.is_row):
-                pieces.append(Piece(number, range(start + word.start(), start + word.end()), place))
+            for word, span in _find_words(
+                plain_text, _mask_mention_ids(part.text), offset, may_skip=not line.is_row
+            ):
+                pieces.append(AlignedPiece(number, range(start + word.start(), start + word.end()), span))
     return pieces
 
 
 def split_at_links(line: ProseLine) -> Iterator[tuple[int, Run]]:
-    """Each link of a line and the words between them, with the place of their first character."""
+    """Splits a line into its links and the text between them. Yields each part with its offset."""
     start = 0
     for url, runs in groupby(line.runs, attrgetter("url")):
         text = "".join(run.text for run in runs)
@@ -58,56 +69,69 @@ def split_at_links(line: ProseLine) -> Iterator[tuple[int, Run]]:
         start += len(text)
 
 
-def _blank_accounts(text: str) -> str:
-    return _ACCOUNT.sub(lambda account: " " * len(account[0]), text)
+def _mask_mention_ids(text: str) -> str:
+    """Replaces the ids in mentions with spaces, so that all offsets stay the same."""
+    return _MENTION_ID.sub(lambda account: " " * len(account[0]), text)
 
 
-def _find_address(typed: str, url: str, at: int) -> range | None:
-    place = _find_next(typed, url.removeprefix("mailto:"), at)
-    word = TITLED_LINK.match(typed, max(place.start - len("<!"), 0)) if place else None
-    return range(*word.span()) if word else place
+def _find_url(plain_text: str, url: str, offset: int) -> range | None:
+    """Returns the span of `url` if it comes next, or of the whole “<!url␣title>” that contains it."""
+    span = _find_next(plain_text, url.removeprefix("mailto:"), offset)
+    word = TITLED_LINK.match(plain_text, max(span.start - len("<!"), 0)) if span else None
+    return range(*word.span()) if word else span
 
 
-def _find_words(typed: str, text: str, at: int, *, may_skip: bool) -> Iterator[tuple[re.Match[str], range]]:
+def _find_words(
+    plain_text: str, text: str, offset: int, *, may_skip: bool
+) -> Iterator[tuple[re.Match[str], range]]:
+    """Yields each word of the formatted `text` that is also in the plain text, with its span there.
+
+    With `may_skip`, the search may jump over words that only the plain text has.
+    """
     for word in _WORD.finditer(text):
-        place = _find_next(typed, word[0], at)
-        if place is None and may_skip and word[0].isalnum():
-            later = typed.find(text[word.start() : word.start() + _CONTEXT].rstrip(), at)
-            place = range(later, later + len(word[0])) if later >= 0 else None
-        if place:
-            at = place.stop
-            yield word, place
+        span = _find_next(plain_text, word[0], offset)
+        if span is None and may_skip and word[0].isalnum():
+            later = plain_text.find(text[word.start() : word.start() + _RESYNC_LENGTH].rstrip(), offset)
+            span = range(later, later + len(word[0])) if later >= 0 else None
+        if span:
+            offset = span.stop
+            yield word, span
 
 
-def _find_next(typed: str, word: str, at: int) -> range | None:
-    """The place of a word, if nothing but signs and the mark of an item comes before it."""
-    signs = _SIGNS.match(typed, at)
-    end = signs.end() if signs else at
-    start = typed.find(word, at, end + len(word))
-    if start < 0 and (mark := _ITEM_MARK.match(typed, end)):
-        start = typed.find(word, mark.end(), mark.end() + len(word))
+def _find_next(plain_text: str, word: str, offset: int) -> range | None:
+    """Returns the span of `word` if only punctuation and a list marker are between `offset` and it."""
+    punctuation = _PUNCTUATION.match(plain_text, offset)
+    end = punctuation.end() if punctuation else offset
+    start = plain_text.find(word, offset, end + len(word))
+    if start < 0 and (mark := _LIST_MARKER.match(plain_text, end)):
+        start = plain_text.find(word, mark.end(), mark.end() + len(word))
     return range(start, start + len(word)) if start >= 0 else None
 
 
-def list_additions(written: Written, pieces: list[Piece]) -> Lines:
-    """What follows the typed words in the shape, such as a pasted table."""
+def list_trailing_lines(written: Written, pieces: list[AlignedPiece]) -> Lines:
+    """Returns the formatted lines that follow the end of the plain text, such as a pasted table."""
     if not written.line.strip():
         return written.lines
     return written.lines[pieces[-1].line + 1 :] if pieces else ()
 
 
-def cut_shape(written: Written, pieces: list[Piece], typed: range) -> Lines:
-    """The shape of a part of the plain line. Empty if it lacks these words, or they begin in a table."""
-    inside = [at for at, piece in enumerate(pieces) if piece.typed.stop > typed.start]
-    inside = [at for at in inside if pieces[at].typed.start < typed.stop]
+def slice_formatted_lines(written: Written, pieces: list[AlignedPiece], plain_span: range) -> Lines:
+    """Returns the formatted version of a span of the plain text.
+
+    The result is empty if the formatted version lacks these words, or if they begin inside a table row.
+    """
+    inside = [index for index, piece in enumerate(pieces) if piece.plain_range.stop > plain_span.start]
+    inside = [index for index in inside if pieces[index].plain_range.start < plain_span.stop]
     if not inside:
         return ()
     lines = list(written.lines[: pieces[-1].line + 1])
+    # Each loop runs at most once. The first cuts at the piece that follows the span, and the second at the
+    # piece that precedes it.
     for after in pieces[inside[-1] + 1 : inside[-1] + 2]:
-        lines[after.line :] = [_slice_line(lines[after.line], 0, after.shaped.start)]
+        lines[after.line :] = [_slice_line(lines[after.line], 0, after.formatted_range.start)]
     for before in pieces[: inside[0]][-1:]:
         line = lines[before.line]
-        rest = _slice_line(line, before.shaped.stop, len(line.words))
+        rest = _slice_line(line, before.formatted_range.stop, len(line.words))
         if line.is_row and rest.words.strip():
             return ()
         lines[: before.line + 1] = [ProseLine(rest.runs)]

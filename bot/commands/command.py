@@ -1,4 +1,11 @@
-"""How a command and its parameters are declared."""
+"""How a command and its parameters are declared.
+
+A subject's module declares each `Command` by decorating its handler with `@router.command(...)`. From the
+declaration, the framework parses typed text, builds the form, checks permissions and writes the help.
+`bot/commands/README.md` explains how to add one.
+
+Labels, hints, titles and summaries are in English, and are translated when they are shown.
+"""
 
 from __future__ import annotations
 
@@ -21,24 +28,24 @@ if TYPE_CHECKING:
     from bot.ports import Transaction
 
 Handler = Callable[["Context"], Reply]
-Options = Callable[["Context"], Sequence[tuple[str, str]]]
-"""Lists the values that a parameter can have, each with its label."""
-ReadStored = Callable[["Context"], "Saved | None"]
+ListOptions = Callable[["Context"], Sequence[tuple[str, str]]]
+"""Returns the values that a parameter can have, as (value, label) pairs."""
+ReadStored = Callable[["Context"], "StoredValues | None"]
 """Reads what a form changes. See `Command.stored`."""
 BuildForm = Callable[["Context", Mapping[str, str]], Form]
 """Builds a form with these values filled in. See `Command.form`."""
-Writes = Callable[["Context"], object]
+WritesIf = Callable[["Context"], object]
 """Finds out whether a request will write. See `Command.writes_if`."""
 Requires = Callable[["Context"], object]
 """Raises a refusal if a precondition does not hold. See `Command.requires`."""
-Helps = Callable[["Context", Refusal], Refusal]
+ImproveRefusal = Callable[["Context", Refusal], Refusal]
 """Improves a refusal. See `Command.helps`."""
-ExplainsLength = Callable[["Context", int], Refusal]
-"""Builds the refusal of a text with so many characters. See `Param.explain_length`."""
+ExplainLength = Callable[["Context", int], Refusal]
+"""Builds the refusal for a text with this many characters. See `Param.explain_length`."""
 
 
 class Takes(StrEnum):
-    """Which words of a typed line a parameter takes."""
+    """The type of a parameter, which decides which words of a typed line it takes."""
 
     WORD = "one word"
     LINE = "one quoted passage, or all the words left"
@@ -60,73 +67,107 @@ class Takes(StrEnum):
     FLAG = "its keyword alone"
 
 
-_ENTERED = frozenset({Takes.TEXT, Takes.LINE, Takes.MOMENT})
+_NEW_INPUT_TYPES = frozenset({Takes.TEXT, Takes.LINE, Takes.MOMENT})
+"""Types whose value is a new text or a date, and so does not name an existing thing."""
 
 
 @dataclass(frozen=True, slots=True)
 class Param:
-    """One parameter of a command. If it has `after`, people type that English keyword before its value."""
+    """One parameter of a command."""
 
     name: str
+    """Its key in `ctx.values`, and the name of its input in a form."""
     takes: Takes
     label: str
+    """The label of its input in a form."""
     optional: bool = False
-    after: str = ""
+    keyword: str = ""
+    """The English keyword that people type before its value, such as “closes”; empty for a positional
+    parameter.
+    """
     hint: str = ""
-    options: Options | None = None
+    """The help text of its input in a form."""
+    options: ListOptions | None = None
+    """Lists the values that a form offers for it."""
     comes_from: str = ""
-    """the command that people need first: it creates one of the `options`, or else shows such things"""
-    day: bool = False
-    """whether a date without a time is enough"""
-    moves: bool = False
-    """whether it is the new time of a planned event or deadline. The handler reads it with `read_move`"""
+    """The command to suggest if there is nothing to choose.
+
+    It creates one of the `options`, or else lists such things.
+    """
+    is_time_optional: bool = False
+    """Whether a date without a time of day is enough."""
+    is_new_time: bool = False
+    """Whether it is the new time of a planned event or deadline.
+
+    The handler reads it with `read_new_time`.
+    """
     is_deadline: bool = False
-    """whether it ends a vote or a poll, so that “10m” means minutes and never months"""
-    several: bool = False
-    """whether several of its options may be chosen"""
+    """Whether it ends a vote or a poll, so that “10m” means minutes and never months."""
+    allows_several: bool = False
+    """Whether several of its options may be chosen."""
     key: bool = False
-    """whether it says which thing the command changes. A form carries it without an input"""
+    """Whether it identifies the thing that the command changes.
+
+    Once its value is known, a form carries it as a hidden field.
+    """
     is_subject: bool = False
-    """whether it is the `Command.subject`, although it is not the first parameter"""
-    dated: bool = False
-    """whether people may type the day of the thing instead of its number"""
-    leads_text: bool = False
-    """whether it is a group whose name could also be the first word of the text that follows it"""
+    """Whether it is the `Command.subject`, although it is not the first parameter."""
+    can_name_by_day: bool = False
+    """Whether people may type the thing's day instead of its number: “cancel call 25 March”."""
+    precedes_text: bool = False
+    """Whether it is a group whose name could also be the first word of the text that follows it."""
     is_common_word: bool = False
-    """whether its keyword could also be a word of a question or a title: “Keep it secret”, “Fuel for Goma”"""
+    """Whether its keyword could also be a word of a question or a title: “Keep it secret”, “Fuel for Goma”.
+
+    It then counts as a keyword only if it is clearly set apart.
+    """
     is_preposition: bool = False
-    """whether an unquoted title keeps its keyword: “Future of training”. After a colon, it keeps all"""
+    """Whether its keyword is an ordinary word inside an unquoted title: “Future of training”.
+
+    If that title follows a colon, all the command's keywords are.
+    """
     is_topic_word: bool = False
-    """whether an unquoted topic after a link or after “titled” keeps its keyword: “Our meeting place”"""
+    """Whether its keyword is an ordinary word inside an unquoted topic that follows a link or “titled”: “Our
+    meeting place”.
+    """
     takes_everybody: bool = False
-    """whether it is a group, and people may type “everybody” for the plenary"""
-    rare: bool = False
-    """whether few people need it, so that a form folds it away"""
+    """Whether it is a group for which people may type “everybody”, which means the plenary."""
+    is_rare: bool = False
+    """Whether few people need it, so that a form collapses its input."""
     typed_only: bool = False
-    """whether people can only give it by typing. A form has an input for it only if they have done so"""
-    shaped: bool = False
-    """whether the handler gets the text as Markdown, with its lines, lists, tables, links and files"""
+    """Whether people can only give it in a typed command.
+
+    A form has an input for it only if they have done so.
+    """
+    is_rich_text: bool = False
+    """Whether the handler gets the text as Markdown, with its lines, lists, tables, links and files."""
     limit: int = LIMIT
-    """the greatest number of characters that a form accepts for this text. It may exceed `LONGEST_VALUE`"""
-    explain_length: ExplainsLength | None = None
-    """words the refusal of a text that is far longer than that"""
+    """The maximum number of characters that a form accepts for this text.
+
+    It may exceed the general limit, `LONGEST_VALUE`.
+    """
+    explain_length: ExplainLength | None = None
+    """Builds the refusal for a text that is far longer than `limit`."""
 
 
 @dataclass(frozen=True, slots=True)
-class Saved:
-    """What a form changes, as it is stored now."""
+class StoredValues:
+    """The current state of the thing that a form edits. `Command.stored` returns it."""
 
     values: Mapping[str, str]
-    """by parameter, as a form shows and sends them"""
+    """The stored values by parameter name, in the format that the form shows and sends."""
     by: str = ""
-    """the name of the person who saved it last, if that is known"""
+    """The name of the person who saved it last; empty if unknown."""
     at: datetime | None = None
+    """When it was saved last; None if unknown."""
     is_draft: bool = False
-    """whether sending it untouched is a step, because nobody has sent it yet"""
+    """Whether it is a draft that nobody has sent yet, so that submitting the form unchanged still has an
+    effect.
+    """
 
 
 class Effect(StrEnum):
-    """What a command does to the store."""
+    """Whether a command writes to the database, and what happens if its request is retried."""
 
     READS = "it never writes, and answers from a snapshot"
     WRITES = "it runs once: a request that comes again gets the stored answer"
@@ -136,57 +177,135 @@ class Effect(StrEnum):
 
 @dataclass(frozen=True)
 class Command:
-    """One command. Unless it `is_simple`, `requires` or the handler must call `authorise`."""
+    """The declaration of one command.
+
+    A subject's module sets all fields through `Router.command`, and the framework reads them. Unless the
+    command `is_simple`, its `requires` or its handler must call `ctx.authorise`.
+    """
 
     name: str
+    """The unique English name, which buttons and forms carry.
+
+    The registry finds the command by it and by its translations.
+    """
     handler: Handler
+    """The decorated function, which does the work and returns the reply.
+
+    The runner calls it once the arguments are parsed and the preconditions hold.
+    """
     actions: tuple[Action, ...]
+    """The actions of the permission policy that the command may check.
+
+    `ctx.authorise` accepts no others, and `is_open_to` reads them to decide whom to offer the command.
+    """
     summary: str
+    """A short description for the help. It is also the default for `title`."""
     example: str
+    """A line that people could type.
+
+    `format_example` fills its placeholders, for the help and for refusals.
+    """
     params: tuple[Param, ...] = ()
+    """Its parameters, with the positional ones in the order in which people type them.
+
+    Parsing assigns words to them, and the default form has an input for each.
+    """
     effect: Effect = Effect.WRITES
-    writes_if: Writes | None = None
-    """for a command that only sometimes writes. This function runs first, on a read-only snapshot.
-    If it returns a true value, the handler may write; otherwise the handler runs on the snapshot"""
+    """Whether it writes, and how a retry is handled.
+
+    `execute` chooses a snapshot or a transaction by it, and the runner decides by it whether to store the
+    reply.
+    """
+    writes_if: WritesIf | None = None
+    """For a command that only sometimes writes.
+
+    The runner calls it first, on a read-only snapshot. If the result is true, the handler runs in a
+    transaction and finds that result in `ctx.writes_if_result`. Otherwise the handler runs on the snapshot.
+    """
     requires: Requires | None = None
-    """refuses if the sender cannot do this to the command's `subject` now, whatever else they enter.
-    It runs before the handler, and also before a form, a picker's option or a button is offered"""
+    """The precondition.
+
+    It raises a refusal if the sender cannot do this to the command's `subject` now, whatever else they enter.
+    It runs before the handler, and also before a form, a picker's option or a button is offered.
+    """
     hidden: bool = False
-    """whether the help and the suggestions for a mistyped command leave it out"""
+    """Whether the help and the suggestions for a mistyped command leave it out."""
     is_offered: Callable[[Transaction], bool] = lambda _tx: True
-    """whether this community has a use for it. Otherwise it is refused, and no help or guess leads to it"""
+    """Returns whether this community has a use for the command.
+
+    If not, the runner refuses it, and neither the help nor the parser's guesses lead to it.
+    """
     never_asks: bool = False
-    """whether it acts at once however many people get a message, as an update or a ballot does"""
+    """Whether the runner skips its question about many recipients, as for an update or a ballot.
+
+    A guess and `ctx.confirm` still ask.
+    """
     takes_files: bool = False
-    """whether it keeps the files of its chat message; see `bot.files.attaching`"""
+    """Whether it keeps the files of its chat message.
+
+    `execute` then registers them, and the handler attaches them; see `bot.files.attaching`.
+    """
     only_shows: bool = False
-    """whether it stores no more than a preview, a private link or a bookmark, so that a guess may run it"""
+    """Whether it stores no more than a preview, a private link or a bookmark.
+
+    The runner then runs a guess without confirmation, and does not count the reply as saved.
+    """
     is_never_cut: bool = False
-    """whether a chat shows a long answer in parts, instead of its beginning with a link to a page"""
+    """Whether `execute` splits a long reply in a chat into parts, instead of showing its beginning with a
+    link to a page.
+
+    It applies only to a command that `reads`.
+    """
     is_part_of_ballot: bool = False
-    """whether it leads a voter through a ballot or on to the next, so that its answer replaces the ballot"""
+    """Whether it leads a voter through a ballot or on to the next one, so that its reply replaces the ballot.
+
+    The command handler reads it through `is_for_ballot`.
+    """
     shows_numbered: bool = False
-    """whether it only shows something if it gets no more than a number, so that a question may ask for it"""
+    """Whether it only shows something when it gets no more than a number, although it can write.
+
+    The parser may then use it for a question; see `answers_questions`.
+    """
     is_heading: Callable[[Context, str], bool] = lambda _ctx, _words: False
-    """whether these words before a colon are a choice and no free text: “on track: We met”"""
-    helps: Helps | None = None
-    """gets the refusal for somebody who may not use the command, and returns a more helpful one"""
+    """Returns whether the text before a colon is a choice and not free text, as in “on track: We met”.
+
+    The parser calls it to decide whether a line is clearly this command.
+    """
+    helps: ImproveRefusal | None = None
+    """Gets the refusal for somebody who may not use the command, and returns a more helpful one.
+
+    `ctx.authorise` calls it.
+    """
     title: str = ""
-    """the title of its form; by default the summary"""
+    """The title of its form and of its default proposal; by default the `summary`."""
     submit: str = ""
-    """names the act on the button of its form and of a proposal; by default the title"""
+    """The label of the button that submits its form or accepts its default proposal; by default the
+    `title`.
+    """
     stored: ReadStored | None = None
-    """authorises, and reads the thing that the `key` parameters name; None if the request makes a new one.
-    Its form then begins with these values, and neither changes them untouched nor overwrites newer ones"""
+    """For a command that edits something.
+
+    It authorises the sender and reads the thing that the `key` parameters name, or returns None if the
+    request creates a new one. The form begins with these values. When it is submitted, the command handler
+    keeps untouched values as they are stored, and does not overwrite a newer edit.
+    """
     form: BuildForm | None = None
-    """builds its form with `build_form`, if that needs more than an input for each parameter"""
+    """Builds its form, usually with `build_form`, if that needs more than an input for each parameter.
+
+    `open_form` calls it.
+    """
     lists: str = ""
-    """another command that runs if somebody types only this one's name: `vote` alone runs `votes`"""
+    """The command that the registry runs instead if somebody types only this one's name: `vote` alone runs
+    `votes`.
+    """
     labels: tuple[str, ...] = ()
-    """the labels of other commands' buttons that also lead to this one if people type them"""
+    """The labels of other commands' buttons that also lead to this command if people type them.
+
+    `make texts` writes them to `bot/locales/labels.tsv`, which the parser reads.
+    """
 
     def is_open_to(self, actor: Actor) -> bool:
-        """Whether somebody may run it in some case."""
+        """Whether the actor may run it on at least some target."""
         return any(can_be_allowed(actor, action) for action in self.actions)
 
     @property
@@ -205,45 +324,50 @@ class Command:
 
     @property
     def searches(self) -> bool:
-        """Whether it shows something for any words."""
-        return self.reads and any(param.takes is Takes.TEXT for param in self.required)
+        """Whether it only reads and takes a free text, so that any words get an answer."""
+        return self.reads and any(param.takes is Takes.TEXT for param in self.required_params)
 
     @property
-    def casts(self) -> bool:
-        """Whether it casts a ballot."""
+    def casts_ballot(self) -> bool:
         return self.effect is Effect.CASTS
 
     @property
     def is_for_ballot(self) -> bool:
         """Whether it casts a ballot, or leads a voter through one."""
-        return self.casts or self.is_part_of_ballot
+        return self.casts_ballot or self.is_part_of_ballot
 
     @property
     def takes_question(self) -> bool:
+        """Whether it has a parameter called “question”, as a poll does."""
         return any(param.name == "question" for param in self.params)
 
     @cached_property
-    def required(self) -> tuple[Param, ...]:
+    def required_params(self) -> tuple[Param, ...]:
         return tuple(p for p in self.params if not p.optional)
 
     @cached_property
     def is_simple(self) -> bool:
-        """Whether `authorise_command` can check the rights, so that the handler need not.
+        """Whether `authorise_command` can check the permission, so that the handler need not.
 
-        The command must have one action, and that may depend only on the sender and on the group they name.
+        The command must have one action, and that may depend only on the sender and on the group that they
+        name.
         """
         action, *others = self.actions
-        names_group = any(param.name == "group" for param in self.required)
+        names_group = any(param.name == "group" for param in self.required_params)
         return not (others or depends_on_people(action)) and (names_group or not depends_on_group(action))
 
     @cached_property
     def subject(self) -> Param | None:
-        """The parameter that the preconditions are about, such as a vote.
+        """The parameter that the preconditions are about, such as a vote; None if there is none.
 
-        By default it is the first, unless that is a new text or a date.
+        By default it is the first parameter, unless that is a new text or a date.
         """
         declared = [param for param in self.params if param.is_subject]
-        first = [one for one in self.params[:1] if one.key or one.options or one.takes not in _ENTERED]
+        first = [
+            candidate
+            for candidate in self.params[:1]
+            if candidate.key or candidate.options or candidate.takes not in _NEW_INPUT_TYPES
+        ]
         return next(iter(declared or first), None)
 
     @cached_property
@@ -254,8 +378,11 @@ class Command:
 
     @cached_property
     def positional(self) -> tuple[tuple[Param, Param | None], ...]:
-        """The parameters without a keyword. Each is paired with the next, which shows where it ends."""
-        params = [p for p in self.params if not p.after]
+        """The parameters without a keyword, each paired with the next one (None for the last).
+
+        Parsing needs the next parameter to decide where a value ends.
+        """
+        params = [p for p in self.params if not p.keyword]
         return tuple(zip_longest(params, params[1:]))
 
 
@@ -266,7 +393,7 @@ class CommandFields(TypedDict, total=False):
     example: Required[str]
     params: tuple[Param, ...]
     effect: Effect
-    writes_if: Writes | None
+    writes_if: WritesIf | None
     requires: Requires | None
     hidden: bool
     is_offered: Callable[[Transaction], bool]
@@ -277,7 +404,7 @@ class CommandFields(TypedDict, total=False):
     is_part_of_ballot: bool
     shows_numbered: bool
     is_heading: Callable[[Context, str], bool]
-    helps: Helps | None
+    helps: ImproveRefusal | None
     title: str
     submit: str
     stored: ReadStored | None

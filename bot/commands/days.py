@@ -1,4 +1,4 @@
-"""Reads a day that names a thing instead of its number: “cancel call 25 March”."""
+"""Reads a day that identifies a thing instead of its number: “cancel call 25 March”."""
 
 from __future__ import annotations
 
@@ -12,22 +12,25 @@ from bot.domain.typed_words import split_texts
 if TYPE_CHECKING:
     from bot.commands.context import Context
 
-_LONGEST_DAY = 6
-"""In words."""
+_MAX_DAY_WORDS = 6
 
 
-def find_days(ctx: Context, words: str) -> list[str]:
-    """The days that the words can mean, as in “2027-03-25”. Empty if they say more: “to Friday”."""
-    known = ctx.l10n.vocabulary
-    texts = split_texts(words)
-    edges = (known.find_number("around", text) for text in (*texts[:1], *texts[-1:]))
-    if set(edges) != {None} or known.words("ending").intersection(texts):
+def find_days(ctx: Context, text: str) -> list[str]:
+    """Returns the days that the text can mean, in the format “2027-03-25”.
+
+    The list is empty if the text says more than a day, as in “to Friday”.
+    """
+    vocabulary = ctx.l10n.vocabulary
+    tokens = split_texts(text)
+    # Neither the first nor the last word may be a filler word such as “on” or “the”.
+    edges = (vocabulary.find_number("around", token) for token in (*tokens[:1], *tokens[-1:]))
+    if set(edges) != {None} or vocabulary.words("ending").intersection(tokens):
         return []
-    meant, remark = read_date(words, ctx.now, ctx.member.zone, known, ctx.l10n.zones_of, None)
-    return [day for day in meant if ISO_DATE.fullmatch(day) and not remark]
+    dates, remark = read_date(text, ctx.now, ctx.member.zone, vocabulary, ctx.l10n.zones_of, None)
+    return [day for day in dates if ISO_DATE.fullmatch(day) and not remark]
 
 
-def measure_day(ctx: Context, words: Sequence[str]) -> int:
-    """The length, in words, of the longest day that `words` begin with; 0 if there is none."""
-    lengths = range(min(len(words), _LONGEST_DAY), 0, -1)
+def count_day_words(ctx: Context, words: Sequence[str]) -> int:
+    """Returns how many of the first `words` form a day, at most; 0 if they do not begin with one."""
+    lengths = range(min(len(words), _MAX_DAY_WORDS), 0, -1)
     return next((length for length in lengths if find_days(ctx, " ".join(words[:length]))), 0)

@@ -1,4 +1,8 @@
-"""What the handler of a timer can use, and the steps that follow the end of a vote."""
+"""What the handler of a timer can use, and the hooks that run when a vote ends.
+
+A timer is a stored time at which something must happen, such as a vote's deadline. Its handler gets a
+`DueTimer`, as a command's handler gets a `Context`.
+"""
 
 from __future__ import annotations
 
@@ -16,18 +20,21 @@ from bot.ports.votes import Seals
 
 @dataclass(frozen=True, slots=True)
 class AfterVote:
-    """The steps that other subjects add when a vote ends. `bot.service.after_vote` provides them."""
+    """The hooks through which elections, groups and meetings react to the end of a vote.
+
+    `bot.votes` may not import those subjects, so `bot.service.after_vote` provides the functions.
+    """
 
     strike_withdrawn: Callable[[Transaction, Vote], object]
-    """takes withdrawn candidates out of a count whose winners are not announced yet"""
+    """Removes withdrawn candidates from a count whose winners are not announced yet."""
     keep_outcome: Callable[[Transaction, Vote, Contest], None]
-    """stores only the winners of a secret vote, if its few ballots would show who chose what"""
-    ended: Callable[[Transaction, Vote], None]
-    """runs when the end of a vote is announced"""
-    without_result: Callable[[Transaction, Vote, Seals], bool]
-    """handles a vote that has no result. If it returns False, Plenary asks those who opened the vote"""
-    final: tuple[Callable[[Transaction, Vote, Seals], None], ...]
-    """steps that run in this order once the result can no longer change"""
+    """Stores only the winners of a secret vote, if its few ballots would show who chose what."""
+    on_ended: Callable[[Transaction, Vote], None]
+    """Runs when the end of a vote is announced."""
+    on_no_result: Callable[[Transaction, Vote, Seals], bool]
+    """Handles a vote that has no result. If it returns False, Plenary asks those who opened the vote."""
+    on_final: tuple[Callable[[Transaction, Vote, Seals], None], ...]
+    """These run in order once the result can no longer change."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,12 +43,15 @@ class DueTimer:
 
     tx: Transaction
     subject_id: int
+    """The id of the thing that the timer is for, such as a vote."""
     at: datetime
     seals: Seals
-    after: AfterVote
+    """The keys that encrypt the ballots of secret votes."""
+    after_vote: AfterVote
     localizers: Localizers
     occurrences: Occurrences
+    """Lists the dates of a calendar rule."""
 
 
-Steps = Mapping[str, Callable[[DueTimer], object]]
+TimerHandlers = Mapping[str, Callable[[DueTimer], object]]
 """The handler for each `TimerKind`."""

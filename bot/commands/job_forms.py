@@ -1,4 +1,7 @@
-"""Opens the form of one job for a typed command that has several, such as `session`."""
+"""Opens the form of a specific command for a typed command that can do several things.
+
+For example, `session` opens the form of `change-session` if the session already exists.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +13,12 @@ from bot.commands.forms import open_form
 from bot.views import Form
 
 
-def open_job_form(ctx: Context, name: str, values: Mapping[str, str]) -> Form:
-    """The form of the command `name`, with what it has stored and these values on top."""
+def open_subcommand_form(ctx: Context, name: str, values: Mapping[str, str]) -> Form:
+    """Returns the form of the command `name`, filled with its stored values and with `values` on top.
+
+    Unlike `open_other_form`, it does not look up names in `values`, and does not first check the command's
+    preconditions.
+    """
     command = ctx.commands[name]
     given = {param.name: values[param.name] for param in command.params if values.get(param.name)}
-    return open_form(replace(ctx, command=command, values=given, words=given), given)
+    return open_form(replace(ctx, command=command, values=given, raw_values=given), given)

@@ -1,4 +1,8 @@
-"""Names the links, tables and files of a chat message that a command cannot keep."""
+"""Tells the sender which links, tables and files of their chat message a command could not keep.
+
+It compares the original message with the values that the command has used, and adds a note to the reply for
+anything that is missing, so that nothing is lost silently.
+"""
 
 from __future__ import annotations
 
@@ -6,38 +10,42 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from bot.commands.alignment import align, list_additions, split_at_links
+from bot.commands.alignment import align_message, list_trailing_lines, split_at_links
 from bot.commands.context import Context
-from bot.commands.proposals import LEFT_OUT
-from bot.commands.unused_words import Watched
+from bot.commands.proposals import LEFT_OUT_FIELD
+from bot.commands.unused_words import ReadTracker
 from bot.domain.prose import Lines
 from bot.domain.titled_links import has_title, spell_out
 from bot.requests import Reply, Written
 from bot.views import Card, Form, Line, Paragraph, Prose, Style, Text, join_sentences
 
-LONGEST_QUOTE = 60
-LONGEST_CARRIED = 150
-"""Characters of the names that the button of a proposal carries to its answer."""
+MAX_QUOTE_LENGTH = 60
+MAX_CARRIED_LENGTH = 150
+"""The maximum number of characters for the list of lost parts that a proposal's button carries."""
 _WORD = re.compile(r"[^\W_]+")
 
 
 @dataclass(frozen=True, slots=True)
-class Remains:
-    """What has become of the parts of a message, by their names."""
+class Omissions:
+    """The names of the parts of a message that were not kept in full."""
 
     linked_files: list[str]
+    """Files of which only a link is kept."""
     lost_files: list[str]
     lost_texts: list[str]
+    """Descriptions of lost links, tables and paragraphs."""
 
 
-def note_left_out(ctx: Context, reply: Reply) -> Reply:
-    """The reply with a line about everything that is not kept."""
-    if ctx.request.written is None and LEFT_OUT not in ctx.request.args.by_name:
+def add_left_out_notes(ctx: Context, reply: Reply) -> Reply:
+    """Returns the reply with a note about each kind of content that was not kept."""
+    if ctx.request.written is None and LEFT_OUT_FIELD not in ctx.request.args.by_name:
         return reply
     view = reply.view
-    notes = tuple(_write_notes(ctx, _find_remains(ctx, _list_kept(ctx, reply)), is_refused=reply.refused))
+    notes = tuple(
+        _render_notes(ctx, _find_omissions(ctx, _list_kept_values(ctx, reply)), is_refused=reply.refused)
+    )
     if _may_miss_file(ctx, reply):
-        notes += (_say_files_are_hidden(ctx),)
+        notes += (_render_hidden_files_note(ctx),)
     if not notes:
         return reply
     if isinstance(view, Card):
@@ -46,12 +54,15 @@ def note_left_out(ctx: Context, reply: Reply) -> Reply:
 
 
 def _may_miss_file(ctx: Context, reply: Reply) -> bool:
-    """Whether this is the receipt or preview of a text that would have kept the link to a file."""
+    """Whether the platform may have hidden an attached file from a text that would have linked to it.
+
+    Only a receipt or a preview gets a note about that.
+    """
     is_receipt = isinstance(reply.view, Card) and not (reply.refused or reply.public)
-    return ctx.request.hides_files and is_receipt and any(param.shaped for param in ctx.command.params)
+    return ctx.request.hides_files and is_receipt and any(param.is_rich_text for param in ctx.command.params)
 
 
-def _say_files_are_hidden(ctx: Context) -> Text:
+def _render_hidden_files_note(ctx: Context) -> Text:
     if ctx.stores_files and ctx.command.takes_files:
         return ctx.muted(
             "Plenary cannot access documents attached in a channel or group chat. Add them after posting."
@@ -61,41 +72,47 @@ def _say_files_are_hidden(ctx: Context) -> Text:
     )
 
 
-def carry_left_out(ctx: Context) -> dict[str, str]:
-    """The value for the button of a proposal, whose answer takes the place of the proposal and its notes."""
-    remains = _find_remains(ctx, ctx.words.values())
-    names = ", ".join((*remains.lost_texts, *remains.lost_files))
-    return {LEFT_OUT: ctx.l10n.excerpt(names, LONGEST_CARRIED)} if names else {}
+def build_left_out_field(ctx: Context) -> dict[str, str]:
+    """Returns the hidden field with which a proposal's button remembers what was left out.
+
+    The button's reply replaces the proposal and its notes, so it has to repeat them.
+    """
+    omissions = _find_omissions(ctx, ctx.raw_values.values())
+    names = ", ".join((*omissions.lost_texts, *omissions.lost_files))
+    return {LEFT_OUT_FIELD: ctx.l10n.excerpt(names, MAX_CARRIED_LENGTH)} if names else {}
 
 
-def _list_kept(ctx: Context, reply: Reply) -> Iterable[str]:
-    """The values in the form, or those that the handler has used. Without a command, buttons have them."""
+def _list_kept_values(ctx: Context, reply: Reply) -> Iterable[str]:
+    """Returns the values in the reply's form, or those that the handler has used.
+
+    If no command has run, the values are in the reply's buttons.
+    """
     if isinstance(reply.view, Form):
         texts = (field.value for field in reply.view.inputs if isinstance(field, Line | Paragraph))
         return (*texts, *dict(reply.view.args).values())
-    if not ctx.words:
+    if not ctx.raw_values:
         return (word for button in reply.view.buttons for word in button.args)
-    if isinstance(ctx.words, Watched) and not reply.refused:
-        return [ctx.words[name] for name in ctx.words.used & {*ctx.words}]
-    return ctx.words.values()
+    if isinstance(ctx.raw_values, ReadTracker) and not reply.refused:
+        return [ctx.raw_values[name] for name in ctx.raw_values.used & {*ctx.raw_values}]
+    return ctx.raw_values.values()
 
 
-def _write_notes(ctx: Context, remains: Remains, *, is_refused: bool) -> Iterator[Text]:
-    if remains.linked_files and not is_refused:
-        yield _say_linked(ctx, ", ".join(remains.linked_files))
-    if remains.lost_files and ctx.stores_files:
-        yield say_left_out(ctx, remains.lost_files)
-    elif remains.lost_files:
+def _render_notes(ctx: Context, omissions: Omissions, *, is_refused: bool) -> Iterator[Text]:
+    if omissions.linked_files and not is_refused:
+        yield _render_link_only_note(ctx, ", ".join(omissions.linked_files))
+    if omissions.lost_files and ctx.stores_files:
+        yield render_left_out_note(ctx, omissions.lost_files)
+    elif omissions.lost_files:
         yield ctx.l10n.text(
             "Files are not stored here, so {files} could not be included.",
-            files=", ".join(remains.lost_files),
+            files=", ".join(omissions.lost_files),
         )
-    if remains.lost_texts:
-        yield say_left_out(ctx, remains.lost_texts)
+    if omissions.lost_texts:
+        yield render_left_out_note(ctx, omissions.lost_texts)
 
 
-def _say_linked(ctx: Context, files: str) -> Text:
-    """If Plenary stores other files, it says why these stay links."""
+def _render_link_only_note(ctx: Context, files: str) -> Text:
+    """Says that only links to these files are saved, and why if Plenary can store other files."""
     l10n = ctx.l10n
     linked = l10n.say(
         "Only a link to {files} is saved. Other people may need permission to open it.", files=files
@@ -111,42 +128,45 @@ def _say_linked(ctx: Context, files: str) -> Text:
     return l10n.paragraph(*join_sentences(linked, reason), style=Style.MUTED)
 
 
-def say_left_out(ctx: Context, parts: Iterable[str]) -> Text:
+def render_left_out_note(ctx: Context, parts: Iterable[str]) -> Text:
     return ctx.l10n.text(
         "Some content cannot be saved here and was left out: {parts}.", parts=", ".join(parts)
     )
 
 
-def _find_remains(ctx: Context, values: Iterable[str]) -> Remains:
+def _find_omissions(ctx: Context, values: Iterable[str]) -> Omissions:
+    """Returns the parts of the sender's message that do not appear in `values`."""
     written = ctx.request.written
-    carried = [*filter(None, [ctx.request.args.by_name.get(LEFT_OUT)])]
+    carried = [*filter(None, [ctx.request.args.by_name.get(LEFT_OUT_FIELD)])]
     if written is None or ctx.request.unasked:
-        return Remains([], [], carried)
-    kept = "\n".join(values)
-    linked = [file for file in written.files if file.url and file.url in kept]
+        return Omissions([], [], carried)
+    kept_text = "\n".join(values)
+    linked = [file for file in written.files if file.url and file.url in kept_text]
     lost = [file.text or ctx.l10n.words("an attachment") for file in written.files if file not in linked]
-    return Remains([file.text for file in linked], lost, [*carried, *_name_lost_texts(ctx, written, kept)])
+    return Omissions(
+        [file.text for file in linked], lost, [*carried, *_describe_lost_texts(ctx, written, kept_text)]
+    )
 
 
-def _name_lost_texts(ctx: Context, written: Written, kept: str) -> Iterator[str]:
+def _describe_lost_texts(ctx: Context, written: Written, kept_text: str) -> Iterator[str]:
     parts = (part for line in written.lines for _, part in split_at_links(line))
     for link in dict.fromkeys(filter(has_title, parts)):
-        if link.url.removeprefix("mailto:") not in kept:
+        if link.url.removeprefix("mailto:") not in kept_text:
             yield ctx.l10n.words("the link {link}", link=spell_out(link))
-    added = list_additions(written, align(written)) if len(written.lines) > 1 else ()
+    added = list_trailing_lines(written, align_message(written)) if len(written.lines) > 1 else ()
     rows = tuple(line for line in written.lines if line.is_row)
     others = tuple(line for line in added if not line.is_row)
-    if not _has_words(kept, rows[1:] or rows):  # a typed command may be in the first row
+    if not _contains_all_words(kept_text, rows[1:] or rows):  # a typed command may be in the first row
         yield ctx.l10n.words("the table “{words}”", words=_quote(ctx, rows))
-    if not _has_words(kept, others):
+    if not _contains_all_words(kept_text, others):
         yield ctx.l10n.words("the text “{words}”", words=_quote(ctx, others))
 
 
-def _has_words(text: str, lines: Lines) -> bool:
+def _contains_all_words(text: str, lines: Lines) -> bool:
     return not lines or set(_WORD.findall(text)).issuperset(
         w for line in lines for w in _WORD.findall(line.words)
     )
 
 
 def _quote(ctx: Context, lines: Lines) -> str:
-    return Prose(lines, ctx.language).excerpt(LONGEST_QUOTE)
+    return Prose(lines, ctx.language).excerpt(MAX_QUOTE_LENGTH)

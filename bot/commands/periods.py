@@ -1,4 +1,9 @@
-"""A day with two hours, as people type it and as the forms of calls and sessions send it."""
+"""Parses and formats a period: a day with a start and an end time, such as “Friday 15:00-16:30”.
+
+People type periods in English, French or Spanish, and the forms of calls and sessions send them. This module
+only separates the end time, so that the date parser can read the rest. A *half* is a word for the half of the
+day, such as “pm” or “du matin”.
+"""
 
 from __future__ import annotations
 
@@ -16,98 +21,113 @@ _HALF = (
     r"|(?P<pm>p\.? ?m\b\.?|de l.apr[eè]s.midi|de la tarde)|(?P<night>du soir|de la noche)"
 )
 _ANY_HALF = re.sub(r"\?P<\w+>", "?:", _HALF)
-_FIGURES = r"\d\d?(?:(?:[:h]\d\d|\.(?:00|15|30|45))(?: ?h\b)?| ?(?:h|heures?|horas?)\b)"
-_CLOCK = rf"(?:(?:{_FIGURES}|\d\d?) ?(?:{_ANY_HALF})|{_FIGURES})"
-"""An hour that cannot be the number of a day."""
-_BEGINNING = r"(?<![\w:/.+-])"
-_DASHED = re.compile(
-    rf"{_BEGINNING}(?P<start>{_CLOCK} ?|\d\d?(?=[-–]\d))[-–] ?(?P<end>{_CLOCK})", re.IGNORECASE
+"""`_HALF` without its named groups, so that one pattern can contain it twice."""
+_DIGITAL_TIME = r"\d\d?(?:(?:[:h]\d\d|\.(?:00|15|30|45))(?: ?h\b)?| ?(?:h|heures?|horas?)\b)"
+"""A time such as “15:00”, “15.30”, “15h30” or “15 heures”."""
+_TIME_OF_DAY = rf"(?:(?:{_DIGITAL_TIME}|\d\d?) ?(?:{_ANY_HALF})|{_DIGITAL_TIME})"
+"""A time of day that cannot be mistaken for the number of a day."""
+_WORD_START = r"(?<![\w:/.+-])"
+_DASHED_RANGE = re.compile(
+    rf"{_WORD_START}(?P<start>{_TIME_OF_DAY} ?|\d\d?(?=[-–]\d))[-–] ?(?P<end>{_TIME_OF_DAY})", re.IGNORECASE
 )
+"""Two times with a dash between them: “15:00-16:30”, “2-3pm”."""
 _LOOSE_DASH = re.compile(r"(?<=\d) [-–] ?(?=\d)|(?<=\d)[-–] (?=\d)")
-_WORDED = tuple(
+"""A dash between digits that has a space next to it: “2 - 3pm”."""
+_WORDED_RANGES = tuple(
     re.compile(
-        rf"{_BEGINNING}{before}(?P<start>{start}) (?:{joint}) (?:las? )?(?P<end>{_CLOCK})", re.IGNORECASE
+        rf"{_WORD_START}{before}(?P<start>{start}) (?:{joint}) (?:las? )?(?P<end>{_TIME_OF_DAY})",
+        re.IGNORECASE,
     )
     for before, start, joint in (
-        ("(?:from|at|de|desde) (?:las? )?", rf"{_CLOCK}|\d\d?", "[-–aà]|to|until|till|hasta|jusqu.[aà]"),
-        ("(?:between|entre) (?:las? )?", rf"{_CLOCK}|\d\d?", "and|et|y"),
-        ("", _CLOCK, "[aà]|to|until|till|hasta|jusqu.[aà]"),
+        (
+            "(?:from|at|de|desde) (?:las? )?",
+            rf"{_TIME_OF_DAY}|\d\d?",
+            "[-–aà]|to|until|till|hasta|jusqu.[aà]",
+        ),
+        ("(?:between|entre) (?:las? )?", rf"{_TIME_OF_DAY}|\d\d?", "and|et|y"),
+        ("", _TIME_OF_DAY, "[aà]|to|until|till|hasta|jusqu.[aà]"),
         ("", r"1[0-2]|\d", "to"),
     )
 )
-"""A bare number needs a word before it, because “le 7 à 15h” and “May 7 - 3pm” are a day and an hour."""
-_PARTS = re.compile(rf"(?P<hour>\d+)(?:[:h.](?P<minute>\d\d))?.*?(?:{_HALF})?", re.IGNORECASE)
+"""Two times joined by words: “from 3 to 4:30pm”.
+
+A bare number usually needs a word before it, because “le 7 à 15h” and “May 7 - 3pm” are a day and a time.
+"""
+_TIME_PARTS = re.compile(rf"(?P<hour>\d+)(?:[:h.](?P<minute>\d\d))?.*?(?:{_HALF})?", re.IGNORECASE)
 _HALF_DAY = LONGEST / 2
-_HOUR = re.compile(r"(?<![\dT:+-])(\d\d?):(\d\d)")
+_HOUR_AND_MINUTE = re.compile(r"(?<![\dT:+-])(\d\d?):(\d\d)")
 
 
 @dataclass(frozen=True, slots=True)
-class PeriodWords:
+class ParsedPeriod:
+    """A period whose length is known, but whose start is still text."""
+
     start: str
-    """the words for its beginning, for `read_move`"""
+    """The text for its start, such as “Friday 15:00”, for `read_new_time`."""
     length: timedelta | None
-    """None if the words name no end. An end before the beginning is on the next day"""
+    """None if the text gives no end. An end before the start is on the next day."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Clock:
+class _TimeOfDay:
     time: timedelta
-    """since midnight"""
+    """The time since midnight."""
     has_half: bool
-    """whether it has a word such as “pm”"""
-    is_short: bool
-    """whether its hour has one digit"""
+    """Whether it has a word such as “pm”."""
+    has_one_digit_hour: bool
 
 
-def write_period(starts_at: datetime, ends_at: datetime, zone: str) -> str:
-    """For example “2027-05-14 15:00-16:30”."""
+def format_period(starts_at: datetime, ends_at: datetime, zone: str) -> str:
+    """Formats a period in a time zone: “2027-05-14 15:00-16:30”."""
     return f"{write_moment(starts_at, zone)}-{to_local(ends_at, zone):%H:%M}"
 
 
-def split_period(words: str, *, moves: bool = False, is_date: Callable[[str], object] = bool) -> PeriodWords:
+def split_period(text: str, *, moves: bool = False, is_date: Callable[[str], object] = bool) -> ParsedPeriod:
     """Splits “Friday 15:00-16:30” or “Friday from 3 to 4:30pm” into “Friday 15:00” and 90 minutes.
 
-    If the words move something, “from 2pm to 3pm” may be its old and its new hour, and is no period.
-    “Friday 2 - 3pm” is one only if it is not a date as it stands, like “May 2 - 3pm”.
+    If the text `moves` something, “from 2pm to 3pm” may be its old and its new time, and is not a period.
+    “Friday 2 - 3pm” is a period only if `is_date` rejects it as a whole; “May 2 - 3pm” is a date.
     """
-    patterns = (_DASHED,) if moves else (_DASHED, *_WORDED)
-    line = " ".join(words.split())
+    patterns = (_DASHED_RANGE,) if moves else (_DASHED_RANGE, *_WORDED_RANGES)
+    line = " ".join(text.split())
     if _LOOSE_DASH.search(line) and not is_date(line):
         line = _LOOSE_DASH.sub("-", line)
     span = next(filter(None, (pattern.search(line) for pattern in patterns)), None)
     if span is None:
-        return PeriodWords(words, None)
-    start = _read_clock(span["start"])
-    end = _read_clock(span["end"])
-    is_open = not end.has_half and (start.has_half or end.is_short)  # “11:00-1:00”
-    length = (end.time - start.time) % (_HALF_DAY if is_open and end.time < start.time else LONGEST)
-    begins = start.time
+        return ParsedPeriod(text, None)
+    start = _parse_time(span["start"])
+    end = _parse_time(span["end"])
+    end_may_be_pm = not end.has_half and (start.has_half or end.has_one_digit_hour)  # “11:00-1:00”
+    length = (end.time - start.time) % (_HALF_DAY if end_may_be_pm and end.time < start.time else LONGEST)
+    start_time = start.time
     if end.has_half and not start.has_half and start.time < _HALF_DAY + timedelta(hours=1):  # “2-3pm”
         length %= _HALF_DAY
-        begins = (end.time - length) % LONGEST
-    hour = _write_clock(begins)
-    if start.is_short and not (start.has_half or end.has_half):  # “2:00” may still be in the afternoon
+        start_time = (end.time - length) % LONGEST
+    hour = _format_time(start_time)
+    if start.has_one_digit_hour and not (
+        start.has_half or end.has_half
+    ):  # “2:00” may still be in the afternoon
         hour = hour.removeprefix("0")
-    return PeriodWords(f"{line[: span.start()]}{hour}{line[span.end() :]}", length)
+    return ParsedPeriod(f"{line[: span.start()]}{hour}{line[span.end() :]}", length)
 
 
-def _read_clock(words: str) -> _Clock:
-    parts = expect(_PARTS.fullmatch(words.strip()))
-    half = next((at for at, name in enumerate(("am", "pm", "night")) if parts[name]), None)
+def _parse_time(text: str) -> _TimeOfDay:
+    parts = expect(_TIME_PARTS.fullmatch(text.strip()))
+    half = next((index for index, name in enumerate(("am", "pm", "night")) if parts[name]), None)
     hour = int(parts["hour"]) if half is None else to_24_hours(int(parts["hour"]), half)
     time = timedelta(hours=hour, minutes=int(parts["minute"] or 0))
-    return _Clock(time, has_half=half is not None, is_short=len(parts["hour"]) == 1)
+    return _TimeOfDay(time, has_half=half is not None, has_one_digit_hour=len(parts["hour"]) == 1)
 
 
-def _write_clock(time: timedelta) -> str:
+def _format_time(time: timedelta) -> str:
     hour, minute = divmod(time // timedelta(minutes=1), 60)
     return f"{hour:02}:{minute:02}"
 
 
 def join_period(start: str, length: timedelta | None) -> str:
-    """The reverse of `split_period`. Words without an hour stay as they are."""
-    hour = _HOUR.search(start)
+    """Reverses `split_period`. A `start` without a time of day is returned unchanged."""
+    hour = _HOUR_AND_MINUTE.search(start)
     if hour is None or length is None:
         return start
     end = (timedelta(hours=int(hour[1]), minutes=int(hour[2])) + length) % LONGEST
-    return f"{start[: hour.end()]}-{_write_clock(end)}{start[hour.end() :]}"
+    return f"{start[: hour.end()]}-{_format_time(end)}{start[hour.end() :]}"

@@ -1,4 +1,8 @@
-"""Checks a command's rights and `requires` in advance, so that nobody is offered what would be refused."""
+"""Checks a command's permissions and `requires` in advance, so that nobody is offered a refusal.
+
+The checks are about the command's *subject*: the vote, group or meeting that it acts on, usually its first
+parameter. A *picker* is a form's menu for choosing the subject or a `key` parameter.
+"""
 
 from __future__ import annotations
 
@@ -6,29 +10,30 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.commands.command import Command, Takes
-from bot.commands.context import Context, Value
+from bot.commands.context import ArgumentValue, Context
 from bot.commands.values import resolve_values
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.phrases import gettext_noop
 from bot.requests import Args
 from bot.views import Choice, Form, Input
 
-MOST_CHECKED = 200
+MAX_CHECKED_OPTIONS = 200
 """A picker with more options keeps them all, because checking them would delay other requests."""
-_PICKED = frozenset({Takes.NUMBER, Takes.MEETING, Takes.PERSON})
+_PICKER_TYPES = frozenset({Takes.NUMBER, Takes.MEETING, Takes.PERSON})
 
 
-def predict_refusal(ctx: Context, words: Mapping[str, str]) -> Refusal | None:
+def predict_refusal(ctx: Context, raw_values: Mapping[str, str]) -> Refusal | None:
     """Returns the refusal that the command's preconditions would raise. It changes and locks nothing.
 
-    `words` are the arguments so far. Returns None if they do not name the command's subject yet.
+    `raw_values` are the arguments so far. Returns None if the preconditions hold, or if the arguments do not
+    name the command's subject yet.
     """
     if not ctx.command.has_preconditions:
         return None
-    values = _resolve_subject(ctx, words)
+    values = _resolve_subject(ctx, raw_values)
     if values is None:
         return None
-    trial = replace(ctx, values=values, words=words, asked=set(), exact={})
+    trial = replace(ctx, values=values, raw_values=raw_values, checked_actions=set(), pinned_values={})
     try:
         with ctx.tx.read_only():
             trial.check_preconditions()
@@ -41,14 +46,14 @@ def _list_checked_names(command: Command) -> list[str]:
     return [param.name for param in command.params if param is command.subject or param.key]
 
 
-def _resolve_subject(ctx: Context, words: Mapping[str, str]) -> dict[str, Value] | None:
+def _resolve_subject(ctx: Context, raw_values: Mapping[str, str]) -> dict[str, ArgumentValue] | None:
     """Returns the values of the subject and the `key` parameters; None if the subject is still unclear."""
     subject = ctx.command.subject
     if subject is None:
         return {}
     names = _list_checked_names(ctx.command)
     try:
-        values = resolve_values(ctx, {name: words[name] for name in names if words.get(name)})
+        values = resolve_values(ctx, {name: raw_values[name] for name in names if raw_values.get(name)})
     except Refusal:  # a misspelt name, which the sender can correct in the form
         return None
     if subject.name not in values:
@@ -57,21 +62,26 @@ def _resolve_subject(ctx: Context, words: Mapping[str, str]) -> dict[str, Value]
     return None if is_misspelt_meeting else values
 
 
-def require_something_to_pick(ctx: Context, words: Mapping[str, str]) -> None:
+def require_something_to_pick(ctx: Context, raw_values: Mapping[str, str]) -> None:
     """Refuses if the form would ask for its subject from an empty list, and offers the way to create one."""
     subject = ctx.command.subject
-    if subject is None or subject.optional or words.get(subject.name) or subject.takes not in _PICKED:
+    if (
+        subject is None
+        or subject.optional
+        or raw_values.get(subject.name)
+        or subject.takes not in _PICKER_TYPES
+    ):
         return
     if subject.options is None or subject.options(ctx):
         return
     refusal = _build_empty_refusal(ctx, Refusal)
-    source = ctx.commands.get(subject.comes_from)
-    if source and source.is_open_to(ctx.actor):
-        refusal.offer(source.title or source.summary, source.name)
+    suggested_command = ctx.commands.get(subject.comes_from)
+    if suggested_command and suggested_command.is_open_to(ctx.actor):
+        refusal.offer(suggested_command.title or suggested_command.summary, suggested_command.name)
     raise refusal
 
 
-def filter_pickers(ctx: Context, form: Form, words: Mapping[str, str]) -> Form:
+def filter_pickers(ctx: Context, form: Form, raw_values: Mapping[str, str]) -> Form:
     """Removes the options that would be refused from the pickers of the subject and the `key` parameters."""
     command = ctx.commands[form.command]
     if not command.has_preconditions:
@@ -79,23 +89,27 @@ def filter_pickers(ctx: Context, form: Form, words: Mapping[str, str]) -> Form:
     names = _list_checked_names(command)
     inputs: list[Input] = []
     for field in form.inputs:
-        if not isinstance(field, Choice) or field.name not in names or len(field.options) > MOST_CHECKED:
+        if (
+            not isinstance(field, Choice)
+            or field.name not in names
+            or len(field.options) > MAX_CHECKED_OPTIONS
+        ):
             inputs.append(field)
-        elif options := _list_accepted_options(replace(ctx, command=command), field, words):
+        elif options := _list_accepted_options(replace(ctx, command=command), field, raw_values):
             inputs.append(_replace_options(field, options))
     return replace(form, inputs=tuple(inputs))
 
 
 def _list_accepted_options(
-    ctx: Context, picker: Choice, words: Mapping[str, str]
+    ctx: Context, picker: Choice, raw_values: Mapping[str, str]
 ) -> tuple[tuple[str, str], ...]:
-    """Refuses if a required picker has no option left."""
+    """Returns the options that would not be refused. Refuses if a required picker has none left."""
     # The sender's own choice stays, because the form may be explaining why it was refused.
-    chosen = picker.value if words.get(picker.name) else ""
+    chosen = picker.value if raw_values.get(picker.name) else ""
     accepted = []
     refusals = []
     for value, label in picker.options:
-        if value != chosen and (refusal := _try_option(ctx, {**words, picker.name: value})):
+        if value != chosen and (refusal := _try_option(ctx, {**raw_values, picker.name: value})):
             refusals.append(refusal)
         else:
             accepted.append((value, label))
@@ -104,12 +118,14 @@ def _list_accepted_options(
     return tuple(accepted)
 
 
-def _try_option(ctx: Context, words: Mapping[str, str]) -> Refusal | None:
-    request = replace(ctx.request, args=Args.from_names(words))
-    return predict_refusal(replace(ctx, request=request), words)
+def _try_option(ctx: Context, raw_values: Mapping[str, str]) -> Refusal | None:
+    """Returns the refusal that the command would raise for these values, or None."""
+    request = replace(ctx.request, args=Args.from_names(raw_values))
+    return predict_refusal(replace(ctx, request=request), raw_values)
 
 
 def _replace_options(picker: Choice, options: tuple[tuple[str, str], ...]) -> Choice:
+    """Returns the picker with these options. If it is required and only one is left, that is selected."""
     values = [value for value, _ in options]
     selected = picker.value if picker.value in values else ""
     if len(values) == 1 and not picker.optional:
@@ -118,12 +134,15 @@ def _replace_options(picker: Choice, options: tuple[tuple[str, str], ...]) -> Ch
 
 
 def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusal:
-    """Gives the reason if it is the same for all options to which the sender has the right."""
-    despite_right = [refusal for refusal in refusals if not isinstance(refusal, NotAllowed)]
-    first, *others = despite_right or refusals
+    """Returns the refusal for a picker whose options were all refused.
+
+    It gives the reason if that is the same for all options for which the sender has the permission.
+    """
+    despite_permission = [refusal for refusal in refusals if not isinstance(refusal, NotAllowed)]
+    first, *others = despite_permission or refusals
     if all(other.phrase == first.phrase for other in others):
         return first
-    return _build_empty_refusal(ctx, Refusal if despite_right else NotAllowed)
+    return _build_empty_refusal(ctx, Refusal if despite_permission else NotAllowed)
 
 
 def _build_empty_refusal(ctx: Context, kind: type[Refusal]) -> Refusal:

@@ -1,25 +1,27 @@
-"""Sends somebody to the secretariat, with the words that they have typed."""
+"""Adds a way to contact the secretariat to a refusal, with the text that the sender has typed."""
 
 from __future__ import annotations
 
 from bot.commands.context import Context
-from bot.commands.forms import name_form
+from bot.commands.forms import format_form_title
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import LONGEST_ARGUMENT
 
 
-def offer_secretariat(refusal: Refusal, words: str) -> Refusal:
-    """Adds the button that passes the words on. Without any, or with too many, it opens a form."""
-    args = (words,) if 0 < len(words) <= LONGEST_ARGUMENT else ()
+def offer_secretariat(refusal: Refusal, text: str) -> Refusal:
+    """Adds a button that sends `text` to the secretariat. If it is empty or too long, a form opens."""
+    args = (text,) if 0 < len(text) <= LONGEST_ARGUMENT else ()
     return refusal.offer("Contact the secretariat", "contact", *args)
 
 
 def refer_to_secretariat(ctx: Context, refusal: Refusal) -> Refusal:
-    """Tells a member who is in the secretariat, and offers to pass their request on."""
+    """Adds the secretaries' names to a member's refusal, and offers to pass their request on."""
     names = ", ".join(member.name for member in ctx.tx.people.list_with_role("secretary"))
     if not (names and ctx.is_allowed(Action.TAKE_PART)):
         return refusal
     refusal.remedy = phrase("Secretariat contacts: {names}.", names=names)
-    values = " · ".join(filter(None, ctx.words.values()))
-    return offer_secretariat(refusal, f"{name_form(ctx.command, ctx.l10n)}: {values}" if values else "")
+    values = " · ".join(filter(None, ctx.raw_values.values()))
+    return offer_secretariat(
+        refusal, f"{format_form_title(ctx.command, ctx.l10n)}: {values}" if values else ""
+    )

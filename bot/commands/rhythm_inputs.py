@@ -1,4 +1,4 @@
-"""The two menus with which a form asks for a rhythm: how often, and on which weekday."""
+"""The two menus with which a form asks for a rhythm (a recurrence): how often, and on which weekday."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.domain.rhythm_grammar import Repetition, read_repetition
 from bot.domain.rhythms import Rhythm, find_place, fit_rhythm
 from bot.phrases import gettext_noop
 
-_RHYTHMS = {
+_FREQUENCY_LABELS = {
     Rhythm.WEEKLY.value: gettext_noop("Every week"),
     Rhythm.FORTNIGHTLY.value: gettext_noop("Every two weeks"),
     Rhythm.FOUR_WEEKLY.value: gettext_noop("Every four weeks"),
@@ -22,30 +22,30 @@ _RHYTHMS = {
     f"{Rhythm.MONTHLY}::4": gettext_noop("Monthly, in the fourth week"),
     Rhythm.MONTHLY_LAST.value: gettext_noop("Monthly, in the last week"),
 }
-"""By the values that `read_repetition` reads."""
+"""The keys are the values that `read_repetition` parses."""
 
 
-def list_rhythms(ctx: Context) -> list[tuple[str, str]]:
-    return [(value, ctx.l10n.words(label)) for value, label in _RHYTHMS.items()]
+def list_frequency_options(ctx: Context) -> list[tuple[str, str]]:
+    return [(value, ctx.l10n.words(label)) for value, label in _FREQUENCY_LABELS.items()]
 
 
 def _list_weekdays(ctx: Context) -> list[tuple[str, str]]:
-    names = ctx.l10n.vocabulary.weekdays[:7]  # French goes on with « lundi en 8 »
+    names = ctx.l10n.vocabulary.weekdays[:7]  # the French list continues with « lundi en 8 »
     return [(str(number), name.capitalize()) for number, name in enumerate(names)]
 
 
-HOW_OFTEN = Param("repeat", Takes.WORD, "Frequency", optional=True, options=list_rhythms)
-WEEKDAY = Param("weekday", Takes.WORD, "Day", optional=True, options=_list_weekdays)
+FREQUENCY_PARAM = Param("repeat", Takes.WORD, "Frequency", optional=True, options=list_frequency_options)
+WEEKDAY_PARAM = Param("weekday", Takes.WORD, "Day", optional=True, options=_list_weekdays)
 
 
-def write_rhythm(rhythm: Rhythm, first: date) -> dict[str, str]:
-    """The values of both menus for a rhythm that begins on this day."""
+def build_rhythm_values(rhythm: Rhythm, first: date) -> dict[str, str]:
+    """Returns the values of both menus for a rhythm that begins on the day `first`."""
     fitted = fit_rhythm(rhythm, first)
     value = f"{fitted}::{find_place(first, fitted)}" if fitted is Rhythm.MONTHLY else fitted.value
-    return {HOW_OFTEN.name: value, WEEKDAY.name: str(first.weekday())}
+    return {FREQUENCY_PARAM.name: value, WEEKDAY_PARAM.name: str(first.weekday())}
 
 
 def read_rhythm(ctx: Context) -> Repetition:
-    """What the two menus say."""
-    repetition = read_repetition(read_option(ctx, HOW_OFTEN), ctx.l10n.vocabulary)
-    return replace(repetition, weekday=int(read_option(ctx, WEEKDAY)))
+    """Returns the repetition that was chosen in the two menus."""
+    repetition = read_repetition(read_option(ctx, FREQUENCY_PARAM), ctx.l10n.vocabulary)
+    return replace(repetition, weekday=int(read_option(ctx, WEEKDAY_PARAM)))

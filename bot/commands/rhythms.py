@@ -1,4 +1,10 @@
-"""Takes a rhythm out of typed words, wherever it is, for a parameter that takes one."""
+"""Extracts a rhythm (a recurrence such as “every week”) from anywhere in a typed command.
+
+The command for calls takes a time, a link and a topic, and the rhythm can be among any of them. The hard part
+is that a topic may contain the same words, as in “Weekly review”. Positions are indexes into `args.tokens`.
+The *free* tokens are those that could belong to a rhythm: not the group's name, a quoted passage, the link or
+another keyword.
+"""
 
 from __future__ import annotations
 
@@ -7,9 +13,9 @@ from collections.abc import Mapping, Sequence
 from itertools import takewhile
 from typing import TYPE_CHECKING
 
-from bot.commands.addresses import find_address
 from bot.commands.command import Command, Takes
 from bot.commands.keywords import find_keywords
+from bot.commands.urls import find_url_index
 from bot.domain.date_grammar import WITHIN
 from bot.domain.rhythm_grammar import find_rhythms, names_end
 from bot.domain.typed_words import split_texts
@@ -17,94 +23,116 @@ from bot.domain.vocabulary import Vocabulary
 from bot.requests import Args
 
 if TYPE_CHECKING:
-    from bot.commands.parsing import NameLengths
+    from bot.commands.parsing import NameMatchers
 
-REPEAT = "repeat"
-"""The name of the parameter."""
-_NO_WORD = "nothing"
-_HOUR = re.compile(r"\d[:h]\d\d|\dh\b|[\d ][ap]m\b", re.IGNORECASE)
+REPEAT_PARAM_NAME = "repeat"
+"""The name of the parameter that gets the rhythm."""
+_FILLER_WORD = "nothing"
+"""Replaces the tokens that are not free during the search for rhythms."""
+_TIME_OF_DAY = re.compile(r"\d[:h]\d\d|\dh\b|[\d ][ap]m\b", re.IGNORECASE)
 
 
-def take_rhythm(
-    command: Command, args: Args, keywords: Mapping[str, str], vocabulary: Vocabulary, names: NameLengths
+def extract_rhythm(
+    command: Command, args: Args, keywords: Mapping[str, str], vocabulary: Vocabulary, names: NameMatchers
 ) -> tuple[str, Args]:
-    """The words of the rhythm, and the other words.
+    """Returns the text of the rhythm (empty if there is none), and the arguments without it.
 
-    After the link, a rhythm may be a part of the topic and then stays: “Weekly review”. A date that follows
-    it there moves before the link, to the rest of the time: “every week from 1 October”.
+    After the link, a rhythm may be part of the topic, and then stays there: “Weekly review”. A start date
+    that follows a rhythm there moves before the link, to join the rest of the time: “every week from 1
+    October”.
     """
     if not any(param.takes is Takes.RHYTHM for param in command.params):
         return "", args
     groups = names.get(Takes.GROUP) if command.params[0].takes is Takes.GROUP else None
-    start = groups.measure(args.tokens) if groups else 1
-    everything = range(len(args.tokens))
-    link_at = find_address(args, len(args.tokens))
-    placed = find_keywords(command, args, keywords, everything)
-    named = {keyword.at for keyword in placed if keyword.param.name != REPEAT}
-    title_at = min((k.at for k in placed if k.param.name == "topic"), default=len(args.tokens))
-    free = {at for at in range(start, title_at) if not (args.is_quoted(at) or at == link_at or at in named)}
-    taken: list[int] = []
-    dated: list[int] = []
-    for places in _find_phrases(args, free, vocabulary):
-        following = [*takewhile(free.__contains__, everything[places.stop :])]
-        tail = " ".join(args.tokens[at] for at in following)
-        is_in_topic = link_at is not None and link_at < places.start < min(named, default=len(args.tokens))
-        is_in_topic = is_in_topic or _begins_title(args, places, following, vocabulary)
+    start = groups.count_name_words(args.tokens) if groups else 1
+    all_indexes = range(len(args.tokens))
+    link_index = find_url_index(args, len(args.tokens))
+    matches = find_keywords(command, args, keywords, all_indexes)
+    keyword_indexes = {keyword.index for keyword in matches if keyword.param.name != REPEAT_PARAM_NAME}
+    topic_index = min((k.index for k in matches if k.param.name == "topic"), default=len(args.tokens))
+    free = {
+        index
+        for index in range(start, topic_index)
+        if not (args.is_quoted(index) or index == link_index or index in keyword_indexes)
+    }
+    rhythm_indexes: list[int] = []
+    start_date_indexes: list[int] = []
+    for indexes in _find_phrases(args, free, vocabulary):
+        following = [*takewhile(free.__contains__, all_indexes[indexes.stop :])]
+        tail = " ".join(args.tokens[index] for index in following)
+        is_in_topic = link_index is not None and link_index < indexes.start < min(
+            keyword_indexes, default=len(args.tokens)
+        )
+        is_in_topic = is_in_topic or _begins_title(args, indexes, following, vocabulary)
         if names_end(tail, vocabulary):
-            taken += [*places, *following]
+            rhythm_indexes += [*indexes, *following]
         elif is_in_topic and vocabulary.words("rhythm since").intersection(split_texts(tail)[:1]):
-            taken += places
-            dated += following
-        elif not (is_in_topic and _may_be_topic(args, places, free.difference(taken))):
-            taken += places
-    if not taken:
+            rhythm_indexes += indexes
+            start_date_indexes += following
+        elif not (is_in_topic and _may_be_topic(args, indexes, free.difference(rhythm_indexes))):
+            rhythm_indexes += indexes
+    if not rhythm_indexes:
         return "", args
-    taken += _find_late_end(args, free.difference(taken, dated), link_at, vocabulary)
-    rest = [at for at in everything if at not in taken]
-    order = sorted(rest, key=lambda at: (link_at or 0) - 0.5 if at in dated else at)
-    return " ".join(args.tokens[at] for at in sorted({*taken})), args.select(order, {})
+    rhythm_indexes += _find_separate_end_date(
+        args, free.difference(rhythm_indexes, start_date_indexes), link_index, vocabulary
+    )
+    rest = [index for index in all_indexes if index not in rhythm_indexes]
+    # Half a position before the link sorts the start date directly in front of it.
+    order = sorted(rest, key=lambda index: (link_index or 0) - 0.5 if index in start_date_indexes else index)
+    return " ".join(args.tokens[index] for index in sorted({*rhythm_indexes})), args.select(order, {})
 
 
-def _begins_title(args: Args, places: range, following: Sequence[int], vocabulary: Vocabulary) -> bool:
-    """Whether a word with a capital letter follows the hour and runs on: “12:00 Weekly sync”."""
-    if len(places) > 1 or not following or not _HOUR.search(args.tokens[places.start - 1]):
+def _begins_title(args: Args, indexes: range, following: Sequence[int], vocabulary: Vocabulary) -> bool:
+    """Whether the rhythm is one capitalised word after the time, with more words: “12:00 Weekly sync”."""
+    if len(indexes) > 1 or not following or not _TIME_OF_DAY.search(args.tokens[indexes.start - 1]):
         return False
-    is_dated = vocabulary.words("rhythm since").intersection(split_texts(args.tokens[following[0]]))
-    return args.tokens[places.start].istitle() and not is_dated
+    has_start_date = vocabulary.words("rhythm since").intersection(split_texts(args.tokens[following[0]]))
+    return args.tokens[indexes.start].istitle() and not has_start_date
 
 
-def _find_late_end(args: Args, free: set[int], link_at: int | None, vocabulary: Vocabulary) -> list[int]:
-    """The places of a last day that follows the hour or the link: “weekly Friday 11:00 until December”."""
+def _find_separate_end_date(
+    args: Args, free: set[int], link_index: int | None, vocabulary: Vocabulary
+) -> list[int]:
+    """Returns the indexes of an end date after the time or the link: “weekly Friday 11:00 until December”."""
     for start in sorted(free):
-        places = [*takewhile(free.__contains__, range(start, len(args.tokens)))]
-        words = " ".join(args.tokens[at] for at in places)
+        indexes = [*takewhile(free.__contains__, range(start, len(args.tokens)))]
+        words = " ".join(args.tokens[index] for index in indexes)
         first = split_texts(words)[:1]
         is_until = words[0].islower() and not vocabulary.words("rhythm until").isdisjoint(first)
-        follows = _HOUR.search(args.tokens[start - 1]) or (start - 1 == link_at and is_until)
-        if follows and names_end(words, vocabulary) and WITHIN.isdisjoint(first) and not _HOUR.search(words):
-            return places
+        follows = _TIME_OF_DAY.search(args.tokens[start - 1]) or (start - 1 == link_index and is_until)
+        if (
+            follows
+            and names_end(words, vocabulary)
+            and WITHIN.isdisjoint(first)
+            and not _TIME_OF_DAY.search(words)
+        ):
+            return indexes
     return []
 
 
 def _find_phrases(args: Args, free: set[int], vocabulary: Vocabulary) -> Sequence[range]:
-    """The places of the words of each rhythm."""
+    """Returns the token indexes of each rhythm among the free tokens."""
     line = ""
     starts = []
-    for at, token in enumerate(args.tokens):
+    for position, token in enumerate(args.tokens):
         starts.append(len(line))
-        line += f"{token if at in free else _NO_WORD} "
+        line += f"{token if position in free else _FILLER_WORD} "
     return [
-        range(sum(at <= found.start for at in starts) - 1, sum(at < found.stop for at in starts))
+        # Converts character offsets in `line` to token indexes.
+        range(
+            sum(position <= found.start for position in starts) - 1,
+            sum(position < found.stop for position in starts),
+        )
         for found in find_rhythms(line, vocabulary)
     ]
 
 
-def _may_be_topic(args: Args, places: range, free: set[int]) -> bool:
-    """Whether the words run on into a topic, and no comma or capital letter sets them off."""
+def _may_be_topic(args: Args, indexes: range, free: set[int]) -> bool:
+    """Whether the rhythm's words run on into a topic, with no comma or capital letter to separate them."""
     tokens = args.tokens
-    has_before = places.start - 1 in free and tokens[places.start - 1][-1:].isalnum()
-    has_after = places.stop in free and tokens[places.stop - 1][-1:].isalnum()
-    if len(places) > 1:
+    has_before = indexes.start - 1 in free and tokens[indexes.start - 1][-1:].isalnum()
+    has_after = indexes.stop in free and tokens[indexes.stop - 1][-1:].isalnum()
+    if len(indexes) > 1:
         return has_before and has_after
-    begins_topic = has_after and tokens[places.start].islower() and not tokens[places.stop].islower()
+    begins_topic = has_after and tokens[indexes.start].islower() and not tokens[indexes.stop].islower()
     return has_before or (has_after and not begins_topic)

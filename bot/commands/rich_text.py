@@ -1,7 +1,11 @@
-"""The one reader for members' text: gives each parameter what it can keep of a chat message.
+"""Gives each parameter as much of a chat message's formatting as it can keep.
 
-A `shaped` text keeps its lists, tables, links and files. Of a link with a title, an address takes the
-address, a name the title, and any other text both. `left_out.py` names the rest.
+Commands are parsed from plain text, so the formatting is restored here. A parameter that `is_rich_text` gets
+Markdown, with its lists, tables, links and files. `left_out.py` tells the sender about anything that no
+parameter keeps.
+
+A link with a title passes through parsing as one word, `<!https://example.org␣Field␣guide>`. A parameter for
+a URL then gets the URL, one for a name gets the title, and any other text gets both.
 """
 
 from __future__ import annotations
@@ -10,7 +14,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.alignment import align, cut_shape, list_additions, split_at_links
+from bot.commands.alignment import align_message, list_trailing_lines, slice_formatted_lines, split_at_links
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.values import replace_mentions
@@ -31,25 +35,28 @@ from bot.domain.titled_links import (
 )
 from bot.requests import Args, Request, Written, split_command
 
-_UNNAMED = re.compile(r"<@(\w+)\\?\|…>")
+_UNNAMED_MENTION = re.compile(r"<@(\w+)\\?\|…>")
 """A mention for which the platform gave no name. In a table its pipe is escaped."""
-_ADDRESSES = ("link", "address")
-_NAMES = (
+_URL_PARAM_NAMES = ("link", "address")
+_NAME_PARAM_NAMES = (
     "called", "choice", "code", "languages", "lasts", "list", "mail", "name", "options", "session", "sites",
     "unlisted", "zone",
 )  # fmt: skip
-"""Parameters that take any words, although these name something and are no text."""
+"""Parameters that accept any words, but name something instead of being free text."""
 
 
 def insert_links(request: Request) -> Request:
-    """The request with title and address of each link in its line, of which a platform sends only one."""
+    """Returns the request with both the title and the URL of each link in its plain text.
+
+    A platform puts only one of the two there.
+    """
     line = request.args.line
     if request.written is None or not line:
         return request
     written = replace(request.written, line=line)
-    for place, link in reversed(_locate_titled_links(written)):
+    for span, link in reversed(_locate_titled_links(written)):
         word = spell_out(link) if link.url.startswith("mailto:") else write_link(link)
-        line = f"{line[: place.start]}{word}{line[place.stop :]}"
+        line = f"{line[: span.start]}{word}{line[span.stop :]}"
     if line == written.line:
         return request
     command, args = split_command(line)
@@ -57,66 +64,78 @@ def insert_links(request: Request) -> Request:
 
 
 def _locate_titled_links(written: Written) -> list[tuple[range, Run]]:
-    """The places of these links in the plain line, unless it has them as Markdown or as mail addresses."""
+    """Returns each link that has a title, with its span in the plain text.
+
+    It skips links that the plain text already has as Markdown or as an email address.
+    """
     parts = ((number, *part) for number, line in enumerate(written.lines) for part in split_at_links(line))
     links = [(number, start, link) for number, start, link in parts if has_title(link)]
-    pieces = align(written) if links else []
+    pieces = align_message(written) if links else []
     located = []
     for number, start, link in links:
-        own = [p.typed for p in pieces if p.line == number and 0 <= p.shaped.start - start < len(link.text)]
-        if own and not written.line.startswith("](", own[-1].stop):
-            place = range(own[0].start, own[-1].stop)
-            if f"mailto:{written.line[place.start : place.stop]}" != link.url:
-                located.append((place, link))
+        word_spans = [
+            p.plain_range
+            for p in pieces
+            if p.line == number and 0 <= p.formatted_range.start - start < len(link.text)
+        ]
+        if word_spans and not written.line.startswith("](", word_spans[-1].stop):
+            span = range(word_spans[0].start, word_spans[-1].stop)
+            if f"mailto:{written.line[span.start : span.stop]}" != link.url:
+                located.append((span, link))
     return located
 
 
-def shape_values(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
-    """The words of each parameter, in the form that it can keep."""
+def restore_formatting(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
+    """Returns the text of each parameter with the formatting that it can keep.
+
+    It also adds values that were not typed as words, such as a pasted table.
+    """
     values = dict(raw)
     for param in ctx.command.params:
         if raw.get(param.name, "").strip():
-            values[param.name] = _shape_value(ctx, param, raw[param.name])
-    return {**_find_untyped(ctx, raw), **values}
+            values[param.name] = _format_value(ctx, param, raw[param.name])
+    return {**_find_implied_values(ctx, raw), **values}
 
 
 def check_lengths(command: Command, values: Mapping[str, str]) -> None:
-    """Refuses a shaped text above its limit. Handlers check the other values."""
+    """Refuses a rich text above its limit. Handlers check the other values."""
     for param in command.params:
-        if param.shaped and values.get(param.name):
+        if param.is_rich_text and values.get(param.name):
             with name_parameter(param.name):
                 check_text(values[param.name], param.limit)
 
 
-def _shape_value(ctx: Context, param: Param, words: str) -> str:
-    if param.shaped:
-        return shape_words(ctx, words)
-    if param.name in _ADDRESSES:
-        return TITLED_LINK.sub(r"\1", words.rstrip(".,;:!?") if TITLED_LINK.match(words) else words)
+def _format_value(ctx: Context, param: Param, text: str) -> str:
+    if param.is_rich_text:
+        return convert_to_markdown(ctx, text)
+    if param.name in _URL_PARAM_NAMES:
+        return TITLED_LINK.sub(r"\1", text.rstrip(".,;:!?") if TITLED_LINK.match(text) else text)
     is_text = param.takes in (Takes.TEXT, Takes.LINE, Takes.LINES) and not (
         param.options or ctx.command.reads
     )
-    return spell_out_links(words) if is_text and param.name not in _NAMES else keep_titles(words)
+    return spell_out_links(text) if is_text and param.name not in _NAME_PARAM_NAMES else keep_titles(text)
 
 
-def _find_untyped(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
-    """Values that need no words: a pasted table is a text, and a link or file is a title and an address."""
+def _find_implied_values(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
+    """Returns values that were not typed: a pasted table as a text, a link or file as title and URL."""
     if ctx.request.written is None and "link" not in raw:
         return {}
     written = ctx.request.written or Written("", ())
     params = [param for param, _ in ctx.command.positional]
-    if text := next((param for param in params if param.shaped and param.name not in raw), None):
-        added = write_markdown(list_additions(written, align(written)))
-        return {text.name: add_files(added, written.files)} if added else {}
+    if text_param := next((param for param in params if param.is_rich_text and param.name not in raw), None):
+        added = write_markdown(list_trailing_lines(written, align_message(written)))
+        return {text_param.name: append_file_links(added, written.files)} if added else {}
     if {"title", "link"} <= {param.name for param in params}:
         links = [*find_links(raw["link"])] if "link" in raw else [file for file in written.files if file.url]
-        return {"title": links[0].text, "link": links[0].url} if len(links) == 1 else _name_after_file(ctx)
+        return (
+            {"title": links[0].text, "link": links[0].url} if len(links) == 1 else _take_title_from_file(ctx)
+        )
     return {}
 
 
-def _name_after_file(ctx: Context) -> dict[str, str]:
-    """A required title from the name of the first file that is stored, or else of any other."""
-    if all(param.name != "title" for param in ctx.command.required):
+def _take_title_from_file(ctx: Context) -> dict[str, str]:
+    """Returns a required title from the name of the first stored file, or else of any other file."""
+    if all(param.name != "title" for param in ctx.command.required_params):
         return {}
     files = sorted(
         ctx.tx.files.list_by_ids(ctx.request.file_ids), key=lambda file: not file.is_kept_or_waiting
@@ -124,38 +143,51 @@ def _name_after_file(ctx: Context) -> dict[str, str]:
     return {"title": split_extension(files[0].name)[0]} if files and files[0].name else {}
 
 
-def shape_words(ctx: Context, words: str) -> str:
-    """The Markdown for words of a chat message, with its tables and files. Other words are Markdown."""
+def convert_to_markdown(ctx: Context, text: str) -> str:
+    """Returns the Markdown for part of a chat message, with the message's tables and files.
+
+    Text that does not come from a chat message is taken to be Markdown already.
+    """
     if written := ctx.request.written:
-        words = add_files(_find_shape(written, words), written.files)
-    linked = TITLED_LINK.sub(lambda word: write_markdown((ProseLine((read_link(word),)),)), words)
-    named = _UNNAMED.sub(lambda mention: f"@{replace_mentions(ctx, f'<@{mention[1]}|…>')}", linked)
-    return replace_ids(mend_paste(named)).strip()
+        text = append_file_links(_find_markdown(written, text), written.files)
+    with_links = TITLED_LINK.sub(lambda word: write_markdown((ProseLine((read_link(word),)),)), text)
+    with_names = _UNNAMED_MENTION.sub(
+        lambda mention: f"@{replace_mentions(ctx, f'<@{mention[1]}|…>')}", with_links
+    )
+    return replace_ids(mend_paste(with_names)).strip()
 
 
-def _find_shape(written: Written, words: str) -> str:
-    """Words that are not in the message's line have been shaped before, or come from a button."""
-    start = written.line.rfind(words)
+def _find_markdown(written: Written, text: str) -> str:
+    """Returns the formatted version of `text` as Markdown, with the lines that follow it.
+
+    A text that is not in the plain message is unchanged: it has been converted before, or comes from a
+    button.
+    """
+    start = written.line.rfind(text)
     if start < 0:
-        return words
-    pieces = align(written)
-    lines = cut_shape(written, pieces, range(start, start + len(words)))
-    added = list_additions(written, pieces)
-    return write_markdown((*lines, *added)) if lines else f"{words}\n\n{write_markdown(added)}"
+        return text
+    pieces = align_message(written)
+    lines = slice_formatted_lines(written, pieces, range(start, start + len(text)))
+    added = list_trailing_lines(written, pieces)
+    return write_markdown((*lines, *added)) if lines else f"{text}\n\n{write_markdown(added)}"
 
 
-def add_files(markdown: str, files: tuple[Run, ...]) -> str:
+def append_file_links(markdown: str, files: tuple[Run, ...]) -> str:
     """Appends a line with a link for each file that the text does not link to yet."""
     links = (ProseLine((file,)) for file in files if file.url and file.url not in markdown)
     return f"{markdown}\n\n{write_markdown(tuple(links))}".strip()
 
 
-def offer_as_update(request: Request, written: Written) -> Request:
-    """The request to preview any message as an update. The text of one without words is its files' links."""
-    text = write_markdown(written.lines) or written.line or add_files("", written.files)
+def build_update_preview_request(request: Request, written: Written) -> Request:
+    """Returns the request that previews any chat message as an update.
+
+    If the message has no text, the links to its files become the text.
+    """
+    text = write_markdown(written.lines) or written.line or append_file_links("", written.files)
     files_only = Written("", (), written.files, written.downloads)
     return replace(request, command="preview-update", args=Args.from_form({"text": text}), written=files_only)
 
 
-def refuse_edit() -> Refusal:
+def build_edit_refusal() -> Refusal:
+    """Returns the refusal for an edited chat message whose edit cannot be applied."""
     return Refusal("Editing your message had no effect.", remedy="To make a change, send a new message.")

@@ -1,4 +1,9 @@
-"""Remembers in a form which stored values it has shown, so that saving it changes only what was touched."""
+"""Optimistic locking for forms that edit something.
+
+A form carries a digest of each stored value that it showed. When it is submitted, these digests reveal which
+inputs the sender has changed, and which values somebody else has saved in the meantime.
+`bot.service.handler.edit_conflicts` then saves only the changed inputs, or shows the conflict.
+"""
 
 from __future__ import annotations
 
@@ -7,36 +12,39 @@ from dataclasses import dataclass
 
 from bot.domain.spelling import hash_text
 
-SEEN = "seen"
+SEEN_DIGESTS_FIELD = "seen"
 """The hidden field with a short digest of each stored value."""
-_LENGTH = 6
+_DIGEST_LENGTH = 6
 
 
 @dataclass(frozen=True, slots=True)
-class Comparison:
+class FormComparison:
     touched: frozenset[str]
-    """the inputs whose value is neither the one that was shown nor the one that is stored now"""
-    overtaken: frozenset[str]
-    """the values that somebody has saved since the form was opened"""
+    """The names of the inputs whose value is neither the one that was shown nor the one that is
+    stored now.
+    """
+    saved_since_opened: frozenset[str]
+    """The names of the values that somebody has changed since the form was opened."""
 
 
-def write_seen(stored: Mapping[str, str]) -> str:
+def format_seen_digests(stored: Mapping[str, str]) -> str:
+    """Returns the value of `SEEN_DIGESTS_FIELD`: "name:digest" for each value, joined by commas."""
     return ",".join(f"{name}:{_digest(value)}" for name, value in stored.items())
 
 
-def compare_with_seen(fields: Mapping[str, str], stored: Mapping[str, str]) -> Comparison:
+def compare_with_seen(fields: Mapping[str, str], stored: Mapping[str, str]) -> FormComparison:
     """Compares a submitted form with what it has shown, and with what is stored now."""
-    seen = dict(entry.partition(":")[::2] for entry in fields[SEEN].split(","))
+    seen = dict(entry.partition(":")[::2] for entry in fields[SEEN_DIGESTS_FIELD].split(","))
     shown = {name: seen.get(name, _digest("")) for name in stored}
-    now = {name: _digest(value) for name, value in stored.items()}
+    current = {name: _digest(value) for name, value in stored.items()}
     sent = {name: _digest(fields[name]) for name in stored if name in fields}
-    return Comparison(
-        frozenset(name for name, digest in sent.items() if digest not in (shown[name], now[name])),
-        frozenset(name for name in stored if now[name] != shown[name]),
+    return FormComparison(
+        frozenset(name for name, digest in sent.items() if digest not in (shown[name], current[name])),
+        frozenset(name for name in stored if current[name] != shown[name]),
     )
 
 
 def _digest(value: str) -> str:
-    """Platforms change the blanks around a text and at the ends of its lines."""
+    """Hashes a value without the whitespace around it and at its line ends, which platforms change."""
     lines = (line.rstrip() for line in value.strip().splitlines())
-    return hash_text("\n".join(lines))[:_LENGTH]
+    return hash_text("\n".join(lines))[:_DIGEST_LENGTH]

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from bot.commands.due_timers import Steps
+from bot.commands.due_timers import TimerHandlers
 from bot.domain.community import Names
 from bot.domain.counting.choices import write_option_key
 from bot.domain.elections.candidates import STANDING, Candidate, Consent, list_standing
@@ -276,7 +276,7 @@ def _redraft_without(
         continue_election(tx, election, localizers, scheduled=scheduled)
 
 
-ELECTION_TIMERS: Steps = {
+ELECTION_TIMERS: TimerHandlers = {
     TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations(
         due.tx, due.subject_id, due.localizers, due.seals
     ),

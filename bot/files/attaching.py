@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.files import MOST_FILES, FileProblem, StoredFile, read_ids, write_ids
 from bot.domain.refusal import Refusal
 from bot.ports import Transaction
@@ -87,7 +87,7 @@ def carry_files(ctx: Context, reply: Reply) -> Reply:
         return reply
     carried = write_file_ids(file_ids)
     form = replace(form, args=tuple((dict(form.args) | carried).items()))
-    opener = Args.from_names({**ctx.words, **carried, EDIT: "yes"}).to_button()
+    opener = Args.from_names({**ctx.raw_values, **carried, OPEN_FORM_FIELD: "yes"}).to_button()
     return replace(
         reply, view=form, opens=(ctx.command.name, *opener) if ctx.request.written else reply.opens
     )

@@ -10,5 +10,5 @@ from bot.domain.keys import Key
 def remove_file(ctx: Context, file: StoredFile, reason: str = "") -> None:
     """Readers see a secretary's `reason` in the file's place. Its author needs none."""
     ctx.tx.files.remove(file.id, reason)
-    quoted = {"reason": ctx.quote(reason)} if reason else {}
+    quoted = {"reason": ctx.quote_for_log(reason)} if reason else {}
     ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256, **quoted)

@@ -71,7 +71,7 @@ def list_misinformed(ctx: Context, update: Update) -> set[int]:
     outdated_times = {at for at in set(mail_times.values()) if _has_changed_since(tx, update, at)}
     readers = {reader for reader, at in mail_times.items() if at in outdated_times}
     untold = readers - _list_told(tx, update) - {ctx.member.id}
-    return list_reached(tx, AnnouncementCorrected, list_recipients(tx, untold), mails=ctx.mails)
+    return list_reached(tx, AnnouncementCorrected, list_recipients(tx, untold), mails=ctx.can_send_email)
 
 
 def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.commands.context import AGAIN, Context
+from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
@@ -56,7 +56,7 @@ def find_announcement_reach(ctx: Context, group: Group) -> Reach:
         list_people_in(ctx.tx, group.id),
         group.id,
         deadline=ctx.now + NEWS_FOR,
-        mails=ctx.mails,
+        mails=ctx.can_send_email,
         sender_id=ctx.member.id,
     )
 
@@ -67,7 +67,7 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
     tx.groups.lock(group.id)
     for latest in tx.updates.list_by_author(ctx.member.id, 1):
         is_same = latest.is_announcement and (latest.group_id, latest.text) == (group.id, text)
-        if is_same and ctx.may_repeat(latest.via) and latest.posted_at > ctx.now - AGAIN:
+        if is_same and ctx.can_be_duplicate(latest.via) and latest.posted_at > ctx.now - DUPLICATE_WINDOW:
             attach_offered_files(ctx, Key.UPDATE.of(latest.id))
             if is_urgent:  # the messages that still wait are planned again
                 tx.deliveries.take_back(AnnouncementPosted.name, latest.id)
@@ -75,7 +75,9 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
             return latest
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
     home = ctx.member.organisation_id or tx.organisations.all()[0].id
-    update = tx.updates.add(group.id, ctx.member.id, home, text, None, is_announcement=True, via=ctx.via)
+    update = tx.updates.add(
+        group.id, ctx.member.id, home, text, None, is_announcement=True, via=ctx.token_name
+    )
     key = Key.UPDATE.of(update.id)
     attach_offered_files(ctx, key)
     ctx.log("update-posted", key, group=group.slug)

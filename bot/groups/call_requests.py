@@ -45,7 +45,7 @@ def describe_calls(ctx: Context, calls: Iterable[Call]) -> list[tuple[str, str]]
 
 
 def _list_run_ids(ctx: Context) -> list[int]:
-    return [group.id for group in ctx.tx.groups.all() if ctx.may_run(group.id)]
+    return [group.id for group in ctx.tx.groups.all() if ctx.may_run_group(group.id)]
 
 
 def list_changeable(ctx: Context) -> Sequence[Call]:
@@ -62,7 +62,7 @@ CALL = Param(
     "Call",
     options=lambda ctx: describe_calls(ctx, list_changeable(ctx)),
     key=True,
-    dated=True,
+    can_name_by_day=True,
     comes_from="call",
 )
 
@@ -79,21 +79,21 @@ def _find_call_of_day(ctx: Context) -> Call | None:
         "“{words}” matches more than one call.", words=ctx.text("call"), remedy="Which one do you mean?"
     )
     for written, name in describe_calls(ctx, calls):
-        values = Args.from_names({**ctx.words, "call": written})
+        values = Args.from_names({**ctx.raw_values, "call": written})
         refusal.offer(phrase("{name}", name=name), ctx.command.name, *values.to_button())
     raise refusal
 
 
 def find_call(ctx: Context) -> Call:
     """It may be a later call of a series, which has no number yet. A question's button means the same one."""
-    call = read_call(ctx.tx, ctx.exact.get("call", ctx.text("call"))) or _find_call_of_day(ctx)
+    call = read_call(ctx.tx, ctx.pinned_values.get("call", ctx.text("call"))) or _find_call_of_day(ctx)
     if call is None:
         refusal = Refusal("Call {word} was not found.", word=ctx.text("call")).offer("See calls", "calls")
         vote = ctx.tx.votes.get(ctx.number("call"))
         if vote and vote.state is VoteState.OPEN and ctx.command.name == "cancel call":  # a consensus call
             refusal.offer(phrase("Cancel vote {number}", number=vote.id), "void", str(vote.id))
         raise refusal
-    ctx.exact.setdefault("call", write_call(call))
+    ctx.pinned_values.setdefault("call", write_call(call))
     return call
 
 
@@ -145,7 +145,7 @@ class Details(NamedTuple):
 
 def read_details(ctx: Context, stored: Details) -> Details:
     """A form can empty these values. A typed line keeps those that it does not name."""
-    given = {*ctx.words, *ctx.request.args.fields}
+    given = {*ctx.raw_values, *ctx.request.args.fields}
     with name_parameter("link"):
         link = check_link(ctx.text("link") if "link" in given else stored.link)
     with name_parameter("place"):
@@ -185,7 +185,7 @@ def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_cha
 
 
 def list_changes(ctx: Context, call: Call) -> list[Button]:
-    if not ctx.may_run(call.group_id):
+    if not ctx.may_run_group(call.group_id):
         return []
     return [
         ctx.button("Edit call", "move call", str(call.id), form=True),
@@ -195,7 +195,7 @@ def list_changes(ctx: Context, call: Call) -> list[Button]:
 
 def list_series_changes(ctx: Context, first: Call) -> list[Button]:
     """The buttons for a call of a series and all later ones."""
-    if not ctx.may_run(first.group_id):
+    if not ctx.may_run_group(first.group_id):
         return []
     return [
         ctx.button("Edit series", "move calls", str(first.id), form=True),
@@ -207,6 +207,6 @@ def offer_call_for_everybody(ctx: Context) -> Button | None:
     plenary = ctx.tx.groups.plenary
     return (
         ctx.button("Schedule a call for everyone", "call", plenary.slug, form=True)
-        if ctx.may_run(plenary.id)
+        if ctx.may_run_group(plenary.id)
         else None
     )

@@ -8,11 +8,11 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
-from bot.commands.addresses import complete_address
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.periods import split_period, write_period
-from bot.commands.proposals import EDIT
+from bot.commands.periods import format_period, split_period
+from bot.commands.proposals import OPEN_FORM_FIELD
+from bot.commands.urls import complete_url
 from bot.commands.values import read_period
 from bot.domain.dates import find_dates, shorten_units
 from bot.domain.groups.calls import USUAL, Call
@@ -39,14 +39,14 @@ def _list_rhythms(ctx: Context, first: date | None = None) -> list[tuple[str, st
     return [(rhythm.value, label_rhythm(rhythm, first, ctx.l10n)) for rhythm in fitting]
 
 
-DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="In your time zone", moves=True)
+DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="In your time zone", is_new_time=True)
 LINK = Param("link", Takes.LINK, "Link to join", optional=True)
 PLACE = Param(
     "place",
     Takes.LINE,
     "Location",
     optional=True,
-    after="place",
+    keyword="place",
     hint="Leave this blank if you are only meeting online.",
     is_topic_word=True,
 )
@@ -56,11 +56,11 @@ LASTS = Param(
     Takes.LINE,
     "Duration",
     optional=True,
-    after="lasts",
+    keyword="lasts",
     hint="For example, “4h” or “90 min”",
     typed_only=True,
 )
-REPEAT = Param("repeat", Takes.RHYTHM, "Repeat", optional=True, after="repeats", options=_list_rhythms)
+REPEAT = Param("repeat", Takes.RHYTHM, "Repeat", optional=True, keyword="repeats", options=_list_rhythms)
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,7 +121,7 @@ def _offer_form(ctx: Context, refusal: Refusal) -> Refusal:
 
 def _fill_form(ctx: Context) -> tuple[str, ...]:
     """The arguments of a button that opens the form with all that was typed."""
-    return Args.from_names({**ctx.words, EDIT: "yes"}).to_button()
+    return Args.from_names({**ctx.raw_values, OPEN_FORM_FIELD: "yes"}).to_button()
 
 
 def _offer_rhythms(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
@@ -133,7 +133,7 @@ def _offer_rhythms(ctx: Context, refusal: Refusal, repetition: Repetition) -> Re
 
 
 def _offer_value(ctx: Context, refusal: Refusal, label: str, repeat: str) -> None:
-    values = Args.from_names({**ctx.words, "repeat": repeat})
+    values = Args.from_names({**ctx.raw_values, "repeat": repeat})
     refusal.offer(phrase("{name}", name=label), ctx.command.name, *values.to_button())
 
 
@@ -182,7 +182,7 @@ def _read_time(ctx: Context, before: Call | None) -> CallTime:
     with name_parameter("lasts"):
         words = shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary)
         lasts = read_length(words) if words else None
-    if before and ctx.text("date") in ("", write_period(before.starts_at, before.ends_at, zone)):
+    if before and ctx.text("date") in ("", format_period(before.starts_at, before.ends_at, zone)):
         return CallTime(before.starts_at, lasts, before.zone)
     with name_parameter("date"):
         period = read_period(ctx, "date", before.starts_at if before else None, zone)
@@ -223,14 +223,14 @@ def _is_time(ctx: Context, words: str) -> bool:
 
 def _ask_about_monthly_day(ctx: Context) -> None:
     """Asks whether “the second Tuesday 10:00” is one call or a series."""
-    words = ctx.words.get("date", "")
+    words = ctx.raw_values.get("date", "")
     found = split_monthly_day(words, ctx.l10n.vocabulary)
     if found is None:
         return
     repetition, hour = found
     day = repetition.find_first_day(to_local(ctx.now, ctx.member.zone).date() + _DAY)
     if _is_time(ctx, f"{day} {hour}"):
-        dated = replace(ctx, words={**ctx.words, "date": f"{day} {hour}"})
+        dated = replace(ctx, raw_values={**ctx.raw_values, "date": f"{day} {hour}"})
         refusal = _offer_rhythms(dated, Refusal("What do you mean by “{words}”?", words=words), repetition)
         _offer_value(dated, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), ONCE)
         raise refusal
@@ -238,7 +238,7 @@ def _ask_about_monthly_day(ctx: Context) -> None:
 
 def _ask_about_last_words(ctx: Context) -> None:
     """Asks whether the words after a time are the topic: “Thursday 12:00 Budget”."""
-    words = [] if ctx.text("topic") else ctx.words.get("date", "").split()
+    words = [] if ctx.text("topic") else ctx.raw_values.get("date", "").split()
     lengths = range(min(len(words) - 1, _LONGEST_TIME), 0, -1)
     length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
     if length is None:
@@ -247,7 +247,7 @@ def _ask_about_last_words(ctx: Context) -> None:
     while length > 1 and words[length - 1] in small:  # “19:30 in the back room”
         length -= 1
     topic = " ".join(words[length:])
-    split = replace(ctx, words={**ctx.words, "date": " ".join(words[:length]), "topic": topic})
+    split = replace(ctx, raw_values={**ctx.raw_values, "date": " ".join(words[:length]), "topic": topic})
     if not ctx.text("repeat"):
         _ask_whether_repeated(split, topic)
     refusal = Refusal(
@@ -255,9 +255,9 @@ def _ask_about_last_words(ctx: Context) -> None:
         words=topic,
         remedy="If you include a topic, put it in quotation marks.",
     )
-    refusal.offer("Use as topic", ctx.command.name, *Args.from_names(split.words).to_button())
+    refusal.offer("Use as topic", ctx.command.name, *Args.from_names(split.raw_values).to_button())
     if ctx.optional_group() == ctx.tx.groups.plenary and not ctx.text("place"):
-        located = {**split.words, "topic": "", "place": topic}
+        located = {**split.raw_values, "topic": "", "place": topic}
         refusal.offer("Use as location", ctx.command.name, *Args.from_names(located).to_button())
     raise refusal.offer("Schedule a call", "call", *_fill_form(split))
 
@@ -273,22 +273,22 @@ def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:
 def keep_exact(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zone: bool = False) -> None:
     """Notes a call's time for the button of a question, so that a later press means the same."""
     if rhythm and ctx.text("repeat"):
-        ctx.exact["repeat"] = rhythm.value
+        ctx.pinned_values["repeat"] = rhythm.value
     if (
         (rhythm or (has_zone and ctx.text("date")))
         and call.zone != ctx.member.zone
         and call.starts_at > ctx.now
     ):
-        ctx.exact["date"] = f"{write_period(call.starts_at, call.ends_at, call.zone)} {call.zone}"
+        ctx.pinned_values["date"] = f"{format_period(call.starts_at, call.ends_at, call.zone)} {call.zone}"
     elif rhythm or ctx.text("date"):
-        ctx.exact["date"] = write_period(call.starts_at, call.ends_at, ctx.member.zone)
+        ctx.pinned_values["date"] = format_period(call.starts_at, call.ends_at, ctx.member.zone)
 
 
 def prepare_inputs(
     ctx: Context, values: Mapping[str, str], before: Call | None, *, has_once: bool = False
 ) -> tuple[list[Param], Mapping[str, str]]:
     """The parameters and values of a call's form. Words that cannot be read stay as they were typed."""
-    shown = {name: complete_address(text) if name == "link" else text for name, text in values.items()}
+    shown = {name: complete_url(text) if name == "link" else text for name, text in values.items()}
     repetition = read_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
     is_readable = bool(repetition.rhythms) and repetition.is_clear
     if is_readable and repetition.weekday is None:
@@ -299,9 +299,9 @@ def prepare_inputs(
     first = None
     with suppress(Refusal):
         if given["date"]:
-            time = read_call_time(replace(typed, words=values), before)
+            time = read_call_time(replace(typed, raw_values=values), before)
             length = time.length or (before.length if before else USUAL)
-            shown["date"] = write_period(time.starts_at, time.starts_at + length, ctx.member.zone)
+            shown["date"] = format_period(time.starts_at, time.starts_at + length, ctx.member.zone)
             shown.pop("lasts", None)
             first = to_local(time.starts_at, time.zone).date()
             if time.rhythm and is_readable:

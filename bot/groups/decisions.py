@@ -23,7 +23,7 @@ DECISION = Param(
     "decision",
     Takes.LINE,
     "Decision reference",
-    after="under",
+    keyword="under",
     hint="The vote number, or the name of the decision in the minutes",
 )
 _VOTE = re.compile(r"(.+?)\s*#?(\d{1,9})")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.commands.context import Context
-from bot.commands.params import list_own_groups
+from bot.commands.params import list_own_group_ids
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import OVER, Group, can_be_joined
 from bot.domain.policy import Action
@@ -25,7 +25,7 @@ def list_postable(ctx: Context) -> list[Group]:
 
 def must_join(ctx: Context, group: Group) -> bool:
     """Whether the writer is not in a group, and can join it."""
-    return can_be_joined(group) and group.id not in list_own_groups(ctx)
+    return can_be_joined(group) and group.id not in list_own_group_ids(ctx)
 
 
 def list_destinations(ctx: Context, group: Group | None) -> list[Group]:
@@ -46,7 +46,7 @@ def require_group(ctx: Context, group: Group) -> None:
         raise Refusal("Updates must be posted in a group.").offer("See groups", "groups")
     if group.state in OVER:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
-    if group.id not in list_own_groups(ctx):
+    if group.id not in list_own_group_ids(ctx):
         raise build_outsider_refusal(
             gettext_noop("You cannot post updates to {group} because you are not a member."), group
         )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.commands.context import Context
-from bot.commands.proposals import LONGEST_ONCE, ONCE
+from bot.commands.proposals import QUESTION_HASH_LENGTH, QUESTION_ID_FIELD
 from bot.domain.files import StoredFile, split_extension
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text, read_number
@@ -61,7 +61,7 @@ def _offer_file(ctx: Context, file: StoredFile, title: str, link: str) -> Button
         "title": split_extension(file.name)[0] if is_untitled and file.name else title,
         "link": link,
         CHOSEN_FILE: str(file.id),
-        ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE],
+        QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
         **write_file_ids(list_offered_ids(ctx)),
     }
     return Button(name_file(file, ctx.l10n), ctx.command.name, Args.from_names(values).to_button())

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import GROUP
+from bot.commands.params import GROUP_PARAM
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ENDED_STATES, Group, find_group
 from bot.views import Element, Form
@@ -19,10 +19,10 @@ def list_run_groups(ctx: Context) -> list[tuple[str, str]]:
     groups = (
         g for g in ctx.tx.groups.all() if g.kind is not GroupKind.PLENARY and g.state not in ENDED_STATES
     )
-    return [(group.slug, group.name_in(ctx.language)) for group in groups if ctx.may_run(group.id)]
+    return [(group.slug, group.name_in(ctx.language)) for group in groups if ctx.may_run_group(group.id)]
 
 
-RUN_GROUP = replace(GROUP, options=list_run_groups)
+RUN_GROUP = replace(GROUP_PARAM, options=list_run_groups)
 
 
 def find_named_group(ctx: Context, values: Mapping[str, str]) -> Group | None:

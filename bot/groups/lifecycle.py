@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bot.commands.due_timers import Steps
+from bot.commands.due_timers import TimerHandlers
 from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS
 from bot.domain.keys import Key, join_key
@@ -92,7 +92,7 @@ def advance_all_groups(tx: Transaction) -> None:
             advance_group(tx, group.id)
 
 
-GROUP_TIMERS: Steps = {
+GROUP_TIMERS: TimerHandlers = {
     TimerKind.CALL_STEP: lambda due: take_call_step(due.tx, due.subject_id),
     TimerKind.DELETED_UPDATE: lambda due: delete_files_of_deleted(due.tx, due.subject_id),
     TimerKind.GROUP_LIFE: lambda due: advance_group(due.tx, due.subject_id),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.commands.access import build_unconfirmed_refusal, offer_confirmation
+from bot.commands.access import build_unconfirmed_refusal, choose_organisation_button
 from bot.commands.context import Context
 from bot.domain.groups.groups import MOST_NAME_WORDS, Group, find_group
 from bot.domain.groups.updates import UpdateContent, UpdateDraft, check_objective
@@ -71,10 +71,10 @@ def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     """`offer_waiting_text` proposes the text once its writer is confirmed."""
     l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
-    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.mails)
+    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email)
     text, button = step or (
         l10n.paragraph(*l10n.phrase(reason)),
-        offer_confirmation(ctx.tx, ctx.member, l10n),
+        choose_organisation_button(ctx.tx, ctx.member, l10n),
     )
     card = l10n.card(
         l10n.words("You can post this update once your membership has been confirmed"),

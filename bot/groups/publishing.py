@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from bot.commands.context import AGAIN, Context
+from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.outputs import Output
@@ -37,10 +37,15 @@ _REPLACED = "replaces"
 def post_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
     """Posts an update, unless the reader has just posted the same."""
     if latest := next(iter(ctx.tx.updates.list_latest(group.id, 1)), None):
-        is_own = latest.member_id == ctx.member.id and ctx.may_repeat(latest.via)
+        is_own = latest.member_id == ctx.member.id and ctx.can_be_duplicate(latest.via)
         is_same = is_own and _says_the_same(latest, content)
         has_files = set(content.file_ids) <= set(list_attached_ids(ctx.tx, Key.UPDATE.of(latest.id)))
-        if is_same and has_files and latest.posted_at > ctx.now - AGAIN and latest.withdrawn_at is None:
+        if (
+            is_same
+            and has_files
+            and latest.posted_at > ctx.now - DUPLICATE_WINDOW
+            and latest.withdrawn_at is None
+        ):
             return latest
     update = add_update(ctx, group, content, origin)
     _announce_update(ctx, update)
@@ -56,7 +61,14 @@ def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str |
     meeting_id = meeting.id if meeting else None
     home = ctx.own_organisation().id
     update = ctx.tx.updates.add(
-        group.id, ctx.member.id, home, content.text, meeting_id, content.objective, origin=origin, via=ctx.via
+        group.id,
+        ctx.member.id,
+        home,
+        content.text,
+        meeting_id,
+        content.objective,
+        origin=origin,
+        via=ctx.token_name,
     )
     attach_files(ctx.tx, Key.UPDATE.of(update.id), content.file_ids)
     ctx.log("update-posted", Key.UPDATE.of(update.id), group=group.slug)
@@ -162,12 +174,12 @@ def _confirm_loss(
 ) -> None:
     """Shows the old texts and the new one. A yes only counts for the texts that the question has shown."""
     digest = hash_text(repr([saved.content for saved in lost]))[:8]
-    if ctx.is_sure and ctx.request.args.by_name.get(_REPLACED, digest) != digest:
+    if ctx.has_confirmed and ctx.request.args.by_name.get(_REPLACED, digest) != digest:
         refusal = Refusal(
             "Someone has changed the report in the meantime.", remedy="Nothing has been sent yet."
         )
         raise refusal.offer("Finish report", "report", group.slug)
-    ctx.exact[_REPLACED] = digest
+    ctx.pinned_values[_REPLACED] = digest
     ctx.confirm(
         title,
         *(part for saved in lost for part in render_saved(ctx.tx, saved, ctx.l10n)),

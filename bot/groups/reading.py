@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.commands.context import Context
-from bot.commands.rich_text import shape_words
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.groups.news_schedules import split_schedule
 from bot.domain.groups.updates import Update
@@ -50,7 +50,7 @@ def read_under_update(typed: str, ctx: Context) -> Intent | None:
 
 def read_under_notice(typed: str, ctx: Context) -> Intent | None:
     """Proposes any words that quote the private message about a reply: “Thanks” is then not for Plenary."""
-    asked = ctx.question.text if ctx.request.answers and not ctx.request.is_addressed else None
+    asked = ctx.last_question.text if ctx.request.answers and not ctx.request.is_addressed else None
     if (
         asked is None
         or asked.command != REPLY
@@ -77,7 +77,7 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
     """Adds buttons that send a proposed update as a reply to one in the message that it follows."""
     if intent.command != "preview-update" or not ctx.is_allowed(Action.SEE):
         return intent
-    text = shape_words(ctx, intent.args.by_name.get("text", ""))
+    text = convert_to_markdown(ctx, intent.args.by_name.get("text", ""))
     if not 0 < len(text) <= LONGEST_ARGUMENT:
         return intent
     updates = _list_answerable(ctx)
@@ -102,7 +102,9 @@ def note_other_uses(intent: Intent) -> Intent:
 
 def _list_answerable(ctx: Context) -> list[Update]:
     """Other people's updates in the message that the words reply to, or in the latest one."""
-    numbers = (button.args[0] for button in ctx.question.buttons if button.command == REPLY and button.args)
+    numbers = (
+        button.args[0] for button in ctx.last_question.buttons if button.command == REPLY and button.args
+    )
     updates = filter(None, (ctx.tx.updates.get(read_number(number)) for number in numbers))
     return [one for one in updates if one.member_id != ctx.member.id and one.withdrawn_at is None][:PAGE]
 

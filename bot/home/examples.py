@@ -9,7 +9,7 @@ from itertools import islice
 
 from bot.commands.command import Command, Takes
 from bot.commands.context import Context
-from bot.commands.params import list_own_groups, shorten_name, write_example
+from bot.commands.params import format_example, format_one_word_name, list_own_group_ids
 from bot.commands.preconditions import predict_refusal
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import can_be_joined
@@ -69,7 +69,7 @@ def _list_lines(ctx: Context, noun: str, verb: Verb, route: Route) -> Iterator[s
 
 def write_command_example(ctx: Context, command: Command) -> str:
     """The command's own example, with the number of a real vote, meeting or other subject if there is one."""
-    line = write_example(ctx.l10n, command, ctx.tx.community)
+    line = format_example(ctx.l10n, command, ctx.tx.community)
     subject = command.subject
     sample = _FIRST_NUMBER.match(line)
     has_picker = subject is not None and subject.options and subject.takes in (Takes.NUMBER, Takes.MEETING)
@@ -87,19 +87,19 @@ def has_subject(ctx: Context, name: str) -> bool:
 def _prepare_trial(ctx: Context, name: str, line: str) -> Context:
     """The request counts as typed, because a typed number of an item is its place on the agenda."""
     request = replace(ctx.request, args=Args(line=line))
-    return replace(ctx, command=ctx.commands[name], request=request, values={}, words={})
+    return replace(ctx, command=ctx.commands[name], request=request, values={}, raw_values={})
 
 
 def _list_groups(ctx: Context) -> Iterator[str]:
     """The names of the groups that the command accepts: working groups first, and of these the reader's."""
-    own = list_own_groups(ctx)
+    own = list_own_group_ids(ctx)
     options = ctx.command.params[0].options
     offered = dict(options(ctx)) if options else None
     groups = [group for group in ctx.tx.groups.all() if offered is None or group.slug in offered]
     groups.sort(key=lambda group: (group.kind is not GroupKind.WORKING, group.id not in own))
     for group in groups[:MOST_TRIED]:
         if _is_accepted(ctx, group.slug):
-            yield shorten_name(group.entry, ctx.language)
+            yield format_one_word_name(group.entry, ctx.language)
 
 
 def _list_numbers(ctx: Context, route: Route) -> Iterator[str]:

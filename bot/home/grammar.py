@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
-from bot.commands.command import Options
+from bot.commands.command import ListOptions
 from bot.commands.context import Context
 from bot.domain.policy import Action, can_be_allowed
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES
@@ -39,7 +39,7 @@ class Route:
     """what follows the verb in its example. `{group}` is one of the community's groups"""
     suffix: str = ""
     """a word that the command needs after the number"""
-    things: Options | None = None
+    things: ListOptions | None = None
     """what it can be about, if the command's first parameter does not list that"""
     right: Action | None = None
     """what the sender must be allowed to do, if the command does several things"""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.commands.command import Command, Param, Takes
-from bot.commands.params import CLASS
+from bot.commands.params import CATEGORY_PARAM
 from bot.facts.organisations import has_organisations
 from bot.facts.usage import is_unused
 from bot.meetings.commands.sign_ups import drop_delegate
@@ -29,4 +29,4 @@ def list_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
 
 
 def _is_for_organisations(param: Param) -> bool:
-    return param.optional and (param.takes is Takes.ORGANISATION or param.name == CLASS.name)
+    return param.optional and (param.takes is Takes.ORGANISATION or param.name == CATEGORY_PARAM.name)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.commands.context import Context
-from bot.commands.forms import name_act
+from bot.commands.forms import format_submit_label
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import Guest
 from bot.domain.meetings.meetings import Meeting
@@ -88,7 +88,7 @@ class AttendanceForm:
         if self.can_leave:
             args[LEAVING] = "yes"
         spine = (ctx.l10n.paragraph(_name_part(parts[shown])),) if len(parts) > 1 else ()
-        submit = name_act(ctx.command, ctx.l10n)
+        submit = format_submit_label(ctx.command, ctx.l10n)
         empty = Form(title, ctx.command.name, (), submit, ctx.language, tuple(args.items()), spine)
         form = self._fill(empty, parts[shown], shown, [entry for entry in entries if entry.key in named], how)
         form = drop_online(ctx.tx, self.meeting, form, HOW)

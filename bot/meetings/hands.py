@@ -42,8 +42,8 @@ _NUMBERS = (
 )
 _BOX = replace(
     TWO_THIRDS,
-    after="",
-    rare=False,
+    keyword="",
+    is_rare=False,
     options=lambda ctx: [(_TICKED, ctx.l10n.words("Two-thirds majority required"))],
 )
 HANDS = (*_NUMBERS, _BOX)

@@ -29,7 +29,7 @@ def find_item_at_hand(
     if item is None or item.meeting_id != meeting_id:
         item = find_current_item(ctx.tx, meeting_id)
     if item:
-        ctx.exact[_AT_ITEM] = str(item.id)
+        ctx.pinned_values[_AT_ITEM] = str(item.id)
     return item
 
 

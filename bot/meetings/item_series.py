@@ -20,7 +20,7 @@ REPEAT = Param(
     Takes.FLAG,
     "Repeat at every meeting",
     optional=True,
-    after="--repeat",
+    keyword="--repeat",
     hint=(
         "Other meetings will get an agenda item with the same title and duration. "
         "If you edit the item later, only that meeting’s agenda will change."

@@ -9,7 +9,16 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.commands.context import Context
-from bot.commands.proposals import CONFIRMED, EDIT, LONGEST_ONCE, ONCE, SHOWN, SURE, Proposal, hash_proposal
+from bot.commands.proposals import (
+    AGREEMENT_FIELD,
+    OPEN_FORM_FIELD,
+    QUESTION_DIGEST_FIELD,
+    QUESTION_HASH_LENGTH,
+    QUESTION_ID_FIELD,
+    WARNING_ACCEPTED,
+    Proposal,
+    hash_proposal,
+)
 from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
@@ -48,7 +57,7 @@ class RoomQuestion:
         """If the options are too long for a button, it opens the form to enter them again."""
         if sum(map(len, self.values.values())) <= LONGEST_ARGUMENT:
             return dict(self.values)
-        return {**self.values, "options": "", EDIT: "yes"}
+        return {**self.values, "options": "", OPEN_FORM_FIELD: "yes"}
 
 
 def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
@@ -177,7 +186,7 @@ def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) ->
     values = {name.removeprefix(_CARRIED): text for name, text in carry_question(ctx).items()}
     if not values.get("question") or not is_under_way(meeting, ctx.now):
         return None
-    has_options = "options" in values or EDIT in values
+    has_options = "options" in values or OPEN_FORM_FIELD in values
     profile = choose_profile(list_room_profiles(ctx.tx), options=has_options, secret="secret" in values)
     if profile is None:
         return None
@@ -190,7 +199,11 @@ def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) ->
 
 
 def _build_open_button(ctx: Context, preview: Proposal, values: Mapping[str, str]) -> Button:
-    if EDIT in values:
+    if OPEN_FORM_FIELD in values:
         return ctx.button("Ask the room", "ask-room", *Args.from_form(values).to_button(), form=True)
-    agreed = {SURE: CONFIRMED, ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE], SHOWN: hash_proposal(preview)}
+    agreed = {
+        AGREEMENT_FIELD: WARNING_ACCEPTED,
+        QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
+        QUESTION_DIGEST_FIELD: hash_proposal(preview),
+    }
     return Button(preview.yes, "ask-room", Args.from_form({**values, **agreed}).to_button(), Style.PRIMARY)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-from bot.commands.due_timers import DueTimer, Steps
+from bot.commands.due_timers import DueTimer, TimerHandlers
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
@@ -138,7 +138,7 @@ def _make_final(due: DueTimer) -> None:
     vote = lock_vote(due.tx, due.subject_id)
     if _is_due(due.tx, Routine.FINAL, due.subject_id):
         due.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
-        make_final(due.tx, vote, due.seals, due.after, None)
+        make_final(due.tx, vote, due.seals, due.after_vote, None)
 
 
 def _draft(due: DueTimer) -> None:
@@ -155,7 +155,7 @@ def _publish(due: DueTimer) -> None:
         due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.PUBLISH.value})
 
 
-ROUTINE_TIMERS: Steps = {
+ROUTINE_TIMERS: TimerHandlers = {
     TimerKind.ROUTINE: lambda due: plan_routine(due.tx),
     TimerKind.ROUTINE_OPEN: lambda due: _open(due.tx, due.subject_id, due.seals),
     TimerKind.ROUTINE_FINAL: _make_final,

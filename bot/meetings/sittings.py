@@ -6,8 +6,8 @@ from datetime import datetime, time, timedelta
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.periods import split_period, write_period
-from bot.commands.values import read_move
+from bot.commands.periods import format_period, split_period
+from bot.commands.values import read_new_time
 from bot.domain.dates import shorten_units
 from bot.domain.instants import LONGEST, from_local, read_length, shift, to_local, write_moment
 from bot.domain.meetings.meetings import Meeting
@@ -21,10 +21,10 @@ ZONE = Param(
     Takes.LINE,
     "Time zone",
     optional=True,
-    after="zone",
+    keyword="zone",
     hint="Area/City, for example Europe/Rome or America/Panama",
 )
-PERIOD = Param("date", Takes.PERIOD, "When", after="date", day=True, moves=True)
+PERIOD = Param("date", Takes.PERIOD, "When", keyword="date", is_time_optional=True, is_new_time=True)
 
 
 def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None = None) -> Sitting:
@@ -37,11 +37,11 @@ def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None
     if period.start and (is_new or period.start != write_moment(before.starts_at, zone)):
         with name_parameter("date"):
             planned = None if is_new else starts_at
-            date = read_move(ctx.with_values(date=period.start), "date", planned, zone)
+            date = read_new_time(ctx.with_values(date=period.start), "date", planned, zone)
             starts_at = shift(date, starts_at, ctx.now, zone, hour or to_local(starts_at, zone).time())
     ends_at = _read_end(ctx, before, starts_at, zone, period.length)
     if period.length is not None:
-        ctx.exact["date"] = write_period(starts_at, ends_at, zone)
+        ctx.pinned_values["date"] = format_period(starts_at, ends_at, zone)
     return Sitting(starts_at, ends_at, zone, before.title, before.sites)
 
 

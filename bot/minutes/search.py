@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.commands.due_timers import DueTimer, Steps
+from bot.commands.due_timers import DueTimer, TimerHandlers
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes
 from bot.domain.meetings.search import PieceKind
@@ -37,4 +37,4 @@ def _index_when_due(due: DueTimer) -> None:
         index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.localizers)
 
 
-INDEX_TIMERS: Steps = {TimerKind.MINUTES_INDEX: _index_when_due}
+INDEX_TIMERS: TimerHandlers = {TimerKind.MINUTES_INDEX: _index_when_due}

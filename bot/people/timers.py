@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.commands.due_timers import Steps
+from bot.commands.due_timers import TimerHandlers
 from bot.people.absences import begin_absence
 from bot.people.erasure import erase_expired
 from bot.people.workspaces import tell_about_cuts, warn_about_secrets
 from bot.ports.timers import TimerKind
 
-PEOPLE_TIMERS: Steps = {
+PEOPLE_TIMERS: TimerHandlers = {
     TimerKind.ABSENCE_BEGINS: begin_absence,
     TimerKind.CONNECTION_CUT: lambda due: tell_about_cuts(due.tx),
     TimerKind.RETENTION: lambda due: erase_expired(due.tx),

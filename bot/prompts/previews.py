@@ -40,7 +40,7 @@ def select_arriving(ctx: Context, prompts: Sequence[Prompt]) -> list[Prompt]:
         if prompt.member_id is not None:
             readers.setdefault(prompt.kind, set()).add(prompt.member_id)
     reached = {
-        name: list_reached(ctx.tx, kinds.KINDS[name], list_recipients(ctx.tx, ids), mails=ctx.mails)
+        name: list_reached(ctx.tx, kinds.KINDS[name], list_recipients(ctx.tx, ids), mails=ctx.can_send_email)
         for name, ids in readers.items()
     }
     return [prompt for prompt in prompts if prompt.member_id in reached.get(prompt.kind, ())]
@@ -148,7 +148,7 @@ def name_language(ctx: Context, member: Member) -> str:
 
 
 def _name_place(ctx: Context, member: Member) -> str:
-    way = find_private_address(ctx.tx, member, mails=ctx.mails)
+    way = find_private_address(ctx.tx, member, mails=ctx.can_send_email)
     if way is None or way.connection == BY_MAIL:
         return ctx.l10n.words("by email")
     platform, _ = way.connection

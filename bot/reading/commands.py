@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from bot.commands.command import Takes
-from bot.commands.fitting import FREE, NUMBERED, Attempt
+from bot.commands.fitting import FREE_TEXT_TYPES, NUMERIC_PARAM_NAMES, ParseAttempt
 from bot.commands.unused_words import split_leftovers
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_texts
@@ -18,7 +18,7 @@ _NAMED = (Takes.GROUP, Takes.ORGANISATION, Takes.MEETING)
 _LONGEST_WORD = 20
 
 
-def read_command(line: Line) -> Attempt | None:
+def read_command(line: Line) -> ParseAttempt | None:
     """The command, if every word fits. Polite words around it and one wrong letter are ignored."""
     plain = strip_courtesy(line)
     for text in dict.fromkeys((line.text, plain)):
@@ -31,7 +31,7 @@ def read_command(line: Line) -> Attempt | None:
     return None
 
 
-def is_marked(line: Line, attempt: Attempt) -> bool:
+def is_marked(line: Line, attempt: ParseAttempt) -> bool:
     """Whether the command's free text, if it has any, is marked as such.
 
     It is marked if it follows `/wg` or a mention of Plenary, follows a colon, or is in quotation marks.
@@ -43,9 +43,11 @@ def is_marked(line: Line, attempt: Attempt) -> bool:
     return has_marks(line, attempt)
 
 
-def has_marks(line: Line, attempt: Attempt) -> bool:
+def has_marks(line: Line, attempt: ParseAttempt) -> bool:
     """Whether the command's free text follows a colon or its group, or is in quotation marks."""
-    if any(param.leads_text for param in attempt.given):  # only a colon or a capital letter sets it apart
+    if any(
+        param.precedes_text for param in attempt.given_params
+    ):  # only a colon or a capital letter sets it apart
         return True
     if all(_is_quoted(text, attempt.args) for text in attempt.free_texts):
         return True
@@ -56,29 +58,35 @@ def has_marks(line: Line, attempt: Attempt) -> bool:
     return all(attempt.command.is_heading(line.ctx, text) for text in opening.free_texts)
 
 
-def begins_with_command(line: Line, attempt: Attempt) -> bool:
+def begins_with_command(line: Line, attempt: ParseAttempt) -> bool:
     """Whether its first word is no part of the sentence: “update We met”, but not “Update on the course”."""
     is_before_capital = line.text[:1].islower() and attempt.args.source.lstrip("¿¡")[:1].isupper()
     return is_before_capital or attempt.args.follows_colon
 
 
-def is_one_sentence(line: Line, attempt: Attempt) -> bool:
+def is_one_sentence(line: Line, attempt: ParseAttempt) -> bool:
     """Whether the command's word belongs to its only text."""
-    is_text = attempt.is_only_text and attempt.given[0].takes is Takes.TEXT and not attempt.command.reads
+    is_text = (
+        attempt.is_only_text and attempt.given_params[0].takes is Takes.TEXT and not attempt.command.reads
+    )
     is_before_group = line.text[:1].islower() and _may_begin_with_group(line, attempt)
     return is_text and not (line.is_addressed or is_before_group or begins_with_command(line, attempt))
 
 
-def is_loose(line: Line, attempt: Attempt) -> bool:
+def is_loose(line: Line, attempt: ParseAttempt) -> bool:
     """Whether its words may fit by chance, as they go on like a sentence: “action 2 is finished”."""
-    is_formal = line.has_quotes or attempt.command.takes_question or any(p.after for p in attempt.given)
+    is_formal = (
+        line.has_quotes or attempt.command.takes_question or any(p.keyword for p in attempt.given_params)
+    )
     if is_formal or len(attempt.args.tokens) < 3 or "-" in line.text.split()[0]:  # “cancel-election”
         return False
-    texts = [attempt.values[param.name] for param in attempt.given if param.takes in FREE]
+    texts = [attempt.values[param.name] for param in attempt.given_params if param.takes in FREE_TEXT_TYPES]
     is_unmarked = (
-        attempt.command.casts or (attempt.command.reads and bool(texts)) or not is_marked(line, attempt)
+        attempt.command.casts_ballot
+        or (attempt.command.reads and bool(texts))
+        or not is_marked(line, attempt)
     )
-    is_incomplete = not set(attempt.command.required) <= set(attempt.given)
+    is_incomplete = not set(attempt.command.required_params) <= set(attempt.given_params)
     return is_incomplete or (is_unmarked and not any(text[:1].isupper() for text in texts))
 
 
@@ -91,7 +99,7 @@ def _is_quoted(text: str, args: Args) -> bool:
     return name in quoted and all("@" in word for word in others)
 
 
-def _is_no_name(line: Line, attempt: Attempt) -> bool:
+def _is_no_name(line: Line, attempt: ParseAttempt) -> bool:
     """Whether a name goes on like a sentence: “name of the meeting”, “name Ana our delegate”."""
     name = attempt.values.get("name", "") if attempt.is_only_text else ""
     if not name[:1].isalpha():
@@ -99,32 +107,34 @@ def _is_no_name(line: Line, attempt: Attempt) -> bool:
     return line.has("staff") or (name[0].islower() and line.vocabulary.is_known(split_texts(name)[0]))
 
 
-def _is_one_word(line: Line, attempt: Attempt) -> bool:
+def _is_one_word(line: Line, attempt: ParseAttempt) -> bool:
     """Whether an update has only one word, which is more likely an instruction: “update latest”."""
     words = attempt.values.get("text", "").split()
-    if len(words) != 1 or not any(param.leads_text for param in attempt.command.params):
+    if len(words) != 1 or not any(param.precedes_text for param in attempt.command.params):
         return False
     if len(words[0]) > _LONGEST_WORD:  # a link, or a sentence in a script without spaces
         return False
-    if line.ctx.means("update", "nothing to report", words[0]):  # « RAS »
+    if line.ctx.is_word_for("update", "nothing to report", words[0]):  # « RAS »
         return False
     before = line.text.rpartition(words[0])[0]
     return ":" not in before and not attempt.args.is_quoted(len(attempt.args.tokens) - 1)
 
 
-def _may_begin_with_group(line: Line, attempt: Attempt) -> bool:
+def _may_begin_with_group(line: Line, attempt: ParseAttempt) -> bool:
     """Whether the first word of the text could also be meant as its group."""
-    lacks_group = any(param.leads_text and param not in attempt.given for param in attempt.command.params)
+    lacks_group = any(
+        param.precedes_text and param not in attempt.given_params for param in attempt.command.params
+    )
     if not (lacks_group and attempt.free_texts) or attempt.args.is_quoted(0):
         return False
     words = attempt.args.tokens
     names = line.fitter.names[Takes.GROUP]
     is_slight = line.vocabulary.is_slight(fold_text(words[0]), in_text=True)
     may_be_misspelt = names.resembles(words[0]) and not is_slight
-    return bool(names.measure(words)) or may_be_misspelt
+    return bool(names.count_name_words(words)) or may_be_misspelt
 
 
-def _try_mended(text: str, line: Line) -> Attempt | None:
+def _try_mended(text: str, line: Line) -> ParseAttempt | None:
     """The command with one wrong letter, unless any words would fit it: “tomen nota …” makes no token."""
     (word, args), registry = split_command(text), line.fitter.registry
     near = [] if line.vocabulary.is_word(word) else sorted(registry.verbs.find_near(word.strip(".,:;!?")))
@@ -149,45 +159,60 @@ def strip_courtesy(line: Line) -> str:
     return line.text[start:end].strip(" ,;–-")
 
 
-def read_wrong_value(line: Line) -> Attempt | None:
+def read_wrong_value(line: Line) -> ParseAttempt | None:
     """The command, if only its date cannot be read, or only a name before a keyword, “#1” or quoted texts."""
     attempt = line.attempt
-    if attempt is None or attempt.left or not attempt.wrong or not all(attempt.values.values()):
+    if (
+        attempt is None
+        or attempt.leftover_words
+        or not attempt.invalid_params
+        or not all(attempt.values.values())
+    ):
         return None
     rest = range(1, len(attempt.args.tokens))
-    has_rest = any(p.after or p.leads_text or p.takes is Takes.NUMBERED for p in attempt.given)
+    has_rest = any(p.keyword or p.precedes_text or p.takes is Takes.NUMBERED for p in attempt.given_params)
     is_formal = has_rest or (rest and all(map(attempt.args.is_quoted, rest)))
-    is_named = is_formal and all(param.takes in _NAMED for param in attempt.wrong)
-    is_dated = all(p.after not in ("", "from") and p.takes is Takes.MOMENT for p in attempt.wrong)
+    is_named = is_formal and all(param.takes in _NAMED for param in attempt.invalid_params)
+    is_dated = all(p.keyword not in ("", "from") and p.takes is Takes.MOMENT for p in attempt.invalid_params)
     return attempt if is_named or is_dated else None
 
 
-def read_wrong_word(line: Line) -> Attempt | None:
+def read_wrong_word(line: Line) -> ParseAttempt | None:
     """A command that changes something, with one wrong word next to a number or name: “tiebreak 2 abstain”.
 
     Its texts must be quoted or begin with a capital, because “cancel two of the sessions” is a sentence.
     """
     attempt = line.attempt
-    if attempt is None or attempt.left or attempt.command.reads or attempt.command.casts or not attempt.given:
+    if (
+        attempt is None
+        or attempt.leftover_words
+        or attempt.command.reads
+        or attempt.command.casts_ballot
+        or not attempt.given_params
+    ):
         return None
     has_number = "".join(line.vocabulary.write_digits(line.texts)[1:2]).isdecimal()
-    is_numbered = has_number and attempt.given[0].takes in (Takes.NUMBER, Takes.MEETING, Takes.WORD)
-    texts = (attempt.values[param.name] for param in attempt.given if param.takes in FREE)
+    is_numbered = has_number and attempt.given_params[0].takes in (Takes.NUMBER, Takes.MEETING, Takes.WORD)
+    texts = (attempt.values[param.name] for param in attempt.given_params if param.takes in FREE_TEXT_TYPES)
     is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
-    is_wrong = [param.takes for param in attempt.wrong] in ([Takes.NUMBER], [Takes.WORD])
-    is_step = len(attempt.args.tokens) == len(attempt.given) == 2
+    is_wrong = [param.takes for param in attempt.invalid_params] in ([Takes.NUMBER], [Takes.WORD])
+    is_step = len(attempt.args.tokens) == len(attempt.given_params) == 2
     return attempt if is_wrong and is_set_off and (is_numbered or is_step) else None
 
 
-def read_refusable(line: Line) -> Attempt | None:
+def read_refusable(line: Line) -> ParseAttempt | None:
     """A command as in the help with a wrong value or words too many, so that its answer can explain that."""
     attempt = line.attempt
-    if attempt is None or attempt.fits or any(param.name in NUMBERED for param in attempt.wrong):
+    if (
+        attempt is None
+        or attempt.fits
+        or any(param.name in NUMERIC_PARAM_NAMES for param in attempt.invalid_params)
+    ):
         return None
-    values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.left)
-    wrong = [p for p in attempt.wrong if not line.fitter.accepts(attempt.command, p, values[p.name])]
+    values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.leftover_words)
+    wrong = [p for p in attempt.invalid_params if not line.fitter.accepts(attempt.command, p, values[p.name])]
     is_long = len(line.words) > 3 and not line.has_quotes
     is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.texts))  # “briefing pack”
-    kinds = (*FREE, Takes.MOMENT, Takes.PERIOD, *([Takes.MEETING] if is_plain else ()))
-    is_sentence = any(not param.after and (is_long or param.takes in kinds) for param in wrong)
-    return None if is_sentence or (rest and (wrong or not attempt.given)) else attempt
+    kinds = (*FREE_TEXT_TYPES, Takes.MOMENT, Takes.PERIOD, *([Takes.MEETING] if is_plain else ()))
+    is_sentence = any(not param.keyword and (is_long or param.takes in kinds) for param in wrong)
+    return None if is_sentence or (rest and (wrong or not attempt.given_params)) else attempt

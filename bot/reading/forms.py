@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from itertools import pairwise, takewhile
 
 from bot.commands.command import Command, Takes
-from bot.commands.proposals import EDIT, SAID
+from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.reading.commands import has_marks
@@ -29,13 +29,13 @@ def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Intent:
             takewhile(lambda one: not _ANY_FLAG.match(one), filled["options"].splitlines())
         )
     has_room = len(typed) + sum(map(len, filled.values())) <= LONGEST_ARGUMENT
-    said = {SAID: typed} if has_room else {}
-    return Intent(command, Args.from_names({**filled, **said, EDIT: "yes"}), is_certain=True)
+    said = {SENTENCE_FIELD: typed} if has_room else {}
+    return Intent(command, Args.from_names({**filled, **said, OPEN_FORM_FIELD: "yes"}), is_certain=True)
 
 
 def list_unknown_flags(command: Command, args: Args, keywords: Mapping[str, str]) -> list[int]:
     """The places of the flags that the command does not have."""
-    own = {param.after for param in command.params}
+    own = {param.keyword for param in command.params}
     flags = (at for at, word in enumerate(args.tokens) if _ANY_FLAG.match(word) and not args.is_quoted(at))
     return [at for at in flags if keywords.get(fold_text(args.tokens[at])) not in own]
 
@@ -58,8 +58,12 @@ def read_unknown_flag(line: Line) -> Intent | None:
         return None
     if not list_unknown_flags(attempt.command, attempt.args, keywords):
         return None
-    values = {param.name: attempt.values[param.name] for param in attempt.given if param not in attempt.wrong}
-    if any(param.name == "group" for param in attempt.wrong) and len(line.groups) == 1:
+    values = {
+        param.name: attempt.values[param.name]
+        for param in attempt.given_params
+        if param not in attempt.invalid_params
+    }
+    if any(param.name == "group" for param in attempt.invalid_params) and len(line.groups) == 1:
         values["group"] = line.groups[0].value
     return read_as_form(
         attempt.command.name, values | read_choices(attempt.command, attempt.args, line), line.text
@@ -72,7 +76,7 @@ def read_choices(command: Command, args: Args, line: Line) -> dict[str, str]:
     choices = {}
     for param in (param for param in command.params if param.name in flagged):
         if param.takes is Takes.FLAG and param.name != "yes":
-            choices[param.name] = param.after
+            choices[param.name] = param.keyword
         elif param.options and line.fitter.accepts(command, param, flagged[param.name]):
             choices[param.name] = flagged[param.name]
     return choices

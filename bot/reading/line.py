@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from bot.commands.fitting import Attempt, Fitter
-from bot.commands.values import name_meetings
+from bot.commands.fitting import Fitter, ParseAttempt
+from bot.commands.values import index_meetings_by_name
 from bot.domain.groups.groups import Role
 from bot.domain.typed_words import Names, begins_a_word, cache_names, split_texts
 from bot.domain.zones import find_zones
@@ -127,7 +127,7 @@ class Line:
         return Line(self.before(at).rstrip(" ,"), self.fitter) if at else None
 
     @cached_property
-    def attempt(self) -> Attempt | None:
+    def attempt(self) -> ParseAttempt | None:
         """The line as the command that it begins with."""
         return self.fitter.try_command(self.text)
 
@@ -209,7 +209,7 @@ class Line:
 
     @cached_property
     def meetings(self) -> Sequence[Named]:
-        return self.find_complete(name_meetings(self.ctx))
+        return self.find_complete(index_meetings_by_name(self.ctx))
 
     @cached_property
     def plenary_words(self) -> set[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 from bot.commands.command import Command, Param, Takes
-from bot.commands.forms import ask_for_one_group
+from bot.commands.forms import build_one_group_refusal
 from bot.domain.vocabulary import Wish
 from bot.reading.dates import TypedDates
 from bot.reading.intents import Intent
@@ -51,7 +51,7 @@ def read_wish(line: Line) -> Intent | None:
         is_hidden = command.reads and not any(map(line.ctx.is_allowed, command.actions))
         if is_hidden or left:
             continue
-        is_complete = all(param.name in values for param in command.required)
+        is_complete = all(param.name in values for param in command.required_params)
         if is_complete if command.answers_questions and not command.searches else not line.is_unclear:
             # “Ana is the delegate” may only be a remark.
             return Intent(command.name, Args.from_names(values), line.is_addressed and not line.people)
@@ -66,7 +66,7 @@ def _fill_params(line: Line, command: Command, asking: set[int]) -> tuple[dict[s
         names = _list_named(line, param)
         different = {named.value for named in names}
         if len(different) > 1 and param.takes is Takes.GROUP and not command.reads:
-            raise ask_for_one_group(line.ctx, command, different)
+            raise build_one_group_refusal(line.ctx, command, different)
         if len(different) == 1:
             values[param.name] = names[0].value
             taken |= {at for named in names for at in named.places}
@@ -89,7 +89,7 @@ def _is_small(line: Line, at: int, command: Command) -> bool:
     """Whether a word never changes what the command means."""
     known, word = line.vocabulary, line.texts[at]
     asks = word in known.words("it") or not known.blank_phrases("asking", line.texts)[at]
-    is_dated = any(param.takes is Takes.MOMENT and not param.after for param in command.params)
+    is_dated = any(param.takes is Takes.MOMENT and not param.keyword for param in command.params)
     if is_dated and word in known.words("beginning") and not line.has("ending"):
         return False  # “away from Friday” has no last day
     is_filler = word in known.words("small", "us", *(param.name for param in command.params))
@@ -100,7 +100,7 @@ def _find_parsed(line: Line, command: Command, values: dict[str, str], left: Seq
     """Adds the date, hours, time zone or searched words at the end, and returns the places before them."""
     kinds = (*_PARSED, Takes.TEXT) if command.reads else _PARSED
     # Values after a keyword change something, but “is the meeting on Friday” only asks.
-    param = next((param for param in command.params if param.takes in kinds and not param.after), None)
+    param = next((param for param in command.params if param.takes in kinds and not param.keyword), None)
     for at in range(max(len(left) - _LONGEST_VALUE, 0), len(left)):
         words, first = line.between(left[at:]), line.texts[left[at]]
         is_small = first in line.vocabulary.words("small", "it")
@@ -131,7 +131,7 @@ def _list_named(line: Line, param: Param) -> Sequence[Named]:
         case _, "role":
             return line.roles
         case _, "alternate":
-            return line.find_spelled("keyword", [param.after])
+            return line.find_spelled("keyword", [param.keyword])
         case _:
             return ()
 
@@ -147,7 +147,7 @@ def read_text(line: Line) -> Intent | None:
         ticked = _find_flags(opening, line.ctx.commands[name])
         taken = set(group.places).union(*several, *(flag.places for flag in ticked))
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):
-            values = {"group": group.value, **line.fitter.place_text(name, text)}
+            values = {"group": group.value, **line.fitter.assign_text(name, text)}
             values |= {flag.value: flag.value for flag in ticked}
             return Intent(name, Args.from_names(values), line.is_addressed)
     return None
@@ -161,7 +161,7 @@ def _find_flags(line: Line, command: Command) -> list[Named]:
         for param in command.params
         if param.takes is Takes.FLAG
         for l10n in localizers
-        for word in l10n.names("keyword", param.after)
+        for word in l10n.names("keyword", param.keyword)
     }
     return [Named(flags[found.value], found.places) for found in line.find_complete(flags)]
 
@@ -171,6 +171,6 @@ def read_question(line: Line) -> Intent | None:
     if not line.attempt or not line.attempt.command.takes_question or line.groups or len(line.words) < 2:
         return None
     name = line.attempt.command.name
-    values = line.fitter.place_text(name, line.text[line.words[1].start :])
+    values = line.fitter.assign_text(name, line.text[line.words[1].start :])
     is_marked = line.is_addressed or line.is_separated(1) or line.attempt.args.is_quoted(0)
     return Intent(name, Args.from_names(values), is_marked)

@@ -25,7 +25,7 @@ def _follow_final(tx: Transaction, vote: Vote, _: Seals) -> None:
 AFTER_VOTE = AfterVote(
     strike_withdrawn=strike_withdrawn,
     keep_outcome=keep_winners,
-    ended=_follow_end,
-    without_result=handle_no_result,
-    final=(apply_result, _follow_final),
+    on_ended=_follow_end,
+    on_no_result=handle_no_result,
+    on_final=(apply_result, _follow_final),
 )

@@ -157,4 +157,4 @@ def _find_option(ctx: Context, rule: Rule, word: str) -> str | None:
     if key := match_option(word, rule.options):
         return key
     spoken = (*(o.key for o in rule.options if rule.kind is Kind.MOTION), ABSTAIN)
-    return next((key for key in spoken if ctx.means("choice", key, word)), None)
+    return next((key for key in spoken if ctx.is_word_for("choice", key, word)), None)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.commands.command import Param
 from bot.commands.context import Context
-from bot.commands.params import VOTE
+from bot.commands.params import VOTE_PARAM
 from bot.domain.policy import Action
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import VoteState
@@ -38,4 +38,4 @@ def choose_vote(
             and (vote.opened_at or vote.state is VoteState.SCHEDULED)
         ]
 
-    return replace(VOTE, options=list_votes, key=key)
+    return replace(VOTE_PARAM, options=list_votes, key=key)

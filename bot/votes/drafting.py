@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bot.commands.context import AGAIN, Context
+from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.instants import read_instant, to_local
@@ -74,7 +74,7 @@ def create_draft(
     for draft in ctx.tx.votes.drafts_of(mover_id or ctx.member.id):
         if (draft.group_id, draft.rule) == (group.id, plan.rule) and abs(
             plan.closes_at - draft.closes_at
-        ) < AGAIN:
+        ) < DUPLICATE_WINDOW:
             return draft
     vote = ctx.tx.votes.add_draft(
         group.id,
@@ -239,7 +239,7 @@ def accept_as_draft(ctx: Context) -> None:
 
     Words without a question mark may be any sentence: “Motion sickness tablets have arrived”.
     """
-    ctx.is_agreed = "?" in ctx.text("question")
+    ctx.skips_confirmation = "?" in ctx.text("question")
 
 
 def name_draft(tx: Transaction, vote: Vote, l10n: Localizer) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.community import choose_name
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.groups.groups import Group
@@ -36,7 +36,9 @@ def build_too_soon_refusal(
         remedy=remedy,
     )
     if values := _carry_to_poll(ctx, group, profile, rule):
-        refusal.offer("Ask as a poll", "askgroup", *Args.from_names({**values, EDIT: "yes"}).to_button())
+        refusal.offer(
+            "Ask as a poll", "askgroup", *Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button()
+        )
     return refusal
 
 

@@ -44,7 +44,7 @@ def refuse_call(vote: Vote) -> None:
 
 def ask_for_organisation(ctx: Context) -> Reply:
     """Asks people without an organisation to choose one before they vote."""
-    ctx.asked.add(Action.CAST)
+    ctx.checked_actions.add(Action.CAST)
     if find_claim(ctx.tx, ctx.member):
         raise Refusal(
             "Your vote was not counted because your organisation has not been confirmed yet.",

@@ -135,7 +135,7 @@ PARAMS = (
         Takes.LINE,
         "Document to endorse",
         optional=True,
-        after="on",
+        keyword="on",
         hint="Enter an output’s number or title. To endorse a group’s mandate, enter the group’s name.",
         options=lambda ctx: list_endorsable(ctx.tx, ctx.l10n),
     ),
@@ -144,10 +144,10 @@ PARAMS = (
         Takes.WORD,
         "Endorsed until",
         optional=True,
-        after="until",
+        keyword="until",
         hint="Enter a date such as 2028-12-31, or leave empty for no end date.",
     ),
-    Param("withdrawing", Takes.FLAG, "Withdraw endorsement", optional=True, after="withdrawing"),
+    Param("withdrawing", Takes.FLAG, "Withdraw endorsement", optional=True, keyword="withdrawing"),
 )
 
 
@@ -251,7 +251,9 @@ def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) ->
     subject = replace(latest, version=read_number(number))
     if any(candidate.subject == subject for candidate in candidates):
         return None
-    if any(str(vote.id) == ctx.exact.get("vote") for vote in ctx.tx.votes.about_subject(str(subject))):
+    if any(
+        str(vote.id) == ctx.pinned_values.get("vote") for vote in ctx.tx.votes.about_subject(str(subject))
+    ):
         return subject
     refusal = Refusal(
         "Version {newer} has replaced version {version}.", newer=latest.version, version=subject.version

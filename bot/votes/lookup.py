@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.commands.context import Context
 from bot.domain.counting.motion import NO
 from bot.domain.policy import Action, Actor, Target, is_allowed
@@ -29,7 +29,7 @@ def is_private(tx: Transaction, vote: Vote) -> bool:
     is_unseen = (is_draft and not was_on_agenda(tx, vote)) or was_discarded_unseen(tx, vote)
     if not is_unseen:
         return False
-    mover = Asker(tx, tx.people.member(vote.mover_id), admitted=True)
+    mover = MemberActor(tx, tx.people.member(vote.mover_id), admitted=True)
     hands_in = can_be_handed_in(tx, vote) and has_right(mover, MAY_DRAFT, vote)
     return hands_in or may_open(mover, vote)
 
@@ -80,7 +80,7 @@ def find_vote(ctx: Context) -> Vote:
     ):
         raise _build_unknown_refusal(ctx)
     refuse_other_vote(ctx, vote)
-    ctx.exact["vote"] = stamps.stamp_number(vote)
+    ctx.pinned_values["vote"] = stamps.stamp_number(vote)
     return vote
 
 

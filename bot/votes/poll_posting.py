@@ -68,7 +68,7 @@ def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
         people,
         group.id,
         deadline=poll.closes_at,
-        mails=ctx.mails,
+        mails=ctx.can_send_email,
         sender_id=poll.asker_id,
     )
     where = render_reach(reach, ctx.l10n, ctx.member.zone)

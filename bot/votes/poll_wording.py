@@ -97,7 +97,7 @@ def _is_short(ctx: Context, option: str) -> bool:
 def _is_remark(ctx: Context, listed: str, options: Sequence[str]) -> bool:
     """Whether the words after a yes-or-no question are a sentence, which only its commas have split."""
     is_laid_out = not listed.lstrip().startswith(options[0]) or re.search(r"[|\n]| / ", listed.strip())
-    if is_laid_out or ctx.means("choice", YES, options[0]) or len(options) > MOST_OPTIONS:
+    if is_laid_out or ctx.is_word_for("choice", YES, options[0]) or len(options) > MOST_OPTIONS:
         return False
     return listed.endswith("!") or not all(_is_short(ctx, option) for option in options)
 
@@ -105,6 +105,6 @@ def _is_remark(ctx: Context, listed: str, options: Sequence[str]) -> bool:
 def _are_yes_and_no(ctx: Context, options: Sequence[str]) -> bool:
     """Whether they are “Yes, No” or “Yes, No, Maybe”, in any language."""
     yes, no, *others = options
-    if not (ctx.means("choice", YES, yes) and ctx.means("choice", NO, no)):
+    if not (ctx.is_word_for("choice", YES, yes) and ctx.is_word_for("choice", NO, no)):
         return False
     return all(ctx.l10n.vocabulary.is_phrase("maybe", split_texts(other)) for other in others)

@@ -75,7 +75,7 @@ def _find_requests(ctx: Context, vote: Vote, asked: set[int]) -> Reach:
         asked if is_sent else (),
         vote.group_id,
         deadline=vote.closes_at,
-        mails=ctx.mails,
+        mails=ctx.can_send_email,
         sender_id=find_minutes_sender(ctx.tx, vote),
         awake=list_sitting(ctx.tx, vote.meeting_id),
     )
@@ -89,7 +89,7 @@ def _find_notices(ctx: Context, vote: Vote, others: set[int]) -> Reach:
         others if is_sent else (),
         vote.group_id,
         deadline=vote.closes_at + NEWS_FOR,
-        mails=ctx.mails,
+        mails=ctx.can_send_email,
         sender_id=ctx.member.id,
     )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from bot.commands.context import AGAIN, Context
+from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
@@ -98,7 +98,7 @@ def find_place_under(ctx: Context, subject: str) -> Place | None:
 
 def find_repeated(ctx: Context, earlier: Iterable[Remark], kind: RemarkKind, text: str) -> Remark | None:
     """The remark with which the writer has just said the same."""
-    recent = (remark for remark in earlier if remark.stands and remark.at > ctx.now - AGAIN)
+    recent = (remark for remark in earlier if remark.stands and remark.at > ctx.now - DUPLICATE_WINDOW)
     return next((r for r in recent if (r.member_id, r.kind, r.text) == (ctx.member.id, kind, text)), None)
 
 

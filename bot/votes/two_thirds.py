@@ -14,7 +14,12 @@ from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
 
 TWO_THIRDS = Param(
-    "two_thirds", Takes.FLAG, "Two-thirds majority required", optional=True, after="--two-thirds", rare=True
+    "two_thirds",
+    Takes.FLAG,
+    "Two-thirds majority required",
+    optional=True,
+    keyword="--two-thirds",
+    is_rare=True,
 )
 _SHARE = Share(Fraction(2, 3), at_least=True)
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args, ConversationKey, Reply, Request, split_command
@@ -132,7 +132,7 @@ class Writer:
         return self.office.agrees("Ana", reply)
 
     def opens(self, name: str) -> Form:
-        return as_form(self.sends(name, Args.from_names({**CASES[name].keys, EDIT: "yes"})).view)
+        return as_form(self.sends(name, Args.from_names({**CASES[name].keys, OPEN_FORM_FIELD: "yes"})).view)
 
     def saves(self, form: Form, **changes: str) -> Reply:
         return self.agrees(self.sends(form.command, Args.from_form({**read_untouched(form), **changes})))
@@ -234,7 +234,7 @@ def test_a_proposal_that_is_accepted_after_another_change_overwrites_nothing(ana
     )
     proposed = Args.from_button(*as_card(proposal.view).buttons[0].args).by_name
     keys = {key: proposed[key] for key in case.keys}  # a typed place on the agenda has become an id
-    form = as_form(ana.sends(name, Args.from_names({**keys, EDIT: "yes"})).view)
+    form = as_form(ana.sends(name, Args.from_names({**keys, OPEN_FORM_FIELD: "yes"})).view)
     assert not ana.saves(form, **case.also, **{case.input: case.theirs}).refused
     theirs = ana.read_state()
 

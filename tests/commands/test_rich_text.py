@@ -13,9 +13,9 @@ import pytest
 
 from adapters.text.prose import read_markdown
 from bot.commands.command import Command, Param, Takes
-from bot.commands.fitting import FREE
-from bot.commands.params import write_example
-from bot.commands.parsing import NameLength, place_words
+from bot.commands.fitting import FREE_TEXT_TYPES
+from bot.commands.params import format_example
+from bot.commands.parsing import NameMatcher, assign_words
 from bot.domain.backgrounds import About
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
@@ -232,7 +232,7 @@ CASES = [
     (command.name, param.name)
     for command in REGISTRY.commands.values()
     for param in command.params
-    if param.takes in FREE or _is_address(param)
+    if param.takes in FREE_TEXT_TYPES or _is_address(param)
 ]
 BEFORE = (
     "meeting new “Autumn meeting” date 2026-11-02 09:00",
@@ -251,10 +251,10 @@ BEFORE = (
 )
 NUMBERS = {"redraft": "2", "translate": "2", "correct-decision": "1.1", "correct-discussion": "1.1"}
 NAMES = {
-    Takes.GROUP: NameLength(["training"]),
-    Takes.ORGANISATION: NameLength([HOME]),
-    Takes.MEETING: NameLength([]),
-    Takes.TEXT: NameLength([]),
+    Takes.GROUP: NameMatcher(["training"]),
+    Takes.ORGANISATION: NameMatcher([HOME]),
+    Takes.MEETING: NameMatcher([]),
+    Takes.TEXT: NameMatcher([]),
 }
 
 
@@ -272,13 +272,13 @@ def prepared(tmp_path_factory: pytest.TempPathFactory) -> Office:
 
 def write_with_link(office: Office, command: Command, name: str) -> str:
     """The example of a command, about the things that exist, with a titled link in one of its values."""
-    example = office.do(lambda tx: write_example(WORDS("en"), command, tx.community))
+    example = office.do(lambda tx: format_example(WORDS("en"), command, tx.community))
     _, args = REGISTRY.resolve(*split_command(example.replace("partnerships", "training")))
-    values, _ = place_words(command, args, REGISTRY.keywords, NAMES)
+    values, _ = assign_words(command, args, REGISTRY.keywords, NAMES)
     for param in command.params:
         if param.name == name:
             values[name] = LINK if _is_address(param) else f"{values.get(name, 'Read')} {LINK}"
-        elif not param.after and values.get(param.name, "").replace(".", "").isdecimal():
+        elif not param.keyword and values.get(param.name, "").replace(".", "").isdecimal():
             values[param.name] = NUMBERS.get(command.name, "1")
     if name == "reason":
         values.pop("report", None)  # a group that closes gives one or the other

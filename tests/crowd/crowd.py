@@ -169,7 +169,7 @@ class Crowd:
         if command is None:
             return 0.4
         novelty = 10 / (1 + 3 * self.done[name]) / (1 + self.tried[name] / 8)
-        habit = 4 if name in self._fertile or command.casts else 0.15 if command.reads else 0.5
+        habit = 4 if name in self._fertile or command.casts_ballot else 0.15 if command.reads else 0.5
         return (novelty + habit) * _choose_taste(self.seed, command.handler.__module__)
 
     def weigh_person(self, person: Person) -> float:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.commands.command import Command
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, can_be_allowed
@@ -56,9 +56,9 @@ def _list_usable(crowd: Crowd, person: Person) -> set[str]:
     member = crowd.world.find_member(person)
 
     def find(tx: Transaction) -> set[str]:
-        actor = Asker(tx, member, admitted=True)
+        actor = MemberActor(tx, member, admitted=True)
         rights = {action for action in Action if can_be_allowed(actor, action)}
-        commands = REGISTRY.fit(tx.community).values()
+        commands = REGISTRY.commands_for(tx.community).values()
         return {one.name for one in commands if rights.intersection(one.actions) and one.is_offered(tx)}
 
     return crowd.world.read(find) if member else set()

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 
-from bot.commands.proposals import CONFIRMED
+from bot.commands.proposals import WARNING_ACCEPTED
 from bot.views import Style
 from tests.crowd.chat import DirectChat
 from tests.crowd.crowd import Act, Crowd
@@ -100,7 +100,7 @@ class Sitting:
             weight = _WEIGHTS.get(offer.style, 1) * self.crowd.weigh(offer.command) * _weigh_shape(offer)
             weight /= alike[blur(offer.command)] ** 0.7
             if act.is_question and offer.style is Style.PRIMARY:
-                weight += 2 if CONFIRMED in offer.args else 30
+                weight += 2 if WARNING_ACCEPTED in offer.args else 30
             yield f"{offer.label} ({offer.command} {' '.join(offer.args[:2])})", weight, offer
 
     def _fill_in(self, cause: Act, offer: Offer) -> Act:

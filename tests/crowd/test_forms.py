@@ -74,7 +74,9 @@ def send_with_each_choice(lead: Sitting, open_form: Opener, commands: list[str])
 @pytest.mark.parametrize("open_form", [open_in_chat, open_on_page])
 @pytest.mark.parametrize("plan", [CLUB, CLUSTER], ids=str)
 def test_no_choice_in_any_form_loses_a_text(plan: Plan, open_form: Opener) -> None:
-    commands = [name for name, command in REGISTRY.commands.items() if command.required and not command.reads]
+    commands = [
+        name for name, command in REGISTRY.commands.items() if command.required_params and not command.reads
+    ]
     scene = partial(send_with_each_choice, open_form=open_form, commands=commands)
 
     assert list_breaches(scene, plan=plan) == []

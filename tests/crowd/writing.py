@@ -14,7 +14,7 @@ from functools import cache
 from typing import TYPE_CHECKING
 
 from bot.commands.command import Command, Takes
-from bot.commands.parsing import NameLength, place_words
+from bot.commands.parsing import NameMatcher, assign_words
 from bot.requests import split_command
 from tests.crowd.dice import Dice
 from tests.crowd.screens import Box, Offer, Person
@@ -56,9 +56,9 @@ def read_example(name: str) -> tuple[str, Mapping[str, str]]:
     """A command's example, and the words of each parameter in it."""
     line = REGISTRY.commands[name].example.format(group=_GROUP, body=_GROUP, seat="theseat")
     command, args = REGISTRY.resolve(*split_command(line))
-    names = defaultdict(lambda: NameLength(()))
-    names |= {Takes.GROUP: NameLength([_GROUP]), Takes.ORGANISATION: NameLength([_ORGANISATION])}
-    words, _ = place_words(command, args, REGISTRY.keywords, names, vocabulary=WORDS("en").vocabulary)
+    names = defaultdict(lambda: NameMatcher(()))
+    names |= {Takes.GROUP: NameMatcher([_GROUP]), Takes.ORGANISATION: NameMatcher([_ORGANISATION])}
+    words, _ = assign_words(command, args, REGISTRY.keywords, names, vocabulary=WORDS("en").vocabulary)
     return line, words
 
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.domain.backgrounds import Background, Paper
 from bot.domain.files import MOST_FILES, FileProblem, StoredFile
 from bot.facts.agenda import list_agenda_items, read_background
@@ -57,7 +57,7 @@ def open_form(club: FileClub, line: str, name: str = "Jo") -> Form:
 
 def can_read(club: FileClub, name: str, file: StoredFile) -> bool:
     return club.do(
-        lambda tx: may_read_file(tx, Asker(tx, *tx.people.find_by_name(name), admitted=True), file)
+        lambda tx: may_read_file(tx, MemberActor(tx, *tx.people.find_by_name(name), admitted=True), file)
     )
 
 

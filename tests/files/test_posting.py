@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.commands.rich_text import offer_as_update
+from bot.commands.rich_text import build_update_preview_request
 from bot.domain.files import LARGEST_FILE, FileState
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import FILE_IDS_FIELD, Args, Reply
@@ -273,7 +273,7 @@ def test_a_suggested_message_is_downloaded_only_after_its_author_has_agreed(club
     chosen = club.write_message("Lee", NEWS, PLAN, channel="C1", expires=True)
     kim = IdentityKey(Platform.SLACK, "T1", "Kim")
 
-    club.replies(offer_as_update(replace(chosen, author=kim), chosen.written))
+    club.replies(build_update_preview_request(replace(chosen, author=kim), chosen.written))
     club.jump_to("09-01 12:00")
     club.run_downloads()
     (suggestion,) = club.find_sent("suggests posting your message")

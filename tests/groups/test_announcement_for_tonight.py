@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.commands.proposals import VARIANT
+from bot.commands.proposals import VARIANT_FIELD
 from bot.people.stopped_mail import set_mail_stopped
 from bot.requests import Args, split_command
 from bot.views import Several
@@ -73,7 +73,7 @@ def test_announcing_the_same_again_can_hurry_the_messages_that_wait(club: ChatCl
     assert list_readers(club) == EVERYBODY
 
 
-@pytest.mark.parametrize(("ticked", "readers"), [({VARIANT: "yes"}, EVERYBODY), ({}, [])])
+@pytest.mark.parametrize(("ticked", "readers"), [({VARIANT_FIELD: "yes"}, EVERYBODY), ({}, [])])
 def test_the_form_of_a_long_text_has_a_box(
     club: ChatClub, ticked: dict[str, str], readers: list[str]
 ) -> None:

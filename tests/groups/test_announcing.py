@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.people.enrolment import enrol
 from bot.requests import Args, split_command
 from tests.crowd.screens import read_view
@@ -129,7 +129,9 @@ def test_after_the_office_it_can_be_withdrawn_but_not_edited(club: ChatClub, nam
     assert refusal.refused
     assert "withdraw" in list_commands(refusal.view)
     assert club.submits(name, form, text="Pay your dues to me").refused
-    agreed = Args.from_names({"update": "1", "text": "Pay your dues to me", SURE: CONFIRMED})
+    agreed = Args.from_names(
+        {"update": "1", "text": "Pay your dues to me", AGREEMENT_FIELD: WARNING_ACCEPTED}
+    )
     assert club.asks(name, "edit", agreed).refused
     assert club.asks(name, sending.command, Args.from_button(*sending.args)).refused
     command, args = split_command("announce Pay your dues to me")

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.requests import Args, split_command
 from bot.views import Choice, Form
 from tests.groups.steps import guess, open_form, save_form
@@ -199,7 +199,7 @@ def test_a_lead_has_the_right_for_every_group_in_a_picker(staffed: Office) -> No
     for command in REGISTRY.commands.values():
         if command.hidden or command.reads or not any(one.name == "group" for one in command.params):
             continue
-        form = staffed.asks("lea", command.name, Args.from_names({EDIT: "yes"})).view
+        form = staffed.asks("lea", command.name, Args.from_names({OPEN_FORM_FIELD: "yes"})).view
         inputs = form.inputs if isinstance(form, Form) else ()
         for picker in (one for one in inputs if isinstance(one, Choice) and one.name == "group"):
             pickers += 1
@@ -233,7 +233,7 @@ def test_a_lead_can_pick_their_own_group_in_the_channel_of_another(staffed: Offi
 def test_a_refusal_instead_of_a_form_shows_the_text_that_a_button_carried(staffed: Office, text: str) -> None:
     staffed.add_voting_lead("lea")
     staffed.says("lea", "groups")
-    args = Args.from_names({"group": "procurement", "title": text, EDIT: "yes"})
+    args = Args.from_names({"group": "procurement", "title": text, OPEN_FORM_FIELD: "yes"})
 
     reply = staffed.replies(
         replace(staffed.last, id="press", command="output", args=args, clicked_at=staffed.now)

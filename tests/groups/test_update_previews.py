@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.commands.rich_text import offer_as_update
+from bot.commands.rich_text import build_update_preview_request
 from bot.domain.groups.groups import Role
 from bot.requests import Args, Written
 from bot.views import Button, Card, Choice
@@ -109,7 +109,7 @@ def test_the_form_and_the_menu_of_a_message_lead_into_a_group(room: Room) -> Non
 
     from_menu = replace(room.office.last, id="menu", origin="chat:1", author=room.office.last.identity)
     assert "Join a group and post this update?" in room.office.gets(
-        offer_as_update(from_menu, Written(NEWS, ()))
+        build_update_preview_request(from_menu, Written(NEWS, ()))
     )
 
 

@@ -11,7 +11,7 @@ import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
 
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Erased, MinutesState, Part
 from bot.domain.votes.votes import Result, VoteState
@@ -273,7 +273,7 @@ def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: He
         "clerk", "note 1 publish"
     )
     assert "NFR 2026/1" in minuted.says("ana", "note")
-    edit = Button("Edit", "save-notes", Args.from_names({"item": "1", EDIT: "yes"}).to_button())
+    edit = Button("Edit", "save-notes", Args.from_names({"item": "1", OPEN_FORM_FIELD: "yes"}).to_button())
     assert "notes can no longer be edited" in minuted.office.chats("clerk", edit).title
 
 

@@ -13,7 +13,7 @@ from sqlalchemy import select
 
 from adapters.formats.record import files
 from adapters.text.catalogues import languages
-from bot.commands.params import write_example
+from bot.commands.params import format_example
 from bot.domain.expecting import expect
 from bot.domain.people.retention import COOLING
 from bot.requests import Args, split_command
@@ -75,7 +75,7 @@ def try_every_command(club: LivelyClub, language: str, readers: Iterable[str] = 
     shown = {line.partition(": ")[0] for line in read_help(club)}
     listed = [c for c in REGISTRY.commands.values() if l10n.name("verb", c.name).casefold() in shown]
     assert len(listed) > 70
-    examples = [write_example(l10n, c, community).replace("12", str(club.open_vote)) for c in listed]
+    examples = [format_example(l10n, c, community).replace("12", str(club.open_vote)) for c in listed]
     for command in listed:
         club.says(MEMBER, f"help {command.name}")
     for reader in readers:

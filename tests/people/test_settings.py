@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import Member
 from bot.requests import Args, split_command
 from tests.rigs.guessing import guess, save
@@ -82,7 +82,7 @@ def test_a_form_changes_nothing_untouched_and_overwrites_nothing_newer(
     mine: dict[str, str],
 ) -> None:
     directory.says(who, first)
-    form = as_form(directory.asks(who, command, Args.from_names({**keys, EDIT: "yes"})).view)
+    form = as_form(directory.asks(who, command, Args.from_names({**keys, OPEN_FORM_FIELD: "yes"})).view)
     assert all(read_untouched(form)[name] for name in mine)
     assert save(directory, who, form).view.title == "No changes were made"
     directory.says(who, newer)

@@ -14,7 +14,7 @@ from itertools import product
 import pytest
 
 from bot.commands.command import Command, Takes
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Prompt
@@ -74,7 +74,7 @@ def list_arguments(command: Command) -> Iterator[Args]:
         if flags:
             yield Args.from_names({first.name: value, **needed, **flags})
         if not command.reads:
-            yield Args.from_names({first.name: value, EDIT: "yes"})
+            yield Args.from_names({first.name: value, OPEN_FORM_FIELD: "yes"})
 
 
 def ask(world: WebWorld, reader: str, command: str, args: Args, *, in_chat: bool) -> object:

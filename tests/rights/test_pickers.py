@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
 from bot.domain.policy import depends_on_group
@@ -80,7 +80,7 @@ class Sender:
         return reply
 
     def list_refused_options(self, command: str) -> Iterator[str]:
-        form = self.send(command, Args.from_names({EDIT: "yes"})).view
+        form = self.send(command, Args.from_names({OPEN_FORM_FIELD: "yes"})).view
         if not isinstance(form, Form):
             return
         pickers = [field for field in form.inputs if isinstance(field, Choice) and field.name in PICKERS]

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from typing import Protocol, TypeVar
 
-from bot.commands.proposals import EDIT, ONCE, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD, QUESTION_ID_FIELD
 from tests.rigs.waiting import until
 
 T = TypeVar("T")
@@ -103,7 +103,7 @@ def do(person: Person, text: str) -> str:
 def is_yes(data: object) -> bool:
     """Whether the data of a button or form agrees to a question. That of *Edit* does not."""
     words = re.findall(r"[\w-]+", str(data))
-    return SURE in words and ONCE in words and EDIT not in words
+    return AGREEMENT_FIELD in words and QUESTION_ID_FIELD in words and OPEN_FORM_FIELD not in words
 
 
 def find_draft(person: Person) -> int:

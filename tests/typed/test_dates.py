@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from bot.commands.periods import PeriodWords, split_period
+from bot.commands.periods import ParsedPeriod, split_period
 from bot.domain.expecting import expect
 from bot.requests import Args, Reply
 from bot.views import Form
@@ -68,12 +68,12 @@ def try_both_ways(stage: Stage, exact: str, sentence: str) -> tuple[str, str]:
     ],
 )
 def test_two_hours_are_a_period(hours: str, start: str, minutes: int) -> None:
-    assert split_period(f"7 Oct {hours}") == PeriodWords(f"7 Oct {start}", timedelta(minutes=minutes))
+    assert split_period(f"7 Oct {hours}") == ParsedPeriod(f"7 Oct {start}", timedelta(minutes=minutes))
 
 
 @pytest.mark.parametrize("words", ["le 7 à 15h", "May 7 - 3pm", "3.10 - 15:00", "2027-05-14T17:00-05:00"])
 def test_a_day_and_an_hour_are_no_period(words: str) -> None:
-    assert split_period(words) == PeriodWords(words, None)
+    assert split_period(words) == ParsedPeriod(words, None)
 
 
 def test_an_old_and_a_new_hour_are_no_period() -> None:

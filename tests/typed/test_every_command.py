@@ -9,8 +9,8 @@ import pytest
 
 from adapters.text.catalogues import languages
 from bot.commands.command import Command, Takes
-from bot.commands.fitting import FREE
-from bot.commands.params import write_example
+from bot.commands.fitting import FREE_TEXT_TYPES
+from bot.commands.params import format_example
 from tests.rigs.digest import digests
 from tests.rigs.office import REGISTRY, WORDS, Office
 from tests.typed.stage import prepare_office
@@ -18,7 +18,7 @@ from tests.typed.stage import prepare_office
 WITH_TEXT = [
     command
     for command in REGISTRY.commands.values()
-    if any(param.takes in FREE and not param.options for param in command.params)
+    if any(param.takes in FREE_TEXT_TYPES and not param.options for param in command.params)
 ]
 SENTENCES = {
     "en": ("papers are in the shared folder", "of Goma was finished on Friday", "Goma has new trucks"),
@@ -50,9 +50,13 @@ def office(template: Office, tmp_path: Path) -> Iterator[Office]:
 
 def list_sentences(command: Command) -> Iterator[str]:
     """Plain sentences that begin with the command's word, alone and with what it needs before its text."""
-    required = (param for param in command.required if not param.after)
+    required = (param for param in command.required_params if not param.keyword)
     before = " ".join(filter(None, (BEFORE_TEXT.get(param.takes) for param in required)))
-    keywords = [f"{before} {param.after}" for param in command.params if param.after and param.takes in FREE]
+    keywords = [
+        f"{before} {param.keyword}"
+        for param in command.params
+        if param.keyword and param.takes in FREE_TEXT_TYPES
+    ]
     for language in languages():
         verb = WORDS(language).name("verb", command.name)
         for start in {"", before, *(keywords if language == "en" else ())}:
@@ -77,8 +81,8 @@ def test_a_plain_sentence_that_begins_with_a_command_changes_nothing(
 @pytest.mark.parametrize("part", range(4))
 def test_no_word_alone_casts_a_vote_whatever_came_before_it(office: Office, part: int) -> None:
     community = office.do(lambda tx: tx.community)
-    commands = [command for command in REGISTRY.commands.values() if not command.casts][part::4]
-    examples = [write_example(WORDS("en"), command, community).replace(" 12", " 1") for command in commands]
+    commands = [command for command in REGISTRY.commands.values() if not command.casts_ballot][part::4]
+    examples = [format_example(WORDS("en"), command, community).replace(" 12", " 1") for command in commands]
     stays = [line for line in examples if line.split()[0] not in ("language", "speak", "unlink", "leave")]
 
     for at, line in enumerate(("vote 1", "vote 2", "yes on 1", "home", *stays)):

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.commands.params import write_example
+from bot.commands.params import format_example
 from bot.requests import Args, split_command
 from bot.views import Card, Form
 from tests.rigs.office import REGISTRY, WORDS, as_form
@@ -26,7 +26,7 @@ def add_word(line: str) -> Iterator[str]:
 
 @pytest.mark.parametrize("name", [name for name, command in REGISTRY.commands.items() if not command.reads])
 def test_a_word_that_is_added_to_an_example_is_stored_or_stops_the_command(stage: Stage, name: str) -> None:
-    example = stage.office.do(lambda tx: write_example(WORDS("en"), REGISTRY.commands[name], tx.community))
+    example = stage.office.do(lambda tx: format_example(WORDS("en"), REGISTRY.commands[name], tx.community))
     lines = add_word(example.replace(" 12", " 1"))
 
     answers = {

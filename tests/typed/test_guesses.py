@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.commands.proposals import SAID
+from bot.commands.proposals import SENTENCE_FIELD
 from bot.home.cards.offers import ENDING, OFFERS, TELLING
 from bot.requests import Args
 from bot.views import Card, Prose, to_plain_text
@@ -229,7 +229,7 @@ def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, comma
     buttons = (button for button in ask(stage, line).buttons if button.command == command and not button.form)
     given = (Args.from_button(*button.args) for button in buttons)
 
-    assert [args for args in given if args.tokens or args.named.keys() - {SAID}] == []
+    assert [args for args in given if args.tokens or args.named.keys() - {SENTENCE_FIELD}] == []
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.commands.periods import PeriodWords, split_period
+from bot.commands.periods import ParsedPeriod, split_period
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
@@ -169,7 +169,7 @@ def test_a_report_keeps_the_name_of_the_group_that_begins_its_sentence(office: O
 
 @pytest.mark.parametrize("hours", ["10h-11h30", "10h00–11h30", "10:00 - 11:30"])
 def test_a_period_may_have_a_full_hour(hours: str) -> None:
-    assert split_period(f"mardi {hours}") == PeriodWords("mardi 10:00", timedelta(minutes=90))
+    assert split_period(f"mardi {hours}") == ParsedPeriod("mardi 10:00", timedelta(minutes=90))
 
 
 def test_news_that_nearly_begins_with_a_command_is_offered_as_an_update(office: Office) -> None:

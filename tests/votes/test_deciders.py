@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.domain.groups.groups import Role
 from bot.domain.policy import Target, is_allowed
 from bot.domain.profiles import Body
@@ -34,7 +34,7 @@ def test_those_who_may_open_a_vote_are_asked_whether_it_goes_on_and_nobody_else(
         able = {
             person.id
             for person in (secretary, chair, of_body, lead, colead, other)
-            if is_allowed(Asker(tx, person, admitted=True), MAY_OPEN[body], Target(group_id=group))
+            if is_allowed(MemberActor(tx, person, admitted=True), MAY_OPEN[body], Target(group_id=group))
         }
         return able, {person.id for person in list_openers(tx, vote)}
 

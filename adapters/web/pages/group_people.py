@@ -13,8 +13,8 @@ from adapters.web.pages.report import find_working_group
 from adapters.web.parts.group_heading import describe_group
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
-from bot.commands.access import Asker
-from bot.commands.seen_values import SEEN, compare_with_seen, write_seen
+from bot.commands.access import MemberActor
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD, compare_with_seen, format_seen_digests
 from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, WITHOUT_VOTE, Group
 from bot.domain.groups.roles import OUTSIDE, Roles, collect_roles, find_main_role, rank_roles
 from bot.domain.people.people import Member
@@ -62,7 +62,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     new_roles = list_options(frozenset())
     return describe_group(tx, group, visit) | {
         "rows": rows,
-        "seen": write_seen(stored),
+        "seen": format_seen_digests(stored),
         "new_roles": new_roles,
         "others": _list_others(tx, roles) if new_roles else None,
         "words": words,
@@ -84,13 +84,13 @@ def _find_people(tx: Transaction, roles: Mapping[int, Roles], words: str) -> Seq
 def _read_unsaved(visit: Visit, stored: Mapping[str, str]) -> dict[str, str]:
     """The reader's own choices in a list that was refused."""
     command, fields = visit.answer.unsent if visit.answer else ("", {})
-    if command != SAVE_ROLES or SEEN not in fields:
+    if command != SAVE_ROLES or SEEN_DIGESTS_FIELD not in fields:
         return {}
     return {name: fields[name] for name in compare_with_seen(fields, stored).touched}
 
 
 def _list_options(
-    tx: Transaction, group: Group, reader: Asker, visit: Visit, held: Roles
+    tx: Transaction, group: Group, reader: MemberActor, visit: Visit, held: Roles
 ) -> list[tuple[str, str]]:
     """Empty if the reader can change nothing for somebody with these roles."""
     choices = [] if group.state in ENDED_STATES else list_choices(tx, reader, group, held)

@@ -17,8 +17,8 @@ from adapters.web import stored_answers
 from adapters.web.refused_forms import Fault, explain_refusal
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
-from bot.commands.access import build_refusal
-from bot.commands.seen_values import SEEN, write_seen
+from bot.commands.access import build_permission_refusal
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD, format_seen_digests
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEADING
 from bot.domain.instants import read_instant, to_local
@@ -83,7 +83,7 @@ def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] 
         return None
     stored = new_votes.list_draft_values(tx, vote, visit.zone)
     form = new_votes.build_draft_form(tx, vote, stored, visit.l10n)
-    return replace(form, args=(*form.args, (SEEN, write_seen(stored))))
+    return replace(form, args=(*form.args, (SEEN_DIGESTS_FIELD, format_seen_digests(stored))))
 
 
 def find_draft_number(reply: Reply) -> int:
@@ -154,7 +154,7 @@ def _list_item(tx: Transaction, vote: Vote, address: str, l10n: Localizer) -> Co
 def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
     action = Action.DRAFT_GROUP_VOTE
     return visit.l10n.phrase(
-        build_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.l10n.language).phrase
+        build_permission_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.l10n.language).phrase
     )
 
 

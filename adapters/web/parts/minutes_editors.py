@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.commands.seen_values import write_seen
+from bot.commands.seen_values import format_seen_digests
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes
 from bot.minutes.cards import editors
@@ -31,7 +31,7 @@ class Editor:
 
     @property
     def seen(self) -> str:
-        return write_seen({box.name: box.value for box in self.boxes})
+        return format_seen_digests({box.name: box.value for box in self.boxes})
 
 
 def list_editors(tx: Transaction, meeting: Meeting, minutes: Minutes | None, l10n: Localizer) -> list[Editor]:

@@ -74,8 +74,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="elect Treasurer at 1",
     params=(
         Param("office", Takes.LINE, "Which office is the election for?"),
-        Param("people", Takes.WORD, "Number of people to elect", optional=True, after="seats"),
-        Param("when", Takes.WORD, "When?", after="at", options=_list_times),
+        Param("people", Takes.WORD, "Number of people to elect", optional=True, keyword="seats"),
+        Param("when", Takes.WORD, "When?", keyword="at", options=_list_times),
     ),
     title="Elect somebody",
     form=_build_form,
@@ -118,11 +118,11 @@ def _read_people(ctx: Context) -> int:
 @name_parameter("when")
 def _read_meeting(ctx: Context) -> Meeting | None:
     """The meeting on whose agenda the election is; None if it is held now."""
-    if ctx.find_spelled("item step", (NOW,), ctx.text("when")):
+    if ctx.find_choice("item step", (NOW,), ctx.text("when")):
         return None
     meeting = next((one for one in ctx.tx.meetings.upcoming() if one.id == ctx.number("when")), None)
     if meeting is None:
-        rest = Args.from_names({name: words for name, words in ctx.words.items() if name != "when"})
+        rest = Args.from_names({name: words for name, words in ctx.raw_values.items() if name != "when"})
         refusal = Refusal("Choose an upcoming meeting, or hold the election now.")
         raise refusal.offer("Elect somebody", "elect", *rest.to_button())
     return meeting

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import AHEAD, Deadline, list_send_times
@@ -120,7 +120,7 @@ def count_silent(silent: int, l10n: Localizer) -> Text:
 
 def offer_asking(group: Group, l10n: Localizer) -> Button:
     """Opens the form in which a lead chooses people and adds a sentence."""
-    args = Args.from_names({"group": group.slug, EDIT: "yes"})
+    args = Args.from_names({"group": group.slug, OPEN_FORM_FIELD: "yes"})
     return l10n.button("Choose who to ask", "ask for news", *args.to_button(), form=True)
 
 

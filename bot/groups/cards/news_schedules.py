@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.access import Asker
-from bot.commands.proposals import EDIT
+from bot.commands.access import MemberActor
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import ACTIVE_STATES, Group
 from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
 from bot.domain.people.people import Member
@@ -85,7 +85,7 @@ def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> S
     group = tx.groups.get(schedule.group_id)
     days = name_days(schedule.rhythm, schedule.begins.date(), l10n)
     person = tx.people.member(schedule.member_id)
-    may_ask = is_allowed(Asker(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
+    may_ask = is_allowed(MemberActor(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
         return l10n.say("{group} receives an update request {days}.", group=group, days=days)
     return l10n.say("{person} asks {group} for updates {days}.", person=person.name, group=group, days=days)
@@ -118,7 +118,7 @@ def offer_schedule(group: Group, l10n: Localizer, typed: Mapping[str, str] | Non
 
 
 def _open_schedule(group: Group, **typed: str) -> tuple[str, ...]:
-    values = {"group": group.slug, "repeat": Rhythm.WEEKLY.value, **typed, EDIT: "yes"}
+    values = {"group": group.slug, "repeat": Rhythm.WEEKLY.value, **typed, OPEN_FORM_FIELD: "yes"}
     return Args.from_names(values).to_button()
 
 
@@ -128,7 +128,7 @@ def render_for_group(tx: Transaction, group: Group, reader: Member, l10n: Locali
     if schedule is None or group.state not in ACTIVE_STATES:
         return []
     buttons: list[Button] = []
-    if is_allowed(Asker(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
+    if is_allowed(MemberActor(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
         buttons += offer_changes(group, l10n)
     if reader.id in tx.news_schedules.list_muting(group.id):
         buttons.append(l10n.button("Resume update requests", "unmute-news", group.slug))

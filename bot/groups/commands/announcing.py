@@ -26,7 +26,9 @@ router = Router()
 
 def _list_groups(ctx: Context) -> list[Group]:
     """The groups to which the sender can write. The plenary stands for everybody, and comes first."""
-    groups = (group for group in ctx.tx.groups.all() if group.state not in OVER and ctx.may_run(group.id))
+    groups = (
+        group for group in ctx.tx.groups.all() if group.state not in OVER and ctx.may_run_group(group.id)
+    )
     return sorted(groups, key=lambda group: group.kind is not GroupKind.PLENARY)
 
 
@@ -40,15 +42,19 @@ def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
 
 AUDIENCE = Param("group", Takes.GROUP, "Recipients", options=_list_audiences)
 TEXT = Param(
-    "text", Takes.TEXT, "Announcement", hint="The first line is also used as the email subject.", shaped=True
+    "text",
+    Takes.TEXT,
+    "Announcement",
+    hint="The first line is also used as the email subject.",
+    is_rich_text=True,
 )
 
 
 def _find_audience(ctx: Context, words: str) -> Group | None:
     """Reads the words before a colon: “everybody”, “to all”, “to Training”."""
     first, _, rest = words.strip().partition(" ")
-    is_addressed = ctx.means("audience", "to", first)
-    if ctx.means("audience", "everybody", rest if is_addressed else words):
+    is_addressed = ctx.is_word_for("audience", "to", first)
+    if ctx.is_word_for("audience", "everybody", rest if is_addressed else words):
         return ctx.tx.groups.plenary
     named = (one for one in ctx.tx.groups.all() if fold_text(rest) in map(fold_text, one.entry.list_names()))
     return next(named, None) if is_addressed else None
@@ -65,7 +71,7 @@ def _split_audience(ctx: Context) -> tuple[Group | None, str]:
 
 
 def authorise_announcing(ctx: Context, group: Group) -> None:
-    if group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
+    if group.kind is GroupKind.PLENARY and not ctx.may_run_group(group.id):
         raise NotAllowed(
             "Only the secretariat can send announcements to all members, and leads can only send "
             "them to their own group."
@@ -98,11 +104,11 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.RUN_GROUP,
     summary="Send a message to all members or to your group",
     example="announce The workshop is closed tomorrow",
-    params=(replace(AUDIENCE, optional=True, leads_text=True), TEXT),
+    params=(replace(AUDIENCE, optional=True, precedes_text=True), TEXT),
     title="Make an announcement",
     submit="Preview",
     form=_build_form,
-    writes_if=lambda ctx: ctx.is_sure,  # so that no ballot waits for a preview
+    writes_if=lambda ctx: ctx.has_confirmed,  # so that no ballot waits for a preview
     is_heading=lambda ctx, words: _find_audience(ctx, words) is not None,
     requires=_choose_group,
     takes_files=True,
@@ -128,7 +134,7 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
             size,
             group=group,
         )
-    ctx.exact |= {"group": group.slug, "text": text}
+    ctx.pinned_values |= {"group": group.slug, "text": text}
     ctx.confirm(
         title,
         l10n.prose(text),
@@ -140,7 +146,7 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
 
 
 def _explain_newcomers(ctx: Context) -> Text:
-    if ctx.mails:
+    if ctx.can_send_email:
         return ctx.muted(
             "People can only receive announcements after they have signed in or been invited by email."
         )

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import GROUP, list_own_groups
+from bot.commands.params import GROUP_PARAM, list_own_group_ids
 from bot.commands.registry import Router
 from bot.domain.groups.call_series import keep_next_of_series
 from bot.domain.groups.calls import Call
@@ -41,7 +41,7 @@ router = Router()
 
 MOST_LISTED = 5
 EXPECTED = Param(
-    "expected", Takes.FLAG, "Expected attendees", optional=True, after="expected", typed_only=True
+    "expected", Takes.FLAG, "Expected attendees", optional=True, keyword="expected", typed_only=True
 )
 
 
@@ -49,7 +49,7 @@ def _list_own_calls(ctx: Context) -> list[tuple[str, str]]:
     return describe_calls(ctx, ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member)))
 
 
-OWN_CALL = replace(CALL, options=_list_own_calls, dated=False)
+OWN_CALL = replace(CALL, options=_list_own_calls, can_name_by_day=False)
 
 
 @router.command(
@@ -58,14 +58,14 @@ OWN_CALL = replace(CALL, options=_list_own_calls, dated=False)
     effect=Effect.READS,
     summary="See upcoming calls for all your groups or for one group",
     example="calls {group}",
-    params=(replace(GROUP, optional=True), EXPECTED),
+    params=(replace(GROUP_PARAM, optional=True), EXPECTED),
 )
 def list_calls(ctx: Context) -> Reply:
     """The title says when the next call is. Only a group's own list has all calls of a series."""
     group = ctx.optional_group()
-    own = list_own_groups(ctx) or {listed.id for listed in ctx.tx.groups.all()}
+    own = list_own_group_ids(ctx) or {listed.id for listed in ctx.tx.groups.all()}
     coming = ctx.tx.calls.list_coming([group.id] if group else {*own, ctx.tx.groups.plenary.id})
-    can_plan = ctx.may_run(group.id) if group else list_run_groups(ctx)
+    can_plan = ctx.may_run_group(group.id) if group else list_run_groups(ctx)
     plan = (
         ctx.button("Schedule a call", "call", *([group.slug] if group else []), form=True)
         if can_plan
@@ -91,7 +91,7 @@ def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply
         body += (
             ctx.l10n.paragraph(count_expected(ctx.tx, call, ctx.l10n), style=Style.HEADING),
             cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
-            render_expected(ctx.tx, call, ctx.l10n, is_host=ctx.may_run(call.group_id)),
+            render_expected(ctx.tx, call, ctx.l10n, is_host=ctx.may_run_group(call.group_id)),
         )
     title = count_expected(ctx.tx, shown[0], ctx.l10n)
     return ctx.show(title, *body[1:], *more, ctx.button("See calls", "calls"))
@@ -251,7 +251,7 @@ def _require_own_group(ctx: Context) -> None:
     Action.TAKE_PART,
     summary="Turn off reminders for a group’s calls",
     example="call-reminders-off {group}",
-    params=(GROUP,),
+    params=(GROUP_PARAM,),
     title="Call reminders",
     submit="Turn off call reminders",
     hidden=True,
@@ -262,7 +262,7 @@ def _require_own_group(ctx: Context) -> None:
     Action.TAKE_PART,
     summary="Turn reminders for a group’s calls back on",
     example="call-reminders-on {group}",
-    params=(GROUP,),
+    params=(GROUP_PARAM,),
     title="Call reminders",
     submit="Turn on reminders",
     hidden=True,

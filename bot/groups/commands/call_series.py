@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import open_form
-from bot.commands.periods import write_period
+from bot.commands.periods import format_period
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.groups.call_series import Series, keep_next_of_series
@@ -52,7 +52,13 @@ def _list_series(ctx: Context) -> list[tuple[str, str]]:
 
 
 FIRST = Param(
-    "call", Takes.NUMBER, "Starting from", options=_list_series, key=True, dated=True, comes_from="call"
+    "call",
+    Takes.NUMBER,
+    "Starting from",
+    options=_list_series,
+    key=True,
+    can_name_by_day=True,
+    comes_from="call",
 )
 
 
@@ -62,7 +68,7 @@ def _skip_to_rest(ctx: Context) -> None:
     series = ctx.tx.calls.get_series(named.series_id)
     if series and not named.is_ahead(ctx.now):
         rest = (call for call in cards.list_coming(ctx.tx, series) if call.starts_at >= named.starts_at)
-        ctx.exact["call"] = str(next(rest, named).id)
+        ctx.pinned_values["call"] = str(next(rest, named).id)
 
 
 def _require_coming_calls(ctx: Context) -> None:
@@ -70,14 +76,14 @@ def _require_coming_calls(ctx: Context) -> None:
     require_changeable_call(ctx)
 
 
-def _read_saved_series(ctx: Context) -> Saved:
+def _read_saved_series(ctx: Context) -> StoredValues:
     _require_coming_calls(ctx)
     call = find_coming_call(ctx)
     series = ctx.tx.calls.get_series(call.series_id)
     usual = series or call
-    period = write_period(call.starts_at, call.ends_at, ctx.member.zone)
+    period = format_period(call.starts_at, call.ends_at, ctx.member.zone)
     rhythm = series.rhythm.value if series else ""
-    return Saved({"date": period, "repeat": rhythm, **Details.of(usual)._asdict()})
+    return StoredValues({"date": period, "repeat": rhythm, **Details.of(usual)._asdict()})
 
 
 @router.command(
@@ -85,7 +91,15 @@ def _read_saved_series(ctx: Context) -> Saved:
     Action.RUN_GROUP,
     summary="Edit a call and all later calls in its series",
     example="move calls 1 16:00 every two weeks",
-    params=(FIRST, DATE, REPEAT, replace(LINK, after="link"), PLACE, replace(TOPIC, after="titled"), LASTS),
+    params=(
+        FIRST,
+        DATE,
+        REPEAT,
+        replace(LINK, keyword="link"),
+        PLACE,
+        replace(TOPIC, keyword="titled"),
+        LASTS,
+    ),
     title="Edit series",
     submit="Save series",
     stored=_read_saved_series,
@@ -95,8 +109,8 @@ def _read_saved_series(ctx: Context) -> Saved:
 def move_calls(ctx: Context) -> Reply:
     _skip_to_rest(ctx)
     first = lock_coming_call(ctx)
-    if ctx.words.keys() == {"call"} or not (first.series_id or ctx.text("repeat")):
-        return Reply(open_form(ctx, ctx.words))
+    if ctx.raw_values.keys() == {"call"} or not (first.series_id or ctx.text("repeat")):
+        return Reply(open_form(ctx, ctx.raw_values))
     return change_series(ctx, first, read_call_time(ctx, first))
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Saved
+from bot.commands.command import StoredValues
 from bot.commands.context import Context
-from bot.commands.days import measure_day
+from bot.commands.days import count_day_words
 from bot.commands.forms import open_form
-from bot.commands.params import GROUP
-from bot.commands.periods import write_period
+from bot.commands.params import GROUP_PARAM
+from bot.commands.periods import format_period
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.call_series import keep_next_of_series
@@ -75,18 +75,18 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 
 def _find_form_group(ctx: Context, values: Mapping[str, str]) -> Group | None:
-    if ctx.means("audience", "everybody", values.get("group", "")):
+    if ctx.is_word_for("audience", "everybody", values.get("group", "")):
         return ctx.tx.groups.plenary
     return find_named_group(ctx, values) if values.get("group") else _guess_group(ctx)
 
 
 def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
     plenary = ctx.tx.groups.plenary
-    everybody = [(plenary.slug, ctx.l10n.words("All members"))] if ctx.may_run(plenary.id) else []
+    everybody = [(plenary.slug, ctx.l10n.words("All members"))] if ctx.may_run_group(plenary.id) else []
     return [*list_run_groups(ctx), *everybody]
 
 
-AUDIENCE = replace(GROUP, optional=True, options=_list_audiences, takes_everybody=True)
+AUDIENCE = replace(GROUP_PARAM, optional=True, options=_list_audiences, takes_everybody=True)
 
 
 def _require_plannable(ctx: Context) -> None:
@@ -112,7 +112,7 @@ def plan_call(ctx: Context) -> Reply:
     group = ctx.optional_group() or _guess_group(ctx)
     time = read_call_time(ctx, None) if ctx.text("date") else None
     if not (group and time) or (ctx.request.args.pressed and not (ctx.text("link") or ctx.text("place"))):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     ask_about_topic(ctx)
     return _plan(ctx, group, time, read_details(ctx, Details()))
 
@@ -126,7 +126,7 @@ def _guess_group(ctx: Context) -> Group | None:
 
 
 def _authorise_planning(ctx: Context, group: Group | None) -> None:
-    if group and group.kind is GroupKind.PLENARY and not ctx.may_run(group.id):
+    if group and group.kind is GroupKind.PLENARY and not ctx.may_run_group(group.id):
         raise NotAllowed("Only the secretariat can schedule a call for all members.")
     any_led = min(ctx.actor.leads, default=None)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
@@ -141,7 +141,7 @@ def _plan(ctx: Context, group: Group, time: CallTime, details: Details) -> Reply
     """Adds a call or a series. If the group has a call at that time, that one gets the given values."""
     wake_group(ctx.tx, group.id)
     coming = ctx.tx.calls.list_coming([group.id])
-    ctx.exact["group"] = group.slug
+    ctx.pinned_values["group"] = group.slug
     if same := next((call for call in coming if call.starts_at == time.starts_at), None):
         if time.rhythm:
             return change_series(ctx, same, time, restarts=True)
@@ -215,11 +215,11 @@ def _change_call(ctx: Context, before: Call, wanted: Call) -> Call:
     return call
 
 
-def _read_saved_call(ctx: Context) -> Saved:
+def _read_saved_call(ctx: Context) -> StoredValues:
     require_changeable_call(ctx)
     call = find_coming_call(ctx)
-    period = write_period(call.starts_at, call.ends_at, ctx.member.zone)
-    return Saved({"date": period, **Details.of(call)._asdict()})
+    period = format_period(call.starts_at, call.ends_at, ctx.member.zone)
+    return StoredValues({"date": period, **Details.of(call)._asdict()})
 
 
 @router.command(
@@ -230,9 +230,9 @@ def _read_saved_call(ctx: Context) -> Saved:
     params=(
         CALL,
         DATE,
-        replace(LINK, after="link"),
+        replace(LINK, keyword="link"),
         PLACE,
-        replace(TOPIC, after="titled"),
+        replace(TOPIC, keyword="titled"),
         LASTS,
         replace(REPEAT, typed_only=True),
     ),
@@ -244,8 +244,8 @@ def _read_saved_call(ctx: Context) -> Saved:
 )
 def move_call(ctx: Context) -> Reply:
     before = lock_coming_call(ctx)
-    if ctx.words.keys() == {"call"}:
-        return Reply(open_form(ctx, {"call": ctx.exact["call"]}))
+    if ctx.raw_values.keys() == {"call"}:
+        return Reply(open_form(ctx, {"call": ctx.pinned_values["call"]}))
     time = read_call_time(ctx, before)
     if time.rhythm:
         return change_series(ctx, before, time)
@@ -254,7 +254,9 @@ def move_call(ctx: Context) -> Reply:
     call = _change_call(
         ctx, before, details.apply_to(replace(before, starts_at=time.starts_at, ends_at=ends_at))
     )
-    may_name_day = measure_day(ctx, ctx.request.args.tokens) > 0  # “move call 1 April 10” can mean two calls
+    may_name_day = (
+        count_day_words(ctx, ctx.request.args.tokens) > 0
+    )  # “move call 1 April 10” can mean two calls
     ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
     if call.starts_at != before.starts_at:
         ask(
@@ -284,7 +286,7 @@ def cancel_call(ctx: Context) -> Reply:
     ctx.confirm(
         ctx.l10n.words("Cancel this call?"),
         ctx.l10n.text("{name} on {at} will be cancelled.", name=name, at=call.starts_at),
-        ctx.button("Cancel series", "cancel calls", ctx.exact["call"]) if call.series_id else None,
+        ctx.button("Cancel series", "cancel calls", ctx.pinned_values["call"]) if call.series_id else None,
         yes=ctx.l10n.words("Cancel call"),
     )
     return Reply(cards.render_call(ctx.tx, call, ctx.l10n))
@@ -306,7 +308,7 @@ def _require_repeatable(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Repeat a call four weeks later",
     example="repeat call 1",
-    params=(replace(CALL, options=None, key=False, dated=False),),
+    params=(replace(CALL, options=None, key=False, can_name_by_day=False),),
     title="Schedule a call",
     submit="Schedule call",
     hidden=True,

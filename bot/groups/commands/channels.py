@@ -6,10 +6,10 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import GROUP, list_languages, read_language
+from bot.commands.params import GROUP_PARAM, list_language_options, read_language
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
@@ -33,24 +33,24 @@ LANGUAGES = Param(
     Takes.LINE,
     "Languages",
     optional=True,
-    after="in",
+    keyword="in",
     hint="Choose one or two languages",
-    options=list_languages,
-    several=True,
+    options=list_language_options,
+    allows_several=True,
 )
 CHANNEL = Param("channel", Takes.NUMBER, "Channel", optional=True, typed_only=True)
 """Buttons name the channel, because they may be pressed somewhere else."""
 LONGEST_NAME = 40
 
 
-def _read_saved_channel(ctx: Context) -> Saved | None:
+def _read_saved_channel(ctx: Context) -> StoredValues | None:
     """None if this channel shows no group that the reader runs."""
     here = ctx.tx.conversations.get(ctx.request.conversation)
     group = ctx.followed_group()
-    if here is None or group is None or not ctx.may_run(group.id):
+    if here is None or group is None or not ctx.may_run_group(group.id):
         return None
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    return Saved({"group": group.slug, "languages": ",".join(here.languages)})
+    return StoredValues({"group": group.slug, "languages": ",".join(here.languages)})
 
 
 def _require_channel(ctx: Context) -> None:
@@ -72,7 +72,7 @@ def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
         return refusal
     if "group" in ctx.values and ctx.followed_group() == ctx.group():
         return refusal
-    values = {**ctx.words, "channel": here.id, "name": ctx.request.channel_name}
+    values = {**ctx.raw_values, "channel": here.id, "name": ctx.request.channel_name}
     given = {name: value for name, value in values.items() if value}
     return refusal.offer("Send request", "ask-channel", *Args.from_names(given).to_button())
 
@@ -82,7 +82,7 @@ def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
     Action.RUN_GROUP,
     summary="Link this channel to a group to receive its votes and updates",
     example="follow {group} in fr,en",
-    params=(GROUP, LANGUAGES),
+    params=(GROUP_PARAM, LANGUAGES),
     title="Link group to channel",
     submit="Link to this channel",
     stored=_read_saved_channel,
@@ -133,7 +133,7 @@ def _read_languages(ctx: Context) -> tuple[str, ...]:
 def _find_wanted_channel(ctx: Context) -> Conversation:
     """This channel. If the refusal came in a private chat, its button has the channel's platform id."""
     key = ctx.request.conversation
-    named = ctx.words.get("channel", "")
+    named = ctx.raw_values.get("channel", "")
     channel = ctx.tx.conversations.get(replace(key, id=named) if key.personal else key)
     if channel is None or channel.key.personal:
         raise Refusal(
@@ -154,7 +154,7 @@ def _require_wanted_channel(ctx: Context) -> None:
 
 def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """It passes the channel on without showing its id."""
-    form = build_form(ctx, replace(ctx.command, params=(GROUP, LANGUAGES)), values)
+    form = build_form(ctx, replace(ctx.command, params=(GROUP_PARAM, LANGUAGES)), values)
     carried = ((name, values[name]) for name in ("channel", "name") if values.get(name))
     return replace(form, args=(*form.args, *carried))
 
@@ -166,7 +166,7 @@ def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Ask a group’s lead to link the group to this channel",
     example="ask-channel {group}",
     params=(
-        GROUP,
+        GROUP_PARAM,
         LANGUAGES,
         replace(CHANNEL, takes=Takes.WORD),
         Param("name", Takes.LINE, "Name", optional=True, typed_only=True),
@@ -197,7 +197,7 @@ def ask_for_channel(ctx: Context) -> Reply:
 
 def _find_channel(ctx: Context) -> Conversation | None:
     """The channel whose number a button carries, or else this conversation."""
-    if number := ctx.words.get("channel"):
+    if number := ctx.raw_values.get("channel"):
         return ctx.tx.conversations.get_by_id(read_number(number))
     return ctx.tx.conversations.get(ctx.request.conversation)
 
@@ -219,7 +219,7 @@ def _require_request(ctx: Context) -> None:
     hidden=True,
     summary="Approve a member’s request to link a group to a channel",
     example="allow-channel {group} 12",
-    params=(GROUP, CHANNEL),
+    params=(GROUP_PARAM, CHANNEL),
     title="Request to link channel",
     submit="Link to channel",
     requires=_require_request,
@@ -249,7 +249,7 @@ def _require_followed(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Unlink a group from this channel",
     example="unfollow {group}",
-    params=(GROUP, CHANNEL),
+    params=(GROUP_PARAM, CHANNEL),
     title="Unlink a group",
     submit="Unlink from channel",
     requires=_require_followed,

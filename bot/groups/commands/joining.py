@@ -7,7 +7,14 @@ from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import EVERYTHING, I_AM_SURE, JOINABLE_GROUP, OWN_GROUP, list_own_groups, offer_names
+from bot.commands.params import (
+    CONFIRM_PARAM,
+    EVERYTHING_PARAM,
+    JOINABLE_GROUP_PARAM,
+    OWN_GROUP_PARAM,
+    build_translated_options,
+    list_own_group_ids,
+)
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, can_be_joined, require_active
@@ -30,11 +37,16 @@ router = Router()
 
 
 @router.command(
-    "groups", Action.BASICS, effect=Effect.READS, summary="All groups", example="groups", params=(EVERYTHING,)
+    "groups",
+    Action.BASICS,
+    effect=Effect.READS,
+    summary="All groups",
+    example="groups",
+    params=(EVERYTHING_PARAM,),
 )
 def list_groups(ctx: Context) -> Reply:
     """In a chat, the groups that can be joined. Otherwise all of them, also bodies and closed groups."""
-    own, groups = list_own_groups(ctx), ctx.tx.groups.all()
+    own, groups = list_own_group_ids(ctx), ctx.tx.groups.all()
     if ctx.is_brief and (offered := cards.list_open_groups(ctx.tx, own)):
         return ctx.done(
             "Working groups",
@@ -94,15 +106,15 @@ def _require_joinable(ctx: Context) -> None:
     summary="Join a group on behalf of your organisation",
     example="join {group}",
     params=(
-        JOINABLE_GROUP,
+        JOINABLE_GROUP_PARAM,
         Param(
             "role",
             Takes.WORD,
             "Role",
             optional=True,
-            after="as",
-            options=offer_names("role", (Role.REPRESENTATIVE, Role.OBSERVER)),
-            rare=True,
+            keyword="as",
+            options=build_translated_options("role", (Role.REPRESENTATIVE, Role.OBSERVER)),
+            is_rare=True,
         ),
     ),
     title="Join a group",
@@ -148,7 +160,7 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
     ctx.tx.join_wishes.keep(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.l10n))
-    if step := explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.mails):
+    if step := explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email):
         later = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
         return Reply(render_next_step(step, ctx.l10n).add_notes(later))
     if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
@@ -163,7 +175,7 @@ def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
 def _read_role(ctx: Context) -> Role:
     if not ctx.text("role"):
         return Role.REPRESENTATIVE
-    if role := ctx.find_spelled("role", (Role.OBSERVER, Role.REPRESENTATIVE), ctx.text("role")):
+    if role := ctx.find_choice("role", (Role.OBSERVER, Role.REPRESENTATIVE), ctx.text("role")):
         return role
     raise Refusal(
         "You cannot join as “{role}”.",
@@ -179,8 +191,8 @@ def _read_role(ctx: Context) -> Role:
     summary="Leave a group",
     example="leave {group}",
     params=(
-        replace(OWN_GROUP, optional=True),
-        I_AM_SURE,
+        replace(OWN_GROUP_PARAM, optional=True),
+        CONFIRM_PARAM,
     ),
     submit="Leave group",
     never_asks=True,

@@ -9,7 +9,7 @@ from datetime import date
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, describe_values, open_form
-from bot.commands.params import GROUP
+from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
 from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import ENDINGS, GroupMove, can_take
@@ -35,11 +35,11 @@ REPORT = Param(
     "report",
     Takes.TEXT,
     "Final report",
-    after="report",
+    keyword="report",
     hint="What the group achieved and where to find its outputs",
 )
-REASON = Param("reason", Takes.TEXT, "Reason", after="because", hint="Explain why there is no final report")
-UNTIL = Param("until", Takes.MOMENT, "End date (inclusive)", after="until", day=True)
+REASON = Param("reason", Takes.TEXT, "Reason", keyword="because", hint="Explain why there is no final report")
+UNTIL = Param("until", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
 
 
 def _list_steps(ctx: Context) -> list[tuple[str, str]]:
@@ -108,7 +108,9 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
         intro = []
     title, act = _name_step(ctx, group, move)
     shown = {**values, "step": move.value}
-    return build_group_form(ctx, group, (GROUP, STEP, *params), shown, title=title, submit=act, intro=intro)
+    return build_group_form(
+        ctx, group, (GROUP_PARAM, STEP, *params), shown, title=title, submit=act, intro=intro
+    )
 
 
 def _require_possible_step(ctx: Context) -> None:
@@ -137,7 +139,7 @@ def _require_possible_step(ctx: Context) -> None:
     summary="Apply a decision to approve, extend, complete, reactivate or close a group, or make it dormant",
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
     params=(
-        replace(GROUP, key=True),
+        replace(GROUP_PARAM, key=True),
         STEP,
         *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON)),
     ),
@@ -154,7 +156,7 @@ def change_group(ctx: Context) -> Reply:
 
 def _read_move(ctx: Context) -> GroupMove:
     """The requested step, if the sender may take it."""
-    move = ctx.find_spelled("group step", GroupMove, ctx.text("step"))
+    move = ctx.find_choice("group step", GroupMove, ctx.text("step"))
     action = Action.REST_GROUP if move is GroupMove.DORMANT else Action.ADMINISTER
     ctx.authorise(action, Target(group_id=ctx.group().id))
     if move is None:
@@ -267,7 +269,7 @@ def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
 
 
 def _ask_for_missing(ctx: Context) -> Reply:
-    return Reply(open_form(ctx, ctx.words))
+    return Reply(open_form(ctx, ctx.raw_values))
 
 
 def _take_step(ctx: Context, group: Group, move: GroupMove, step: GroupStep) -> Reply:

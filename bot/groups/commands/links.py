@@ -7,12 +7,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, open_other_form
-from bot.commands.params import GROUP
+from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
 from bot.domain.groups.outputs import check_output_title
 from bot.domain.keys import Key
@@ -40,7 +40,7 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 
 def _require_right_to_add(ctx: Context) -> None:
-    if ctx.words.get("links", "").strip():
+    if ctx.raw_values.get("links", "").strip():
         ctx.authorise(Action.RUN_GROUP, Target(group_id=ctx.group().id))
 
 
@@ -50,7 +50,7 @@ def _require_right_to_add(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="View a group’s links, or add links if you are a lead",
     example="links {group} Shared folder https://example.org/folder",
-    params=(GROUP, replace(LINKS, typed_only=True)),
+    params=(GROUP_PARAM, replace(LINKS, typed_only=True)),
     title="Group links",
     submit="Add links",
     form=_build_adding_form,
@@ -76,10 +76,10 @@ def show_or_add_links(ctx: Context) -> Reply:
     return _show_links(ctx, group)
 
 
-def _read_saved_links(ctx: Context) -> Saved:
+def _read_saved_links(ctx: Context) -> StoredValues:
     group = ctx.group()
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    return Saved({"links": _write_links(ctx.tx.groups.links(group.id))})
+    return StoredValues({"links": _write_links(ctx.tx.groups.links(group.id))})
 
 
 def _write_links(links: Iterable[GroupLink]) -> str:
@@ -119,7 +119,7 @@ def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     addresses = {link.url for link in wanted}
     removed = [link for link in ctx.tx.groups.links(group.id) if link.url not in addresses]
     _store_links(ctx, group, wanted)
-    if removed and SEEN not in ctx.request.args.fields:
+    if removed and SEEN_DIGESTS_FIELD not in ctx.request.args.fields:
         ctx.confirm(
             ctx.l10n.words("Remove these links?"),
             *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed),
@@ -129,7 +129,7 @@ def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
 
 
 def _show_links(ctx: Context, group: Group) -> Reply:
-    can_edit = ctx.may_run(group.id)
+    can_edit = ctx.may_run_group(group.id)
     return ctx.show(
         ctx.l10n.words("Links: {group}", group=group),
         *(render_links(ctx.tx, group, ctx.l10n) or [ctx.l10n.text("There are no links yet.")]),

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, describe_values, open_form
-from bot.commands.params import GROUP, find_language, list_languages
+from bot.commands.params import GROUP_PARAM, find_language, list_language_options
 from bot.commands.registry import Router
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.community import Charter, GroupKind
 from bot.domain.groups.groups import Group, GroupState, GroupStep, can_be_amended
 from bot.domain.groups.mandate_text import EMPTY, revise_charter, translate_charter, write_charter_fields
@@ -33,36 +33,41 @@ from bot.votes.version_requests import ask_about_earlier_votes
 router = Router()
 
 _LINES = gettext_noop("One per line. If you reword an objective, keep its number.")
-PURPOSE = Param("purpose", Takes.TEXT, "Purpose", after="purpose")
+PURPOSE = Param("purpose", Takes.TEXT, "Purpose", keyword="purpose")
 OBJECTIVES = Param("objectives", Takes.LINES, "Objectives", hint=_LINES)
 DELIVERABLES = Param(
     "deliverables",
     Takes.TEXT,
     "Deliverables",
-    after="deliverables",
+    keyword="deliverables",
     hint="One per line, with the due date at the end. For example: Customs training module 2027-06-30",
 )
-END = Param("end", Takes.MOMENT, "End date (inclusive)", after="until", day=True)
+END = Param("end", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
 _FIELDS = (
     OBJECTIVES,
     PURPOSE,
     DELIVERABLES,
-    Param("start", Takes.MOMENT, "From", after="from", day=True),
+    Param("start", Takes.MOMENT, "From", keyword="from", is_time_optional=True),
     END,
-    Param("review", Takes.WORD, "Weeks between reviews", after="weeks", rare=True),
-    Param("units", Takes.WORD, "Minimum number of organisations", after="units", rare=True),
+    Param("review", Takes.WORD, "Weeks between reviews", keyword="weeks", is_rare=True),
+    Param("units", Takes.WORD, "Minimum number of organisations", keyword="units", is_rare=True),
     Param(
-        "pillar", Takes.LINE, "Strategic pillar", after="pillar", hint="Enter a title and a link", rare=True
+        "pillar",
+        Takes.LINE,
+        "Strategic pillar",
+        keyword="pillar",
+        hint="Enter a title and a link",
+        is_rare=True,
     ),
-    Param("plan", Takes.LINE, "Related plan", after="plan", hint="Enter a title and a link", rare=True),
+    Param("plan", Takes.LINE, "Related plan", keyword="plan", hint="Enter a title and a link", is_rare=True),
 )
 NAMES = tuple(param.name for param in _FIELDS)
 TRANSLATED = ("objectives", "purpose", "deliverables", "pillar", "plan")
-LANGUAGE = Param("language", Takes.WORD, "Language", after="in", options=list_languages, key=True)
+LANGUAGE = Param("language", Takes.WORD, "Language", keyword="in", options=list_language_options, key=True)
 _NEEDED = frozenset({"objectives", "purpose", "start", "end"})
 
 
-def _read_saved_mandate(ctx: Context) -> Saved:
+def _read_saved_mandate(ctx: Context) -> StoredValues:
     group = ctx.group()
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
     _refuse_unable(group)
@@ -70,7 +75,11 @@ def _read_saved_mandate(ctx: Context) -> Saved:
     fields = write_charter_fields(_find_base(ctx, group), language)
     values = {param.name: fields[param.name] for param in _list_fields(ctx, language)}
     draft = ctx.tx.mandates.get_draft(group.id)
-    return Saved(values, ctx.tx.people.member(draft.member_id).name, draft.at) if draft else Saved(values)
+    return (
+        StoredValues(values, ctx.tx.people.member(draft.member_id).name, draft.at)
+        if draft
+        else StoredValues(values)
+    )
 
 
 def _list_fields(ctx: Context, language: str) -> list[Param]:
@@ -104,7 +113,7 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
             )
         )
         intro += cards.render_draft(base, ctx.localizers(original)) if base is not EMPTY else []
-    params = (GROUP, LANGUAGE, *_list_fields(ctx, language))
+    params = (GROUP_PARAM, LANGUAGE, *_list_fields(ctx, language))
     return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
 
@@ -131,7 +140,7 @@ def amend(ctx: Context) -> Reply:
     language = _read_language(ctx)
     fields = _read_fields(ctx)
     if not fields:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     original = ctx.tx.community.languages[0]
     earlier = [version.charter for version in ctx.tx.mandates.versions(group.id)]
     charter = (
@@ -184,7 +193,7 @@ def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language:
     """Asks before it overwrites a text that exists only in the draft, unless a form has shown it."""
     draft = ctx.tx.mandates.get_draft(group.id)
     sent = ctx.request.args.fields
-    if draft is None or SEEN in sent or (sent and draft.member_id == ctx.member.id):
+    if draft is None or SEEN_DIGESTS_FIELD in sent or (sent and draft.member_id == ctx.member.id):
         return
     in_force = ctx.tx.mandates.get_current(group.id)
     kept = [write_charter_fields(one, language) for one in (in_force.charter if in_force else EMPTY, charter)]
@@ -244,7 +253,7 @@ def _require_adoptable_draft(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Apply a decision to adopt a group’s draft mandate",
     example="adopt {group} under “Decision 4”",
-    params=(GROUP, DECISION),
+    params=(GROUP_PARAM, DECISION),
     title="Adopt a mandate",
     submit="Adopt mandate",
     form=_build_adoption_form,

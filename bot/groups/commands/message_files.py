@@ -11,7 +11,7 @@ from dataclasses import replace
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.commands.rich_text import add_files
+from bot.commands.rich_text import append_file_links
 from bot.domain.files import StoredFile
 from bot.domain.groups.updates import Update, UpdateContent
 from bot.domain.keys import Key, split_key
@@ -47,7 +47,7 @@ def attach_files(ctx: Context) -> Reply:
     """The refusal names the files, like every answer to a message whose files are not kept."""
     files = ctx.request.written.files if ctx.request.written else ()
     stored = list_offered_files(ctx)
-    has_text = _change_text(ctx, lambda markdown: add_files(markdown, files), stored)
+    has_text = _change_text(ctx, lambda markdown: append_file_links(markdown, files), stored)
     if not (has_text and all(file.url for file in files)):
         raise Refusal(
             "Your message arrived without its attachments.",
@@ -128,7 +128,7 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
         has_changed = True
     if remark and remark.stands:
         links = tuple(Run(file.name or file.link, url=file.link) for file in added)
-        _change_remark(ctx, remark, add_files(change(remark.markdown), links))
+        _change_remark(ctx, remark, append_file_links(change(remark.markdown), links))
         if not has_changed:
             _delete_unposted(ctx, added)
         has_changed = True

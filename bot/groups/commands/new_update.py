@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.command import Param, Takes
-from bot.commands.context import AGAIN, Context
+from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.forms import build_form
-from bot.commands.params import OWN_GROUP
+from bot.commands.params import OWN_GROUP_PARAM
 from bot.commands.registry import Router
-from bot.commands.rich_text import refuse_edit
+from bot.commands.rich_text import build_edit_refusal
 from bot.domain.community import choose_name
 from bot.domain.groups.groups import Group, find_group
 from bot.domain.groups.updates import (
@@ -63,7 +63,7 @@ TEXT = Param(
     Takes.TEXT,
     "Update",
     hint="A couple of lines is enough. You can include lists and links.",
-    shaped=True,
+    is_rich_text=True,
 )
 OBJECTIVE = Param(
     "objective",
@@ -72,7 +72,7 @@ OBJECTIVE = Param(
     optional=True,
     hint="The objective’s number in the mandate, for example 2",
 )
-ANY_GROUP = replace(OWN_GROUP, optional=True)
+ANY_GROUP = replace(OWN_GROUP_PARAM, optional=True)
 DRAFT = Param("number", Takes.NUMBER, "Draft")
 
 
@@ -81,7 +81,7 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     group = find_group(values.get("group", "").split(), ctx.tx.groups.all()).group
     groups = (*list_postable(ctx), *list_destinations(ctx, group))
     names = {one.slug: one.title_in(ctx.language) for one in groups}
-    where = replace(OWN_GROUP, options=lambda _: [*names.items()])
+    where = replace(OWN_GROUP_PARAM, options=lambda _: [*names.items()])
     objectives = list_objectives(ctx, group)
     objective = replace(OBJECTIVE, options=lambda _: objectives)
     params = (where, TEXT, objective) if objectives or values.get("objective") else (where, TEXT)
@@ -94,7 +94,7 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.BASICS,
     summary="Post an update to one of your groups",
     example="update {group}: The module was tested in Dakar.",
-    params=(replace(ANY_GROUP, leads_text=True), OBJECTIVE, replace(TEXT, optional=True)),
+    params=(replace(ANY_GROUP, precedes_text=True), OBJECTIVE, replace(TEXT, optional=True)),
     title="Write an update",
     submit="Post",
     form=build_update_form,
@@ -138,7 +138,7 @@ def suggest_writing(ctx: Context, refusal: Refusal, group: Group | None = None) 
 
 def is_nothing(ctx: Context, text: str) -> bool:
     """Whether a text says “nothing to report” in any language. A token's never does: it sends no reports."""
-    return not ctx.request.token and ctx.means("update", "nothing to report", text)
+    return not ctx.request.token and ctx.is_word_for("update", "nothing to report", text)
 
 
 def check_content(ctx: Context, group: Group, written: UpdateContent) -> UpdateContent:
@@ -216,7 +216,7 @@ def revise_text(ctx: Context, written: UpdateContent) -> Reply:
         return replace(posted, view=replace(posted.view, title=ctx.l10n.words("Update edited")))
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
-        raise refuse_edit()
+        raise build_edit_refusal()
     objective = written.objective or draft.content.objective
     content = replace(written, text=check_text(written.text), objective=objective)
     ctx.tx.update_drafts.change(draft.id, content)
@@ -260,7 +260,7 @@ def note_no_news(ctx: Context) -> Reply:
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )
     for silent in groups:
-        if ctx.member.id not in ctx.tx.updates.list_writers(silent.id, ctx.now - AGAIN):
+        if ctx.member.id not in ctx.tx.updates.list_writers(silent.id, ctx.now - DUPLICATE_WINDOW):
             publishing.add_update(ctx, silent, UpdateContent())
     listed = ctx.muted(
         "This counts as participation. The list of updates will show “Nothing to report” next to your name."

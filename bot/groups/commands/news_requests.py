@@ -9,7 +9,7 @@ from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
-from bot.commands.rhythm_inputs import HOW_OFTEN, WEEKDAY, list_rhythms
+from bot.commands.rhythm_inputs import FREQUENCY_PARAM, WEEKDAY_PARAM, list_frequency_options
 from bot.domain.groups.news_schedules import USUAL_HOUR, split_schedule
 from bot.domain.groups.reports import ASKED_APART, LONGEST_REQUEST
 from bot.domain.keys import join_key
@@ -45,11 +45,12 @@ MOST_OFFERED = 100
 MOST_NAMED = 8
 
 ASKED = replace(REPORTED, key=True)
-QUESTION = Param("text", Takes.TEXT, "Question", optional=True, shaped=True, limit=LONGEST_REQUEST)
+QUESTION = Param("text", Takes.TEXT, "Question", optional=True, is_rich_text=True, limit=LONGEST_REQUEST)
 REPEAT = replace(
-    HOW_OFTEN, options=lambda ctx: [(ONCE, ctx.l10n.words("Once (send now)")), *list_rhythms(ctx)]
+    FREQUENCY_PARAM,
+    options=lambda ctx: [(ONCE, ctx.l10n.words("Once (send now)")), *list_frequency_options(ctx)],
 )
-DAY = replace(WEEKDAY, hint=gettext_noop("The day and time only apply to recurring requests."))
+DAY = replace(WEEKDAY_PARAM, hint=gettext_noop("The day and time only apply to recurring requests."))
 HOUR = Param("hour", Takes.WORD, "Time (in each member’s time zone)", optional=True)
 
 
@@ -97,7 +98,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if schedule and not (is_once or DAY.name in values or QUESTION.name in values):
         shown |= describe_schedule(schedule)
     when = (
-        replace(param, optional=False) for param in (REPEAT if audience.askable else HOW_OFTEN, DAY, HOUR)
+        replace(param, optional=False)
+        for param in (REPEAT if audience.askable else FREQUENCY_PARAM, DAY, HOUR)
     )
     form = build_form(ctx, replace(ctx.command, params=(ASKED, QUESTION, *when)), shown)
     form = replace(form, title=ctx.l10n.words("Request updates from {group}", group=group))
@@ -136,7 +138,7 @@ def ask_for_news(ctx: Context) -> Reply:
     typed = "" if ctx.request.args.fields else ctx.text("text")
     if schedule := split_schedule(typed, ctx.l10n.vocabulary):
         return propose_schedule(ctx, schedule)
-    if ctx.means("schedule", "stop", typed):
+    if ctx.is_word_for("schedule", "stop", typed):
         return end_schedule(ctx)
     return _ask_once(ctx)
 
@@ -152,10 +154,12 @@ def _ask_once(ctx: Context) -> Reply:
     elif readers := audience.proposed:
         _confirm_proposed(ctx, readers)
     else:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     key = join_key("news", group.id, ctx.now)
     deadline = meeting.starts_at if meeting else ctx.now + ASKED_APART
-    NewsRequested(group.id, ctx.quote(ctx.text("text"))).send(ctx.tx, readers, key=key, deadline=deadline)
+    NewsRequested(group.id, ctx.quote_for_log(ctx.text("text"))).send(
+        ctx.tx, readers, key=key, deadline=deadline
+    )
     title = ctx.l10n.count_words(
         "Requesting updates from {count} person", "Requesting updates from {count} people", len(readers)
     )

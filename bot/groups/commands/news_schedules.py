@@ -8,9 +8,9 @@ from datetime import datetime, timedelta
 from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.forms import open_form
-from bot.commands.params import OWN_GROUP
+from bot.commands.params import OWN_GROUP_PARAM
 from bot.commands.registry import Router
-from bot.commands.rhythm_inputs import HOW_OFTEN, read_rhythm, write_rhythm
+from bot.commands.rhythm_inputs import FREQUENCY_PARAM, build_rhythm_values, read_rhythm
 from bot.domain.dates import read_hour
 from bot.domain.groups.groups import require_active
 from bot.domain.groups.news_schedules import USUAL_HOUR, NewsSchedule, TypedSchedule
@@ -39,7 +39,7 @@ MOST_NAMED = 50
 
 def describe_schedule(schedule: NewsSchedule) -> dict[str, str]:
     """Its values in the form."""
-    rhythm = write_rhythm(schedule.rhythm, schedule.begins.date())
+    rhythm = build_rhythm_values(schedule.rhythm, schedule.begins.date())
     return {**rhythm, "hour": f"{schedule.begins:%H:%M}", "text": schedule.question}
 
 
@@ -49,7 +49,7 @@ def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
     values = {"repeat": Rhythm.WEEKLY.value, "hour": typed.hour, "text": typed.question}
     if repetition.rhythms:
         today = to_local(ctx.now, ctx.member.zone).date()
-        values |= write_rhythm(repetition.rhythms[0], repetition.find_first_day(today))
+        values |= build_rhythm_values(repetition.rhythms[0], repetition.find_first_day(today))
     return {name: value for name, value in values.items() if value}
 
 
@@ -69,7 +69,7 @@ def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
     schedule = _build_schedule(ctx, repetition, typed.hour, question)
     if repetition.weekday is None or not repetition.is_clear or (goes_on and not typed.hour):
         return Reply(open_form(ctx, {"group": ctx.group().slug, **describe_schedule(schedule)}))
-    ctx.exact |= describe_schedule(schedule)
+    ctx.pinned_values |= describe_schedule(schedule)
     ctx.confirm(
         ctx.l10n.words("Set up a recurring update request for {group}?", group=ctx.group()),
         *cards.render_schedule(schedule, ctx.l10n),
@@ -92,7 +92,9 @@ def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, quest
     first = repetition.find_first_day(earliest)
     rhythm = repetition.rhythms[0]
     before = ctx.tx.news_schedules.get(ctx.group().id)
-    if before and write_rhythm(before.rhythm, before.begins.date()) == write_rhythm(rhythm, first):
+    if before and build_rhythm_values(before.rhythm, before.begins.date()) == build_rhythm_values(
+        rhythm, first
+    ):
         first = before.begins.date()
     return NewsSchedule(
         ctx.group().id, rhythm, datetime.combine(first, hour), question, ctx.member.id, ctx.now
@@ -101,7 +103,7 @@ def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, quest
 
 def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
     group = ctx.group()
-    with name_parameter(HOW_OFTEN.name):
+    with name_parameter(FREQUENCY_PARAM.name):
         require_active(group, ctx.language)
     before = ctx.tx.news_schedules.get(group.id)
     if before and before.begins != schedule.begins:
@@ -150,7 +152,7 @@ def end_schedule(ctx: Context) -> Reply:
     Action.SEE,
     summary="Stop receiving a group’s recurring update requests",
     example="mute-news {group}",
-    params=(OWN_GROUP,),
+    params=(OWN_GROUP_PARAM,),
     title="Stop asking me",
     submit="Stop asking me",
     effect=Effect.REPEATS,
@@ -168,7 +170,7 @@ def mute_requests(ctx: Context) -> Reply:
     Action.SEE,
     summary="Start receiving a group’s recurring update requests again",
     example="unmute-news {group}",
-    params=(OWN_GROUP,),
+    params=(OWN_GROUP_PARAM,),
     title="Resume update requests",
     submit="Resume update requests",
     effect=Effect.REPEATS,

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.commands.access import offer_confirmation
+from bot.commands.access import choose_organisation_button
 from bot.commands.command import Effect
 from bot.commands.context import Context
-from bot.commands.params import EVERYTHING, GROUP, list_own_groups
+from bot.commands.params import EVERYTHING_PARAM, GROUP_PARAM, list_own_group_ids
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
@@ -33,7 +33,7 @@ router = Router()
     effect=Effect.READS,
     summary="View a group’s mandate, members and latest updates",
     example="show {group}",
-    params=(GROUP, EVERYTHING),
+    params=(GROUP_PARAM, EVERYTHING_PARAM),
     title="View a group",
 )
 def show_group(ctx: Context) -> Reply:
@@ -42,7 +42,7 @@ def show_group(ctx: Context) -> Reply:
 
 
 def _show_to_member(ctx: Context, group: Group) -> Reply:
-    mine = group.id in list_own_groups(ctx)
+    mine = group.id in list_own_group_ids(ctx)
     buttons: list[Button] = []
     if ctx.is_brief:
         body = _describe_briefly(ctx, group)
@@ -63,7 +63,7 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
         buttons += _offer_details(ctx, group)
     if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Handover sheet", "handover", group.slug))
-    if ctx.may_run(group.id):
+    if ctx.may_run_group(group.id):
         buttons.append(ctx.button("Change a role", "role", group.slug, form=True))
         buttons.append(ctx.button("Edit links", "edit links", group.slug, form=True))
     if mine and group.kind in JOINABLE:
@@ -75,7 +75,7 @@ def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
     if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
         yield ctx.button("View mandate", "mandate", group.slug)
     yield ctx.button("Outputs", "outputs", group.slug)
-    if ctx.may_run(group.id) and group.state in ACTIVE_STATES:
+    if ctx.may_run_group(group.id) and group.state in ACTIVE_STATES:
         yield ctx.button("Request updates", "ask for news", group.slug, form=True)
         yield ctx.button("Make an announcement", "announce", group.slug, form=True)
     if group in list_groups_with_standing(ctx.tx):
@@ -101,7 +101,7 @@ def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
 def _offer_way_in(ctx: Context, group: Group) -> Button | None:
     if can_be_joined(group):
         return ctx.button("Join", "join", group.slug, style=Style.PRIMARY)
-    return offer_confirmation(ctx.tx, ctx.member, ctx.l10n)
+    return choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)
 
 
 def _render_seats(ctx: Context, group: Group) -> list[Element]:

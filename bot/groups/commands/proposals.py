@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind
 from bot.domain.groups.mandate_text import EMPTY, revise_charter
@@ -31,12 +31,12 @@ from bot.views import Form, Style
 router = Router()
 
 _KINDS = (GroupKind.WORKING, GroupKind.INFORMATION)
-KIND = Param("kind", Takes.WORD, "Type", after="as", options=offer_names("group kind", _KINDS))
+KIND = Param("kind", Takes.WORD, "Type", keyword="as", options=build_translated_options("group kind", _KINDS))
 
 
 def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """It has the name in each of the community's languages. A named working group needs its mandate."""
-    kind = ctx.find_spelled("group kind", _KINDS, values.get("kind", "")) or GroupKind.WORKING
+    kind = ctx.find_choice("group kind", _KINDS, values.get("kind", "")) or GroupKind.WORKING
     needed = {"name"}
     if values.get("name") and kind is GroupKind.WORKING:
         needed |= {OBJECTIVES.name, PURPOSE.name, END.name}
@@ -72,7 +72,7 @@ def propose(ctx: Context) -> Reply:
     names = check_names(ctx.tx, read_translated(ctx, "name", given))
     has_mandate = kind is GroupKind.WORKING
     if has_mandate and not all(ctx.text(param.name) for param in (OBJECTIVES, PURPOSE, END)):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     if not has_mandate and any(ctx.text(param.name) for param in (OBJECTIVES, END, DELIVERABLES)):
         return _refuse_mandate(ctx)
     charter = _read_charter(ctx) if has_mandate else None
@@ -108,7 +108,7 @@ def _refuse_mandate(ctx: Context) -> Reply:
         "Remove these or change the group type."
     )
     notice = ctx.l10n.paragraph(reason, style=Style.NOTICE)
-    form = open_form(ctx, ctx.words)
+    form = open_form(ctx, ctx.raw_values)
     return Reply(replace(form, intro=(notice, *form.intro)), refused=True, about=KIND.name, error=reason)
 
 
@@ -116,7 +116,7 @@ def _read_kind(ctx: Context) -> GroupKind:
     if "kind" not in ctx.values:
         return GroupKind.WORKING
     unknown = gettext_noop("You cannot propose a group of type “{word}”.")
-    return ctx.choose("group kind", _KINDS, ctx.text("kind"), unknown)
+    return ctx.require_choice("group kind", _KINDS, ctx.text("kind"), unknown)
 
 
 def _read_charter(ctx: Context) -> Charter:

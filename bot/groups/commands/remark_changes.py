@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
@@ -38,7 +38,7 @@ REMARK = Param(
 )
 
 
-def _read_remark(ctx: Context) -> Saved:
+def _read_remark(ctx: Context) -> StoredValues:
     """Saving a remark that was taken back shows it again. A hidden one needs other words."""
     remark = _find_rewordable(ctx)
     return describe_saved(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
@@ -86,7 +86,7 @@ def _find_rewordable(ctx: Context) -> Remark:
 def reword(ctx: Context) -> Reply:
     remark = _find_remark(ctx)
     if not ctx.text("text"):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
     return _show(
         ctx,

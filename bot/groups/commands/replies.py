@@ -79,7 +79,7 @@ def reply_to_update(ctx: Context) -> Reply:
     update = _find_update(ctx)
     text = ctx.text("text")
     if not text:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     l10n = ctx.l10n
     ctx.propose(
         l10n.words("Post this reply?"),
@@ -126,7 +126,7 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
             Takes.NUMBER,
             "Show posts older than post number",
             optional=True,
-            after="before",
+            keyword="before",
             typed_only=True,
         ),
     ),

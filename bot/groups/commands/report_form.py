@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import LONGEST_REQUEST, SavedReport, check_links
 from bot.domain.groups.updates import ReportContent, ReportState
@@ -64,18 +64,18 @@ STATE = Param(
 REQUEST = Param(
     "request", Takes.TEXT, "What do you need from the meeting?", optional=True, limit=LONGEST_REQUEST
 )
-LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line", rare=True)
+LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line", is_rare=True)
 KEEP = Param(
     "keep",
     Takes.WORD,
     "Not ready yet?",
     optional=True,
-    several=True,
-    rare=True,
+    allows_several=True,
+    is_rare=True,
     options=lambda ctx: [("yes", ctx.l10n.words("Save draft"))],
 )
 LEAVING_OUT = Param(
-    LEFT_OUT, Takes.WORD, "Updates to leave out", optional=True, several=True, options=_list_offered
+    LEFT_OUT, Takes.WORD, "Updates to leave out", optional=True, allows_several=True, options=_list_offered
 )
 
 
@@ -94,10 +94,10 @@ def _read_stored(ctx: Context, meeting: Meeting) -> ReportContent:
 
 def _is_given(ctx: Context, name: str) -> bool:
     """Whether the request has a value, if only an empty one. Otherwise the stored value stays."""
-    return name in ctx.request.args.by_name or bool(ctx.words.get(name))
+    return name in ctx.request.args.by_name or bool(ctx.raw_values.get(name))
 
 
-def _read_saved_report(ctx: Context) -> Saved:
+def _read_saved_report(ctx: Context) -> StoredValues:
     """Without the text if that is too long for a chat. The form then has no input for it."""
     saved = find_saved(ctx.tx, ctx.group(), _find_meeting(ctx))
     content = saved.content if saved else ReportContent()
@@ -111,8 +111,8 @@ def _read_saved_report(ctx: Context) -> Saved:
     if ctx.in_chat and ctx.has_pages and len(content.text) > LONGEST_IN_CHAT and not _is_given(ctx, "text"):
         del values["text"]
     if saved is None:
-        return Saved(values, is_draft=True)
-    return Saved(values, ctx.tx.people.member(saved.member_id).name, saved.at, saved.is_draft)
+        return StoredValues(values, is_draft=True)
+    return StoredValues(values, ctx.tx.people.member(saved.member_id).name, saved.at, saved.is_draft)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -239,7 +239,7 @@ def send_report(ctx: Context) -> Reply:
 
 def _list_known(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
     """What the sender means to replace. Forms of earlier versions do not say what they have shown."""
-    has_seen = SEEN in ctx.request.args.fields
+    has_seen = SEEN_DIGESTS_FIELD in ctx.request.args.fields
     saved = list_saved(ctx.tx, group, meeting)
     return [one.content for one in saved if has_seen or one.member_id == ctx.member.id]
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_other_form
-from bot.commands.params import GROUP, list_own_groups
+from bot.commands.params import GROUP_PARAM, list_own_group_ids
 from bot.commands.registry import Router
 from bot.domain.groups.groups import IN_CHARGE, Group
 from bot.domain.groups.reports import LONGEST_REPORT, TROUBLED, SavedReport
@@ -45,7 +45,7 @@ def _list_reported_groups(ctx: Context) -> list[Group]:
 
 
 REPORTED = replace(
-    GROUP, options=lambda ctx: [(g.slug, g.title_in(ctx.language)) for g in _list_reported_groups(ctx)]
+    GROUP_PARAM, options=lambda ctx: [(g.slug, g.title_in(ctx.language)) for g in _list_reported_groups(ctx)]
 )
 TEXT = Param(
     "text",
@@ -53,7 +53,7 @@ TEXT = Param(
     "Summary",
     optional=True,
     hint="What are the key points for the meeting?",
-    shaped=True,
+    is_rich_text=True,
     limit=LONGEST_REPORT,
 )
 LEFT_OUT = "left-out"
@@ -95,7 +95,7 @@ def open_report(ctx: Context) -> Reply:
     """Opens the form, unless state and text are typed. Those who may not write the report get to read it."""
     ctx.authorise(Action.SEE)
     own = _list_reported_groups(ctx) or [
-        g for g in list_reporting_groups(ctx.tx) if g.id in list_own_groups(ctx)
+        g for g in list_reporting_groups(ctx.tx) if g.id in list_own_group_ids(ctx)
     ]
     group = ctx.optional_group() or (own[0] if len(own) == 1 else None)
     text = ctx.text("text")
@@ -104,7 +104,7 @@ def open_report(ctx: Context) -> Reply:
     if not text and not ctx.is_allowed(Action.REPORT, Target(group_id=group.id)):
         return _show_report(ctx, group)
     meeting = find_open_meeting(ctx, group)
-    ctx.exact["group"] = group.slug
+    ctx.pinned_values["group"] = group.slug
     if is_nothing(ctx, text):
         return show_posted(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
     state, rest = _split_state(ctx, text)
@@ -117,7 +117,7 @@ def open_report(ctx: Context) -> Reply:
 
 def _keep_subject(ctx: Context, text: str) -> str:
     """The text with the group's name, if that begins its sentence: “Training is late”."""
-    name = ctx.words.get("group", "")
+    name = ctx.raw_values.get("group", "")
     runs_on = name[:1].isupper() and name[-1:].isalnum() and text[:1].islower()
     return f"{name} {text}" if runs_on and ctx.request.args.line else text
 
@@ -279,7 +279,7 @@ def preview_report(ctx: Context) -> Reply:
     params=(
         REPORTED,
         replace(DRAFT, optional=True),
-        Param("update", Takes.NUMBER, "Update", optional=True, after="update"),
+        Param("update", Takes.NUMBER, "Update", optional=True, keyword="update"),
     ),
     title="Finish report",
     requires=_require_open_report,

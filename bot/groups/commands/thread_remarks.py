@@ -11,7 +11,7 @@ from functools import partial
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.commands.rich_text import shape_words
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
@@ -85,7 +85,7 @@ def _share_reply(ctx: Context, update_id: int) -> None:
 
 
 def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
-    whole = shape_words(ctx, ctx.request.args.by_name.get("text", ""))
+    whole = convert_to_markdown(ctx, ctx.request.args.by_name.get("text", ""))
     text = _cut_markdown(whole, LONGEST[kind], ctx.l10n)
     if text:
         keep(text)

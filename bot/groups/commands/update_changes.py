@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import I_AM_SURE
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.params import CONFIRM_PARAM
+from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
@@ -60,7 +60,7 @@ def _list_own(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
-    groups = (group for group in ctx.tx.groups.all() if ctx.may_run(group.id))
+    groups = (group for group in ctx.tx.groups.all() if ctx.may_run_group(group.id))
     latest = (
         u
         for group in groups
@@ -104,7 +104,7 @@ def _has_report_form(update: Update) -> bool:
     return update.is_report and bool(update.state or not update.text)
 
 
-def _read_saved_update(ctx: Context) -> Saved | None:
+def _read_saved_update(ctx: Context) -> StoredValues | None:
     """None for a report, whose form belongs to another command."""
     update = find_editable_update(ctx)
     if _has_report_form(update):
@@ -115,7 +115,7 @@ def _read_saved_update(ctx: Context) -> Saved | None:
         "objective": objective if objective in dict(_list_objectives(ctx)) else "",
     }
     earlier = ctx.tx.updates.earlier_wordings(update.id)
-    return Saved(values, ctx.member.name, earlier[-1].until if earlier else None)
+    return StoredValues(values, ctx.member.name, earlier[-1].until if earlier else None)
 
 
 def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -157,7 +157,7 @@ def _name_saving(ctx: Context, update: Update) -> str:
 def edit_update(ctx: Context) -> Reply:
     before = find_update(ctx)
     if not ctx.text("text"):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     group = ctx.tx.groups.get(before.group_id)
     if _has_report_form(before):
         return _edit_report(ctx, before, group)
@@ -195,7 +195,7 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
     Action.EDIT_UPDATE,
     summary="Withdraw one of your updates",
     example="withdraw 12",
-    params=(OWN_UPDATE, I_AM_SURE),
+    params=(OWN_UPDATE, CONFIRM_PARAM),
     title="Withdraw an update",
     submit="Withdraw update",
 )
@@ -290,7 +290,7 @@ def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if update.withdrawn_at is not None:
         raise Refusal("Update {number} was withdrawn.", number=update.id)
     form = build_form(ctx, ctx.command, values, _warn_of_hiding(ctx, update))
-    return replace(form, args=(*form.args, (SURE, CONFIRMED)))
+    return replace(form, args=(*form.args, (AGREEMENT_FIELD, WARNING_ACCEPTED)))
 
 
 @router.command(

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.commands.command import Effect
 from bot.commands.context import Context
-from bot.commands.params import JOINABLE_GROUP
+from bot.commands.params import JOINABLE_GROUP_PARAM
 from bot.commands.registry import Router
 from bot.domain.groups.updates import Update, UpdateContent, UpdateDraft, read_objective
 from bot.domain.keys import Key
@@ -82,7 +82,7 @@ def post_draft(ctx: Context) -> Reply:
     hidden=True,
     summary="Join a group and post an update that you have previewed",
     example="join-and-post 12 {group}",
-    params=(DRAFT, JOINABLE_GROUP, OBJECTIVE),
+    params=(DRAFT, JOINABLE_GROUP_PARAM, OBJECTIVE),
     title="Write an update",
     never_asks=True,
     submit="Join and post",
@@ -113,7 +113,7 @@ def edit_draft(ctx: Context) -> Reply:
         return show_posted(ctx, update)
     content = _read_draft_content(ctx, draft)
     form = build_update_form(
-        ctx, {**ctx.words, "text": content.text, "objective": str(content.objective or "")}
+        ctx, {**ctx.raw_values, "text": content.text, "objective": str(content.objective or "")}
     )
     return Reply(replace(form, args=((DRAFT_FIELD, str(draft.id)),)), file_ids=content.file_ids)
 

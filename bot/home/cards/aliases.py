@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.commands.context import Context
-from bot.commands.rich_text import shape_words
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.profiles import Kind
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.to_do import list_own_votes
@@ -57,7 +57,7 @@ def list_own_ballots(ctx: Context) -> Reply:
 def explain_standup(ctx: Context, words: str) -> Reply:
     """The answer to somebody who leads no group. Their words may be an update."""
     l10n = ctx.l10n
-    text = shape_words(ctx, words)
+    text = convert_to_markdown(ctx, words)
     if " " in words and len(text) <= LONGEST_ARGUMENT:  # one word is rather a verb: “standup skip”
         write = ctx.button("Post as update", "preview-update", *Args.from_names({"text": text}).to_button())
     else:

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
-from bot.commands.fitting import CHOSEN, FREE
-from bot.commands.proposals import EDIT, SAID
-from bot.commands.rich_text import shape_words
+from bot.commands.fitting import CHOICE_TYPES, FREE_TEXT_TYPES
+from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.policy import Action, Target, can_be_allowed, depends_on_group, depends_on_people
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.home.cards.offers import Offer
@@ -119,14 +119,14 @@ def build_button(
         param.name: _choose_value(kind, param, command, values) for kind, param in sorted(params.items())
     }
     texts = _fill_text(command, values, ctx) if _takes_values(offer, command) and opens_form else {}
-    is_written = any(param.takes not in CHOSEN for param in command.params)
+    is_written = any(param.takes not in CHOICE_TYPES for param in command.params)
     has_form = _takes_values(offer, command) and is_written and not command.lists
-    said = {SAID: values["text"]} if has_form and "text" in values else {}
+    said = {SENTENCE_FIELD: values["text"]} if has_form and "text" in values else {}
     if params.keys() <= offer.placeholders - {"date"} and not texts:
         if said:
             return Button(label, offer.command, Args.from_names({**named, **said}).to_button())
         return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))
-    args = {**named, **texts, **({EDIT: "yes"} if opens_form else {})}
+    args = {**named, **texts, **({OPEN_FORM_FIELD: "yes"} if opens_form else {})}
     is_in_field = values.get("text") in args.values()
     size = sum(map(len, (*args.values(), *said.values())))
     if not is_in_field and size <= LONGEST_ARGUMENT:
@@ -137,7 +137,7 @@ def build_button(
 def _choose_value(kind: str, param: Param, command: Command, values: Mapping[str, str]) -> str:
     if kind != "date":
         return values[kind]
-    if command.stored and param.moves:  # “to 3pm” keeps the stored day
+    if command.stored and param.is_new_time:  # “to 3pm” keeps the stored day
         return values.get("new date", "")
     if param.takes is Takes.WHEN:  # “book the bus for 14 March by 1 February”
         return values.get("deadline") or values.get(kind, "")
@@ -146,14 +146,14 @@ def _choose_value(kind: str, param: Param, command: Command, values: Mapping[str
 
 def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dict[str, str]:
     """A text or a reason gets the whole sentence, and a short field what is quoted or follows a colon."""
-    free = (p for p in command.params if p.takes in FREE and not p.options)
-    param = next((p for p in free if p.name == "reason" or not (p.optional or p.after)), None)
+    free = (p for p in command.params if p.takes in FREE_TEXT_TYPES and not p.options)
+    param = next((p for p in free if p.name == "reason" or not (p.optional or p.keyword)), None)
     if param is None or (command.stored and param.name != "reason"):
         return {}
     if param.takes is not Takes.TEXT and param.name not in ("text", "reason"):
         return {param.name: values["marked"]} if "marked" in values else {}
     text = values.get(f"after {command.name}") or values.get("content")
-    return {param.name: shape_words(ctx, text) if param.shaped else text} if text else {}
+    return {param.name: convert_to_markdown(ctx, text) if param.is_rich_text else text} if text else {}
 
 
 def offer_secretariat(typed: str, l10n: Localizer) -> Button:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.commands.context import Context
-from bot.commands.params import list_own_groups, shorten_name
+from bot.commands.params import format_one_word_name, list_own_group_ids
 from bot.domain.groups.groups import can_be_joined
 from bot.domain.policy import Action
 from bot.domain.profiles import BallotForm
@@ -74,9 +74,9 @@ def _render_short_form(ctx: Context, noun: str) -> list[Text]:
         waiting = list_waiting_votes(ctx.tx, ctx.member)
         asked = [vote for vote in waiting if vote.rule.kind.ballot_form is not BallotForm.NOTHING]
         return [ctx.l10n.paragraph(Typed(write_example_ballot(vote, ctx.l10n))) for vote in asked[:1]]
-    own = list_own_groups(ctx)
+    own = list_own_group_ids(ctx)
     joinable = (group for group in ctx.tx.groups.all() if can_be_joined(group) and group.id not in own)
-    group = next((shorten_name(one.entry, ctx.language) for one in joinable), "")
+    group = next((format_one_word_name(one.entry, ctx.language) for one in joinable), "")
     if noun not in SHORT_FORMS or (noun == "group" and not group) or (noun == "update" and not can_post(ctx)):
         return []
     if noun != "poll" and not ctx.is_allowed(Action.TAKE_PART):

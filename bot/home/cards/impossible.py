@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
-from bot.commands.rich_text import shape_words
+from bot.commands.proposals import OPEN_FORM_FIELD
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.policy import Action
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.groups import list_postable_groups
@@ -19,7 +19,7 @@ from bot.views import Button
 
 def _open_form(**values: str) -> str:
     """The arguments of an offer that opens its form with these values."""
-    return " ".join(Args.from_names({**values, EDIT: "yes"}).to_button())
+    return " ".join(Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button())
 
 
 _POST = Offer(gettext_noop("Post as update"), "preview-update", "{news}")
@@ -103,14 +103,14 @@ def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None
         return None
     sentence, offers = IMPOSSIBLE[intention]
     l10n = ctx.l10n
-    text = shape_words(ctx, typed)
+    text = convert_to_markdown(ctx, typed)
     values = _collect_values(text, ctx)
     buttons = (
         Button(
             l10n.words(offer.label),
             offer.command,
             tuple(word.format_map(values) for word in offer.args.split()),
-            form=EDIT in offer.args,
+            form=OPEN_FORM_FIELD in offer.args,
         )
         for offer in offers
         if values.keys() >= offer.placeholders and can_use(offer, ctx)

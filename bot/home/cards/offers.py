@@ -422,7 +422,7 @@ def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer,
     if intention in OFFERS or not intention:
         return OFFERS.get(intention, ())
     command = commands[intention]
-    label, is_harmless = command.title or command.summary, command.reads or command.required
+    label, is_harmless = command.title or command.summary, command.reads or command.required_params
     return (
         Offer(label, intention)
         if is_harmless

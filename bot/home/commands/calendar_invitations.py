@@ -35,7 +35,7 @@ def add_to_calendar(ctx: Context) -> Reply:
     coming = [one for one in list_appointments(ctx.tx).values() if path in _list_paths(one)]
     if not coming:
         raise Refusal("This call or meeting has ended or been cancelled.").offer("See calendars", "calendar")
-    address = find_calendar_address(ctx.tx, ctx.member) if ctx.mails else None
+    address = find_calendar_address(ctx.tx, ctx.member) if ctx.can_send_email else None
     if address is None or coming[0].answers.get(ctx.member.id) is False:
         return _offer_file(ctx, f"calendar/{path}.ics")
     ask_for(ctx.tx, ctx.member.id, coming)
@@ -91,7 +91,7 @@ def _choose_invitations(ctx: Context, *, is_wanted: bool) -> None:
 )
 def set_calendar_mails(ctx: Context) -> Reply:
     word = ctx.text("answer")
-    if ctx.means("mail answer", "off", word):
+    if ctx.is_word_for("mail answer", "off", word):
         _choose_invitations(ctx, is_wanted=False)
         return ctx.done(
             "Calendars",
@@ -103,7 +103,7 @@ def set_calendar_mails(ctx: Context) -> Reply:
         raise Refusal("“{word}” is not a valid option for this command.", word=word).offer(
             "See calendars", "calendar"
         )
-    if not ctx.mails:
+    if not ctx.can_send_email:
         raise Refusal("Email is not set up for this community.").offer("See calendars", "calendar")
     address = find_calendar_address(ctx.tx, ctx.member)
     if address is None:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from fractions import Fraction
 
-from bot.commands.command import Effect, Param, Saved, Takes
+from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, read_option
 from bot.commands.registry import Router
@@ -121,7 +121,7 @@ def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
 
 
 def render_next_invitation(ctx: Context) -> Text | None:
-    at = find_next_invitation(ctx.tx, mails=ctx.mails)
+    at = find_next_invitation(ctx.tx, mails=ctx.can_send_email)
     if at is None:
         return None
     if at <= ctx.now:
@@ -143,12 +143,14 @@ def _list_settings(ctx: Context) -> list[Setting]:
     return [setting for setting in Setting if setting.key in names]
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     values = describe_settings(ctx.tx.community)
     values |= {setting: str(period.days) for setting, period in collect_periods(ctx.tx.community).items()}
     fixed = list_read_only(ctx.tx.community)
-    return Saved({setting.key: values[setting] for setting in _list_settings(ctx) if setting not in fixed})
+    return StoredValues(
+        {setting.key: values[setting] for setting in _list_settings(ctx) if setting not in fixed}
+    )
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -169,7 +171,7 @@ def _name_fixed(ctx: Context, setting: Setting) -> str:
 
 
 def _show_form(ctx: Context) -> Reply:
-    form = open_form(ctx, ctx.words)
+    form = open_form(ctx, ctx.raw_values)
     return Reply(form) if form.inputs else ctx.show(form.title, *form.intro)
 
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
@@ -75,7 +75,7 @@ def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     ctx.authorise(Action.ADMINISTER)
     form = build_form(ctx, ctx.command, values, _warn_of_removal(ctx, _find_removable(ctx)))
-    return replace(form, args=(*form.args, (SURE, CONFIRMED)))
+    return replace(form, args=(*form.args, (AGREEMENT_FIELD, WARNING_ACCEPTED)))
 
 
 @router.command(

@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
 from bot.domain.backgrounds import About
 from bot.domain.expecting import expect
@@ -115,5 +115,5 @@ def _offer_places(ctx: Context) -> Iterator[Button]:
             yield ctx.button("Add to my update", ADD_FILE, *adding)
     if offer_publishing(ctx, ctx.tx.groups.all()):
         title = split_extension(list_offered_files(ctx)[0].name)[0]
-        titled = Args.from_names({"title": title, **carried, EDIT: "yes"}).to_button()
+        titled = Args.from_names({"title": title, **carried, OPEN_FORM_FIELD: "yes"}).to_button()
         yield ctx.button("Publish an output", "output", *titled, form=True)

@@ -10,7 +10,7 @@ from itertools import islice
 from bot.commands.command import Command, Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import shorten_name
+from bot.commands.params import format_one_word_name
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
@@ -73,13 +73,13 @@ def _build_search_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def show_help(ctx: Context) -> Reply:
     about = fold_text(ctx.text("about"))
-    if not about or ctx.means("choice", "me", about):  # “help me” does not ask about the command `me`
+    if not about or ctx.is_word_for("choice", "me", about):  # “help me” does not ask about the command `me`
         return _show_short(ctx)
     if about in ctx.list_spellings("choice", "form"):
         return Reply(open_form(ctx, {}))
     if about == _MY_ROLE:
         return _show_role(ctx) or _show_short(ctx)
-    if noun := ctx.find_spelled("noun", NOUNS, about):
+    if noun := ctx.find_choice("noun", NOUNS, about):
         return _show_noun(ctx, noun, about)
     if about.startswith(f"{_COMMAND} "):
         return _show_command(ctx, about.removeprefix(_COMMAND).strip())
@@ -129,11 +129,13 @@ def _show_noun(ctx: Context, noun: str, word: str) -> Reply:
 
 
 def _find_command(ctx: Context, word: str) -> Command | None:
-    return next((command for command in ctx.commands.values() if ctx.means("verb", command.name, word)), None)
+    return next(
+        (command for command in ctx.commands.values() if ctx.is_word_for("verb", command.name, word)), None
+    )
 
 
 def _name_group(ctx: Context, group: Group) -> str:
-    return shorten_name(group.entry, ctx.language)
+    return format_one_word_name(group.entry, ctx.language)
 
 
 def _advise_newcomer(l10n: Localizer) -> list[Text]:

@@ -6,11 +6,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, read_option
 from bot.commands.registry import Router
-from bot.commands.rhythm_inputs import WEEKDAY
+from bot.commands.rhythm_inputs import WEEKDAY_PARAM
 from bot.domain.community import Setting
 from bot.domain.dates import read_hour
 from bot.domain.expecting import expect
@@ -110,12 +110,12 @@ WEEK = Param(
 HOUR = Param("at", Takes.WORD, "Start time", optional=True)
 LENGTH = Param("lasts", Takes.LINE, "Duration", optional=True, options=_list_lengths)
 _DETAILS = (
-    Param("place", Takes.LINE, "Usual location", optional=True, after="place"),
-    Param("link", Takes.WORD, "Usual meeting link", optional=True, after="link"),
+    Param("place", Takes.LINE, "Usual location", optional=True, keyword="place"),
+    Param("link", Takes.WORD, "Usual meeting link", optional=True, keyword="link"),
 )
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     settings = describe_settings(ctx.tx.community)
     values = {one.key: settings[one] for one in (Setting.AT, Setting.LASTS, Setting.PLACE, Setting.LINK)}
@@ -123,9 +123,9 @@ def _read_saved(ctx: Context) -> Saved:
         values |= _WITHOUT_CALENDAR
     if days := _find_days(ctx):
         values[RHYTHM.name] = f"weeks:{days.weeks}" if days.weeks else _write_months(days.months)
-        values[WEEKDAY.name] = str(days.weekday)
+        values[WEEKDAY_PARAM.name] = str(days.weekday)
         values[WEEK.name] = str(days.place or 1)
-    return Saved(values)
+    return StoredValues(values)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -133,7 +133,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     calendar = community.calendar
     zone = calendar.zone if calendar else community.zone
     intro = [ctx.muted("Time zone: {place}", place=ctx.l10n.place(zone))]
-    needed = [RHYTHM, WEEKDAY, WEEK, HOUR, LENGTH]
+    needed = [RHYTHM, WEEKDAY_PARAM, WEEK, HOUR, LENGTH]
     if calendar and Setting.RULE in list_read_only(community):
         intro.append(render_read_only(ctx, Setting.RULE, calendar.rule))
         needed = [HOUR, LENGTH]
@@ -154,7 +154,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.ADMINISTER,
     summary="Set when and where you usually meet",
     example="set-meetings",
-    params=(RHYTHM, WEEKDAY, WEEK, HOUR, LENGTH, *_DETAILS),
+    params=(RHYTHM, WEEKDAY_PARAM, WEEK, HOUR, LENGTH, *_DETAILS),
     title="Regular meetings",
     submit="Preview",
     hidden=True,
@@ -163,7 +163,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def set_meetings(ctx: Context) -> Reply:
     if not ctx.values:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     before = ctx.tx.meetings.upcoming()
     changes = save_settings(ctx, _read_wanted(ctx))
     if not changes:
@@ -212,7 +212,7 @@ def _read_wanted(ctx: Context) -> Settings:
 
 def _read_days(ctx: Context) -> MeetingDays:
     unit, _, numbers = read_option(ctx, RHYTHM).partition(":")
-    weekday = int(read_option(ctx, WEEKDAY))
+    weekday = int(read_option(ctx, WEEKDAY_PARAM))
     if unit == "weeks":
         return MeetingDays(weekday, weeks=int(numbers))
     months = tuple(int(number) for number in numbers.split("-") if number)

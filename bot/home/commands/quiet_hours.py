@@ -6,7 +6,7 @@ import re
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import open_form
 from bot.commands.registry import Router
@@ -26,10 +26,10 @@ router = Router()
 _HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
 
 
-def _read_quiet_hours(ctx: Context) -> Saved:
+def _read_quiet_hours(ctx: Context) -> StoredValues:
     ctx.authorise(Action.OWN_SETTINGS)
     hours = ctx.member.hours
-    return Saved(
+    return StoredValues(
         {"hours": f"{hours.end:%H:%M}-{hours.start:%H:%M}", "weekends": "" if hours.weekends else "weekends"}
     )
 
@@ -51,7 +51,7 @@ def _read_quiet_hours(ctx: Context) -> Saved:
             Takes.FLAG,
             "No reminders at weekends",
             optional=True,
-            after="weekends",
+            keyword="weekends",
         ),
     ),
     title="Quiet hours",
@@ -119,10 +119,12 @@ def _read_hours(words: str) -> Hours:
     return Hours(start=ends[1], end=ends[0])
 
 
-def _read_pause(ctx: Context) -> Saved:
+def _read_pause(ctx: Context) -> StoredValues:
     ctx.authorise(Action.OWN_SETTINGS)
     until = ctx.member.snoozed_until
-    return Saved({"until": write_last_day(until, ctx.member.zone) if until and until > ctx.now else ""})
+    return StoredValues(
+        {"until": write_last_day(until, ctx.member.zone) if until and until > ctx.now else ""}
+    )
 
 
 @router.command(
@@ -135,7 +137,7 @@ def _read_pause(ctx: Context) -> Saved:
             "until",
             Takes.MOMENT,
             "Duration",
-            day=True,
+            is_time_optional=True,
         ),
     ),
     title="Pause reminders",
@@ -144,13 +146,13 @@ def _read_pause(ctx: Context) -> Saved:
 )
 def snooze(ctx: Context) -> Reply:
     """Pauses reminders. They still come in the last 24 hours before a deadline."""
-    if ctx.means("choice", "back", ctx.text("until")):
+    if ctx.is_word_for("choice", "back", ctx.text("until")):
         ctx.propose(ctx.l10n.words("Resume reminders?"), yes=ctx.l10n.words("Resume reminders"))
         _set_snooze(ctx, None)
         return ctx.done("Reminders are back on.")
     with name_parameter("until"):
         until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
-    ctx.exact["until"] = write_last_day(until, ctx.member.zone)
+    ctx.pinned_values["until"] = write_last_day(until, ctx.member.zone)
     ctx.propose(
         ctx.l10n.words("Pause your reminders?"),
         ctx.l10n.text("This will apply from now until {at}.", at=until),

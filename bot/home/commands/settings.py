@@ -6,7 +6,7 @@ import secrets
 from dataclasses import replace
 from fnmatch import fnmatchcase
 
-from bot.commands.command import Effect, Param, ReadStored, Saved, Takes
+from bot.commands.command import Effect, Param, ReadStored, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.params import read_language
 from bot.commands.registry import Router
@@ -96,16 +96,16 @@ def show_profile(ctx: Context) -> Reply:
 def _read_setting(name: str) -> ReadStored:
     """Reads the member's attribute that has the name of the command's parameter."""
 
-    def read(ctx: Context) -> Saved:
+    def read(ctx: Context) -> StoredValues:
         ctx.authorise_command()
-        return Saved({name: getattr(ctx.member, name)})
+        return StoredValues({name: getattr(ctx.member, name)})
 
     return read
 
 
-def _read_name(ctx: Context) -> Saved:
+def _read_name(ctx: Context) -> StoredValues:
     ctx.authorise_command()
-    return Saved({"name": ctx.member.name if ctx.member.has_name else ""})
+    return StoredValues({"name": ctx.member.name if ctx.member.has_name else ""})
 
 
 @router.command(
@@ -215,7 +215,7 @@ def make_private_link(ctx: Context) -> Reply:
 
 def give_private_link(ctx: Context, page: str) -> Reply:
     """Issues a link that signs the sender in and leads to a page. Its words name that page."""
-    ctx.secret = True
+    ctx.has_secret_reply = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)
     to = f"&to=/{page}" if PAGE_PATHS.fullmatch(page) else ""

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.access import offer_confirmation
+from bot.commands.access import choose_organisation_button
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import EVERYTHING, read_language
+from bot.commands.params import EVERYTHING_PARAM, read_language
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
@@ -44,7 +44,7 @@ router = Router()
     effect=Effect.READS,
     summary="See your to-do list, your groups and the next meeting",
     example="home",
-    params=(Param("task", Takes.NUMBER, "Task", optional=True), EVERYTHING),
+    params=(Param("task", Takes.NUMBER, "Task", optional=True), EVERYTHING_PARAM),
 )
 def start(ctx: Context) -> Reply:
     """The to-do list. A greeting leads here too, and the first one is answered with an introduction."""
@@ -74,7 +74,7 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
 def _add_next_step(ctx: Context, reply: Reply) -> Reply:
     """Says how to link a Teams account that has the address of another member."""
     card = reply.view
-    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.mails)
+    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email)
     if step is None or not isinstance(card, Card) or not ctx.actor.admitted:
         return reply
     if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)):
@@ -94,7 +94,11 @@ def _show_start(ctx: Context) -> Reply:
         cards = [card for _, card in duties]
         return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards))
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    tasks = render_part(lambda: list_tasks(ctx.tx, ctx.l10n, mails=ctx.mails), []) if is_secretary else []
+    tasks = (
+        render_part(lambda: list_tasks(ctx.tx, ctx.l10n, mails=ctx.can_send_email), [])
+        if is_secretary
+        else []
+    )
     own = list_duties(ctx.tx, ctx.member, ctx.l10n, ctx.url, besides=ON_DESK) if tasks else duties
     card = to_do.build_to_do(ctx.tx, ctx.member, ctx.l10n, own, tasks, ctx.number("task"))
     if not _needs_first_steps(ctx):
@@ -256,7 +260,7 @@ def unsubscribe(ctx: Context) -> Reply:
     lost = ctx.l10n.text(
         "You lead {groups}. If you leave, someone else will need to take over.", groups=", ".join(led)
     )
-    buttons: list[Button | None] = [offer_confirmation(ctx.tx, ctx.member, ctx.l10n)]
+    buttons: list[Button | None] = [choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)]
     if ctx.is_allowed(Action.OWN_SETTINGS):
         buttons = [
             ctx.button("Pause for 3 days", "snooze", "3d"),

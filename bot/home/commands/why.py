@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import timedelta
 
-from bot.commands.access import build_refusal, build_unconfirmed_refusal
+from bot.commands.access import build_permission_refusal, build_unconfirmed_refusal
 from bot.commands.command import Command, Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.forms import name_form
-from bot.commands.params import EVERYTHING
+from bot.commands.forms import format_form_title
+from bot.commands.params import EVERYTHING_PARAM
 from bot.commands.registry import Router
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.delegations import Rank
@@ -60,21 +60,23 @@ STAGES: Mapping[Stage, str] = {
     effect=Effect.READS,
     summary="Find out why you can or cannot do something, who can do it, or why you received a message",
     example="why 12",
-    params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING),
+    params=(Param("vote", Takes.NUMBER, "Vote", optional=True), EVERYTHING_PARAM),
     title="Why?",
 )
 def explain_why(ctx: Context) -> Reply:
     """Explains whether the reader can vote in a vote, why messages came, or what they cannot do."""
     ctx.authorise(Action.HELP)
-    if ctx.means("choice", "message", ctx.text("vote")):
+    if ctx.is_word_for("choice", "message", ctx.text("vote")):
         return _explain_messages(ctx)
     if ctx.text("vote"):
         return _explain_vote(ctx)
     titles: dict[str, list[str]] = {}
     for command in ctx.commands.values():
         if is_listed(ctx.tx, command) and not _can_use(ctx, command):
-            reason = build_refusal(command.actions[0], ANYTHING, ctx.actor, ctx.tx, ctx.language).phrase
-            titles.setdefault(plain(ctx.l10n.phrase(reason)), []).append(name_form(command, ctx.l10n))
+            reason = build_permission_refusal(
+                command.actions[0], ANYTHING, ctx.actor, ctx.tx, ctx.language
+            ).phrase
+            titles.setdefault(plain(ctx.l10n.phrase(reason)), []).append(format_form_title(command, ctx.l10n))
     if not titles:
         return ctx.done("You have permission to use every command.")
     reasons = REASONS if ctx.is_brief else len(titles)
@@ -170,7 +172,7 @@ def _can_use(ctx: Context, command: Command) -> bool:
     )
     groups = (Target(group_id=group) for group in (*ctx.actor.leads, *ctx.actor.chairs))
     targets = (target, *groups)
-    return command.casts or any(
+    return command.casts_ballot or any(
         is_allowed(ctx.actor, action, to) for action in command.actions for to in targets
     )
 

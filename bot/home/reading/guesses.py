@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from bot.commands.command import Command
-from bot.commands.rich_text import shape_words
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import Action
@@ -62,7 +62,7 @@ _STATEMENT = 6
 def offer_without_opening(line: Line, group: str, told: str) -> tuple[Button, ...]:
     """The button that posts only the end of the line."""
     opening = line.between(line.locate(0, line.text.rfind(told)))
-    return offer_without(line.ctx, opening, shape_words(line.ctx, told), group)
+    return offer_without(line.ctx, opening, convert_to_markdown(line.ctx, told), group)
 
 
 class Guess:
@@ -102,7 +102,7 @@ class Guess:
     def _texts(self) -> dict[str, str]:
         """The line, and those of its parts that the writer has marked. None if they fit into no button."""
         line = self._line
-        if max(len(self._typed), len(shape_words(self._ctx, self._typed))) > LONGEST_ARGUMENT:
+        if max(len(self._typed), len(convert_to_markdown(self._ctx, self._typed))) > LONGEST_ARGUMENT:
             return {}
         texts = {"text": self._typed}
         if marked := _MARKED.search(self._typed):
@@ -294,7 +294,7 @@ class Guess:
 
     def _only_shows(self, offer: Offer) -> bool:
         command = self._ctx.commands[offer.command]
-        is_complete = len(offer.args.split()) >= len(command.required)
+        is_complete = len(offer.args.split()) >= len(command.required_params)
         return (
             (command.answers_questions or command.only_shows)
             and is_complete
@@ -350,7 +350,7 @@ class Guess:
         """The same for somebody in no group. Its answer asks which one to join."""
         if not self._texts:
             return ()
-        text = shape_words(self._ctx, self._typed)
+        text = convert_to_markdown(self._ctx, self._typed)
         return (self._ctx.button(POST.label, POST.command, *self._name_update(text).to_button()),)
 
     def read_as_news(self) -> Intent:

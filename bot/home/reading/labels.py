@@ -14,9 +14,9 @@ from functools import lru_cache
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.fitting import FREE
-from bot.commands.forms import name_form
-from bot.commands.proposals import EDIT, SURE
+from bot.commands.fitting import FREE_TEXT_TYPES
+from bot.commands.forms import format_form_title
+from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD
 from bot.commands.registry import Registry
 from bot.domain.expecting import expect
 from bot.domain.typed_words import split_texts
@@ -33,7 +33,7 @@ _Words = tuple[str, ...]
 _LONGEST = 12
 """In words."""
 _LONGEST_QUOTE = 60
-_ANY = (*FREE, Takes.WORD, Takes.PERSON)
+_ANY = (*FREE_TEXT_TYPES, Takes.WORD, Takes.PERSON)
 _PLACEHOLDER = re.compile(r"(\{\w+\})")
 _FILLED = {"{group}": (Takes.GROUP,), "{number}": (Takes.NUMBER, Takes.MEETING)}
 """The placeholders that people can fill, with the kinds of parameters that take their values."""
@@ -72,9 +72,9 @@ def _is_command(line: Line) -> bool:
     exact = commands.read_command(line)
     if exact is None:
         return False
-    loose = (exact.values[param.name] for param in exact.given if param.takes in _ANY)
+    loose = (exact.values[param.name] for param in exact.given_params if param.takes in _ANY)
     has_values = line.has_quotes or bool(line.own) or (len(line.words) == 1 and bool(exact.args.tokens))
-    return has_values or all(line.ctx.means("choice", "me", words) for words in loose)
+    return has_values or all(line.ctx.is_word_for("choice", "me", words) for words in loose)
 
 
 def _is_wish(line: Line, labels: Sequence[ButtonLabel]) -> bool:
@@ -131,8 +131,8 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[ButtonLabel]]) -> I
 def _find_latest(ctx: Context, labels: Sequence[ButtonLabel]) -> Button | None:
     """The one button of the latest message with this label, unless it says “yes” to a question."""
     names = {name for label in labels for name in (label.text, ctx.l10n.catalogue.gettext(label.text))}
-    named = (b for b in ctx.question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label)))
-    buttons = {b for b in named if {SURE, "yes"}.isdisjoint(b.args)}
+    named = (b for b in ctx.last_question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label)))
+    buttons = {b for b in named if {AGREEMENT_FIELD, "yes"}.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None
 
 
@@ -156,9 +156,9 @@ def _build_button(ctx: Context, label: ButtonLabel) -> Button:
     for param in command.params:
         if values.get(param.name) == "" and param.takes is not Takes.GROUP:  # a command finds its group
             options = _list_options(ctx, label, param)
-            values |= {param.name: options[0]} if len(options) == 1 else {EDIT: "yes"}
+            values |= {param.name: options[0]} if len(options) == 1 else {OPEN_FORM_FIELD: "yes"}
     args = Args.from_names(values).to_button()
-    return Button(name_form(command, ctx.l10n), command.name, args, form=EDIT in values)
+    return Button(format_form_title(command, ctx.l10n), command.name, args, form=OPEN_FORM_FIELD in values)
 
 
 def _list_options(ctx: Context, label: ButtonLabel, param: Param) -> list[str]:
@@ -190,7 +190,7 @@ def _explain_missing(line: Line, thing: Param) -> Reply:
     source = ctx.commands.get(thing.comes_from)
     step = l10n.button("My to-do list", "home")
     if source and source.is_open_to(ctx.actor):
-        step = Button(name_form(source, l10n), source.name, form=not source.reads)
+        step = Button(format_form_title(source, l10n), source.name, form=not source.reads)
     if not thing.options:
         title = l10n.words(
             "To use “{label}”, press the button with that name in the message where it appears", label=label

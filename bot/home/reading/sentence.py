@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from bot.commands.params import list_own_groups
+from bot.commands.params import list_own_group_ids
 from bot.domain.spelling import fold_text
 from bot.domain.titled_links import TITLED_LINK
 from bot.domain.typed_words import split_texts
@@ -162,9 +162,9 @@ class Sentence:
         if "group" not in values and None in self.line.vocabulary.blank_phrases("own group", self.line.texts):
             self._add_only_group()
         if "group" in values:
-            own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_groups(ctx)}
+            own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_group_ids(ctx)}
             values["own" if values["group"] in own else "other"] = values["group"]
-        if re.match(r"[^<]+@", values.get("person", "")) and ctx.mails:
+        if re.match(r"[^<]+@", values.get("person", "")) and ctx.can_send_email:
             values["address"] = values["person"]
         if vote := find_likely_vote(self.line):
             values["vote"] = self.labels["number"] = str(vote.id)

@@ -108,7 +108,11 @@ def _add_items(ctx: Context, meeting: Meeting, new: Sequence[NewItem]) -> None:
         if row.session_id in sessions:
             keep_in_sessions(ctx.tx, meeting, {item.id: row.session_id})
         ctx.log(
-            "item-proposed", Key.ITEM.of(item.id), meeting=meeting.id, title=ctx.quote(row.title), group=""
+            "item-proposed",
+            Key.ITEM.of(item.id),
+            meeting=meeting.id,
+            title=ctx.quote_for_log(row.title),
+            group="",
         )
 
 

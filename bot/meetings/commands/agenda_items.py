@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.meanings import Meaning, OneOf
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
+from bot.commands.redirects import OneOf, Redirect
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings import agenda as rules
@@ -39,25 +39,25 @@ STEPS = ("accept", "order", "drop", "now")
 _MOVES = ("start", "next")
 """Steps that only buttons send. “Start this item” goes anywhere; “Next” only works while its item is next."""
 _NUMBER = r"#?\d{1,9}"
-AT = replace(MEETING, optional=True, after="at", hint="Leave empty for the next meeting")
+AT = replace(MEETING, optional=True, keyword="at", hint="Leave empty for the next meeting")
 
-router.meanings += (
-    Meaning("item", "show-item", {"item": _NUMBER}),
-    Meaning(
+router.redirects += (
+    Redirect("item", "show-item", {"item": _NUMBER}),
+    Redirect(
         "item",
         "item-step",
         {"item": _NUMBER, "step": OneOf("item step", STEPS), "place": r"\d{0,4}"},
         field="title",
         unless_field="kind",
     ),
-    Meaning(
+    Redirect(
         "item",
         "item-step",
         {"item": rf"{_NUMBER}(,\d{{1,9}})+", "step": OneOf("item step", ("accept",)), "place": ""},
         field="title",
         unless_field="kind",
     ),
-    Meaning("item", "time-item", {"item": _NUMBER}, field="title", if_field="change"),
+    Redirect("item", "time-item", {"item": _NUMBER}, field="title", if_field="change"),
 )
 
 
@@ -96,7 +96,7 @@ def show_one_item(ctx: Context) -> Reply:
 
 
 def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
-    ctx.exact["item"] = ",".join(str(item.id) for item in items)
+    ctx.pinned_values["item"] = ",".join(str(item.id) for item in items)
     act = ctx.l10n.words(_ACTS[step])
     lines = (cards.summarise_item(ctx.tx, item, ctx.l10n) for item in items)
     ctx.propose(ctx.l10n.words("{act}?", act=act), *lines, yes=act)
@@ -114,7 +114,7 @@ def _read_step(ctx: Context) -> str:
     step = ctx.text("step")
     if step in _MOVES:
         return step
-    return ctx.choose(
+    return ctx.require_choice(
         "item step", STEPS, step, gettext_noop("“{word}” is not a valid option for this command.")
     )
 
@@ -154,7 +154,7 @@ def _require_possible_step(ctx: Context) -> None:
     example="item-step 1 accept",
     params=(
         Param("item", Takes.WORD, "Item", key=True, comes_from="agenda"),
-        Param("step", Takes.WORD, "Step", key=True, options=offer_names("item step", STEPS)),
+        Param("step", Takes.WORD, "Step", key=True, options=build_translated_options("item step", STEPS)),
         Param("place", Takes.NUMBER, "Number", optional=True, key=True),
         replace(AT, key=True),
     ),
@@ -195,7 +195,7 @@ def take_step(ctx: Context) -> Reply:
 def _go_to_item(ctx: Context, step: str) -> Reply:
     """Makes an item the current one. Starting it again does not change its start."""
     item, meeting = _find_item_to_start(ctx)
-    ctx.exact["item"] = str(item.id)
+    ctx.pinned_values["item"] = str(item.id)
     act = build_start_button(ctx.tx, item, ctx.l10n).label
     ctx.propose(ctx.l10n.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.l10n), yes=act)
     progress = read_progress(ctx.tx, meeting)

@@ -81,7 +81,7 @@ def _require_begun_meeting(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Take attendance at a session",
     example="attendance 1 Blue Ridge Relief, Harbour Aid in",
-    params=(ANY_MEETING, _CALLED, Param(HOW, Takes.WORD, "Attending", optional=True, after="as"), SESSION),
+    params=(ANY_MEETING, _CALLED, Param(HOW, Takes.WORD, "Attending", optional=True, keyword="as"), SESSION),
     title="Take attendance",
     submit="Save attendance",
     form=_build_form,
@@ -91,12 +91,12 @@ def attendance(ctx: Context) -> Reply:
     meeting = find_meeting(ctx)
     session = _find_session(ctx, meeting)
     is_button = ctx.request.args.pressed and not ctx.text(CALLED)
-    if is_button or ctx.means("choice", "form", ctx.text(CALLED)):
+    if is_button or ctx.is_word_for("choice", "form", ctx.text(CALLED)):
         return Reply(_ask_for_marks(ctx, meeting, session))
     if not (ctx.text(CALLED) or is_submitted(ctx)):
         return _show_roll(ctx, meeting, session)
     marks, notes = _take_attendance(ctx, meeting, session)
-    ctx.exact["session"] = str(find_session_number(ctx.tx, session))
+    ctx.pinned_values["session"] = str(find_session_number(ctx.tx, session))
     return return_to_question(ctx, meeting, marks) or _show_roll(ctx, meeting, session, marks, notes)
 
 
@@ -228,7 +228,7 @@ def _read_marks(ctx: Context) -> tuple[str, Presence | None]:
     if ctx.text(HOW) == AS_SIGNED_UP or not (words or ctx.text(HOW)):
         return ctx.text(CALLED), None
     for last in range(LONGEST_WORD, 0, -1):
-        if how := ctx.find_spelled("presence", Presence, ctx.text("how") or " ".join(words[-last:])):
+        if how := ctx.find_choice("presence", Presence, ctx.text("how") or " ".join(words[-last:])):
             return ctx.text("called") if ctx.text("how") else " ".join(words[:-last]), how
     raise Refusal(
         "“{word}” is not an attendance status.",

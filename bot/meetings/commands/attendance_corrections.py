@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import is_under_way
@@ -87,7 +87,13 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(
         replace(MEETING, key=True),
         Param("person", Takes.PERSON, "Person", optional=True),
-        Param("where", Takes.LINE, "Where", optional=True, options=offer_names("presence", Presence)),
+        Param(
+            "where",
+            Takes.LINE,
+            "Where",
+            optional=True,
+            options=build_translated_options("presence", Presence),
+        ),
     ),
     submit="Save correction",
     form=_build_form,
@@ -99,10 +105,10 @@ def correct_attendance(ctx: Context) -> Reply:
         lines = _save_ticks(ctx, editing.meeting)
         return editing.finish("", *lines) if lines else ctx.done("No changes were made")
     if not ("person" in ctx.values and ctx.text("where")):
-        return Reply(_build_form(ctx, ctx.words))
+        return Reply(_build_form(ctx, ctx.raw_values))
     meeting = editing.meeting
     person = ctx.person()
-    place = ctx.choose("presence", Presence, ctx.text("where"), _UNKNOWN_PLACE)
+    place = ctx.require_choice("presence", Presence, ctx.text("where"), _UNKNOWN_PLACE)
     correction = _Correction(ctx, meeting)
     organisation_ids = correction.move_person(person.id, person.name, place)
     follow_marks(ctx, meeting, [ctx.tx.organisations.get(one) for one in organisation_ids], place)
@@ -114,7 +120,7 @@ def correct_attendance(ctx: Context) -> Reply:
 def _save_ticks(ctx: Context, meeting: Meeting) -> list[Text]:
     ticks = read_ticks(ctx, meeting, list_entries(ctx.tx, meeting, None), CALLED, PEOPLE)
     words = ctx.request.args.by_name.get(HOW) or AS_SIGNED_UP
-    how = None if words == AS_SIGNED_UP else ctx.choose("presence", Presence, words, _UNKNOWN_PLACE)
+    how = None if words == AS_SIGNED_UP else ctx.require_choice("presence", Presence, words, _UNKNOWN_PLACE)
     correction = _Correction(ctx, meeting)
     lines = []
     for place, entries in group_by_presence(ticks, how).items():

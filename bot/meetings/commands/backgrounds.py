@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
-from bot.commands.forms import build_form, name_act, open_form
-from bot.commands.params import offer_names
+from bot.commands.forms import build_form, format_submit_label, open_form
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
 from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background, Paper
@@ -53,17 +53,17 @@ REMOVE = "remove"
 """The field of the form with the ids of the files to remove."""
 
 _NUMBER = Param("number", Takes.NUMBER, "Number", key=True)
-_TEXT = Param("text", Takes.TEXT, "Background", optional=True, shaped=True, limit=LONGEST_BACKGROUND)
+_TEXT = Param("text", Takes.TEXT, "Background", optional=True, is_rich_text=True, limit=LONGEST_BACKGROUND)
 _PAPERS = Param(
     "papers", Takes.TEXT, "Papers", optional=True, hint="One per line, with the title followed by the link"
 )
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     about, subject_id, _ = find_background_subject(ctx)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     files = {REMOVE: ""} if stored.files else {}
-    return Saved({"text": stored.text, "papers": rules.write_papers(stored.papers), **files})
+    return StoredValues({"text": stored.text, "papers": rules.write_papers(stored.papers), **files})
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -95,7 +95,7 @@ def _offer_removal(ctx: Context, about: About, subject_id: int, values: Mapping[
 
 def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
     """Offers the reader's agenda items by name, unless the background is for something else."""
-    is_item = ctx.find_spelled("verb", About, values.get("about") or About.ITEM) is About.ITEM
+    is_item = ctx.find_choice("verb", About, values.get("about") or About.ITEM) is About.ITEM
     if not (is_item and _list_own_items(ctx)):
         return build_form(ctx, ctx.command, values)
     item = replace(_NUMBER, label=gettext_noop("Agenda item"), options=_list_own_items)
@@ -114,7 +114,7 @@ def _require_changeable(ctx: Context) -> None:
     summary="Add background information and links to papers for an agenda item or a vote",
     example="background item 2 Customs now takes nine days.",
     params=(
-        Param("about", Takes.WORD, "Add to", key=True, options=offer_names("verb", About)),
+        Param("about", Takes.WORD, "Add to", key=True, options=build_translated_options("verb", About)),
         _NUMBER,
         _TEXT,
         _PAPERS,
@@ -134,18 +134,23 @@ def background(ctx: Context) -> Reply:
         _remove_files(ctx, about, subject_id)
         return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
     if not (ctx.text("text") or list_offered_files(ctx)):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     stored = ctx.tx.backgrounds.get(about, subject_id)
-    ctx.exact.update(about=about.value, number=str(subject_id))
+    ctx.pinned_values.update(about=about.value, number=str(subject_id))
     name = ctx.l10n.paragraph(Strong(title))
     if not ctx.text("text"):
         ctx.propose(
-            ctx.l10n.words("Save this background information?"), name, yes=name_act(ctx.command, ctx.l10n)
+            ctx.l10n.words("Save this background information?"),
+            name,
+            yes=format_submit_label(ctx.command, ctx.l10n),
         )
         return _save(ctx, about, subject_id, title, stored)
     text = ctx.l10n.prose(ctx.text("text"))
     ctx.propose(
-        ctx.l10n.words("Save this background information?"), name, text, yes=name_act(ctx.command, ctx.l10n)
+        ctx.l10n.words("Save this background information?"),
+        name,
+        text,
+        yes=format_submit_label(ctx.command, ctx.l10n),
     )
     if stored.text not in ("", ctx.text("text")):
         ctx.confirm(
@@ -175,7 +180,7 @@ def _remove_files(ctx: Context, about: About, subject_id: int) -> None:
 
 def find_background_subject(ctx: Context) -> tuple[About, int, str]:
     """What the reader may give a background, with its title."""
-    about = ctx.choose(
+    about = ctx.require_choice(
         "verb", About, ctx.text("about"), gettext_noop("You cannot add background information to “{word}”.")
     )
     number = ctx.text("number")
@@ -309,7 +314,7 @@ def paper(ctx: Context) -> Reply:
         linked = rules.check_paper(ctx.text("title"), ctx.text("link"))
     files = list_offered_files(ctx)
     if not _is_paper_complete(ctx, linked):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     file_title = split_extension(files[0].name)[0] if files else ""
     item = _find_place(ctx, meeting, linked.title or file_title)
     about, subject_id, title = _check_item(ctx, item)
@@ -321,7 +326,7 @@ def paper(ctx: Context) -> Reply:
         ctx.l10n.words("Submit this paper for {meeting}?", meeting=meeting),
         ctx.l10n.paragraph(Strong(linked.name), " ", Link(linked.url, linked.url)) if linked.url else None,
         ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
-        yes=name_act(ctx.command, ctx.l10n),
+        yes=format_submit_label(ctx.command, ctx.l10n),
     )
     is_title_unused = bool(linked.title and ctx.number("item") and not linked.url)
     note = (
@@ -349,5 +354,5 @@ def _find_place(ctx: Context, meeting: Meeting, title: str) -> Item:
         with name_parameter("title"):
             return add_item(ctx, meeting, check_item_title(title), ItemKind.INFORMATION)
     item = find_item(ctx, ctx.text("item"), meeting)
-    ctx.exact["item"] = str(item.id)
+    ctx.pinned_values["item"] = str(item.id)
     return item

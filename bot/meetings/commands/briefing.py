@@ -18,7 +18,7 @@ from bot.views import Actions
 
 router = Router()
 
-DUE = Param("due", Takes.FLAG, "Report deadline", optional=True, after="due", typed_only=True)
+DUE = Param("due", Takes.FLAG, "Report deadline", optional=True, keyword="due", typed_only=True)
 
 
 @router.command(

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import I_AM_SURE
+from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
@@ -26,7 +26,7 @@ router = Router()
     Action.OWN_SETTINGS,
     summary="Subscribe to the meetings calendar or your personal calendar",
     example="calendar new",
-    params=(Param("answer", Takes.WORD, "Answer", optional=True, key=True), I_AM_SURE),
+    params=(Param("answer", Takes.WORD, "Answer", optional=True, key=True), CONFIRM_PARAM),
     title="Calendars",
     submit="Continue",
     only_shows=True,
@@ -35,10 +35,10 @@ router = Router()
 def calendar(ctx: Context) -> Reply:
     """Shows the calendars. “new” gives the private one a new address, “stop” ends it."""
     word = ctx.text("answer")
-    if ctx.means("choice", "new", word):
+    if ctx.is_word_for("choice", "new", word):
         is_first_guess = ctx.request.is_guess and not ctx.tx.feeds.created_at(ctx.member.id)
         return _show_calendars(ctx) if is_first_guess else _give_address(ctx)  # a second address asks first
-    if ctx.means("choice", "stop", word):
+    if ctx.is_word_for("choice", "stop", word):
         return _switch_off(ctx)
     if fold_text(word):
         raise Refusal("“{word}” is not a valid option for this command.", word=word).offer(
@@ -53,7 +53,7 @@ def _show_calendars(ctx: Context) -> Reply:
 
 
 def _offer_invitations(ctx: Context) -> Button | None:
-    if not ctx.mails or find_calendar_address(ctx.tx, ctx.member) is None:
+    if not ctx.can_send_email or find_calendar_address(ctx.tx, ctx.member) is None:
         return None
     if gets_invitations(ctx.tx, ctx.member):
         return ctx.button("Stop invitations", "calendar-mails", "off")
@@ -61,7 +61,7 @@ def _offer_invitations(ctx: Context) -> Button | None:
 
 
 def _render_address(ctx: Context, path: str) -> Text:
-    return ctx.l10n.paragraph(ctx.page(path))
+    return ctx.l10n.paragraph(ctx.page_link(path))
 
 
 def _render_own(ctx: Context) -> list[Element | Button]:
@@ -93,7 +93,7 @@ def _confirm_ending(ctx: Context, title: str, yes: str) -> None:
 
 def _give_address(ctx: Context) -> Reply:
     _confirm_ending(ctx, ctx.l10n.words("Replace your calendar link?"), ctx.l10n.words("New private link"))
-    ctx.secret = True
+    ctx.has_secret_reply = True
     token = secrets.token_urlsafe(32)
     ctx.tx.feeds.set_token(ctx.member.id, token)
     ctx.log("calendar-given", Key.MEMBER.of(ctx.member.id))

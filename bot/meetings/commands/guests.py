@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence
@@ -31,7 +31,12 @@ router = Router()
 
 _MEETING = replace(ANY_MEETING, key=True)
 _HOW = Param(
-    "how", Takes.LINE, "Attending", optional=True, after="as", options=offer_names("presence", Presence)
+    "how",
+    Takes.LINE,
+    "Attending",
+    optional=True,
+    keyword="as",
+    options=build_translated_options("presence", Presence),
 )
 
 
@@ -100,7 +105,7 @@ def add_guests(ctx: Context) -> Reply:
 def _read_presence(ctx: Context, meeting: Meeting) -> Presence | None:
     if _has_begun(ctx, meeting):
         unknown = gettext_noop("“{word}” is not an attendance status.")
-        return ctx.choose("presence", Presence, ctx.text("how") or Presence.IN, unknown)
+        return ctx.require_choice("presence", Presence, ctx.text("how") or Presence.IN, unknown)
     if ctx.text("how"):
         raise Refusal(
             "You can mark guests as present once the meeting has started.",
@@ -145,7 +150,7 @@ def _require_guests(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Erase guests’ names from a meeting",
     example="erase-guests 1 Omar Said",
-    params=(_MEETING, Param("names", Takes.TEXT, "Guests", options=_list_guests, several=True)),
+    params=(_MEETING, Param("names", Takes.TEXT, "Guests", options=_list_guests, allows_several=True)),
     title="Erase guest names",
     submit="Erase names",
     requires=_require_guests,
@@ -154,7 +159,7 @@ def erase_guests(ctx: Context) -> Reply:
     """The minutes store a guest by id, so their hash only changes if somebody has typed the name."""
     meeting = find_meeting(ctx)
     guests = _find_guests(ctx, meeting)
-    ctx.exact["names"] = ",".join(f"#{guest.id}" for guest in guests)
+    ctx.pinned_values["names"] = ",".join(f"#{guest.id}" for guest in guests)
     label = ctx.localizers(ctx.tx.community.languages[0]).words("a guest")
     mention_count = sum(ctx.tx.guests.erase_name(guest, label) for guest in guests)
     minutes = ctx.tx.minutes.get(meeting.id)

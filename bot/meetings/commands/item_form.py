@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
@@ -31,7 +31,7 @@ from bot.views import Form
 router = Router()
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     item, meeting = find_to_handle(ctx, ctx.text("item"))
     values = {"name": write_title(ctx.tx, item, ctx.l10n), "minutes": str(item.minutes or "")}
     sessions = {session.id: session.uid for session in ctx.tx.sessions.of_meeting(meeting.id)}
@@ -39,8 +39,8 @@ def _read_saved(ctx: Context) -> Saved:
         listed = (other for other in list_agenda_items(ctx.tx, meeting) if other.id == item.id)
         values["session"] = sessions.get(next(listed, item).session_id or 0, "")
     if _has_repeat_box(ctx, item):
-        values[REPEAT.name] = REPEAT.after if find_series(ctx.tx, item) else ""
-    return Saved(values)
+        values[REPEAT.name] = REPEAT.keyword if find_series(ctx.tx, item) else ""
+    return StoredValues(values)
 
 
 def _has_repeat_box(ctx: Context, item: Item) -> bool:
@@ -76,8 +76,8 @@ def _require_changeable_item(ctx: Context) -> None:
     example="time-item 1 lasts 20",
     params=(
         ITEM,
-        Param("name", Takes.LINE, "Title", optional=True, after="titled"),
-        Param("minutes", Takes.WORD, "Duration (minutes)", optional=True, after="lasts"),
+        Param("name", Takes.LINE, "Title", optional=True, keyword="titled"),
+        Param("minutes", Takes.WORD, "Duration (minutes)", optional=True, keyword="lasts"),
         SESSION,
         REPEAT,
         replace(AT, key=True),
@@ -90,7 +90,7 @@ def _require_changeable_item(ctx: Context) -> None:
 def change_item(ctx: Context) -> Reply:
     fields = ctx.request.args.fields
     if not (fields or any(ctx.text(name) for name in ("name", "minutes", "session", REPEAT.name))):
-        return Reply(open_form(ctx, {name: words for name, words in ctx.words.items() if words}))
+        return Reply(open_form(ctx, {name: words for name, words in ctx.raw_values.items() if words}))
     item, meeting = find_to_handle(ctx, ctx.text("item"))
     shown_minutes = item.minutes
     title = " ".join(ctx.text("name").split())
@@ -130,7 +130,7 @@ def _require_leader(ctx: Context) -> None:
 def stop_repeating(ctx: Context) -> Reply:
     item, meeting = find_with_meeting(ctx, ctx.text("item"), None)
     stop_series(ctx, item)
-    ctx.exact["item"] = str(item.id)
+    ctx.pinned_values["item"] = str(item.id)
     title = write_title(ctx.tx, item, ctx.l10n)
     ctx.propose(
         ctx.l10n.words("Stop repeating this item?"),
@@ -149,13 +149,13 @@ def stop_repeating(ctx: Context) -> Reply:
 
 def rename_item(ctx: Context, item: Item, title: str) -> Item:
     """Without a title, an item is named after its source again."""
-    ctx.log("item-renamed", Key.ITEM.of(item.id), meeting=item.meeting_id, title=ctx.quote(title))
+    ctx.log("item-renamed", Key.ITEM.of(item.id), meeting=item.meeting_id, title=ctx.quote_for_log(title))
     return ctx.tx.agenda.change(item.id, title=title)
 
 
 def _put_on_session(ctx: Context, item: Item, meeting: Meeting) -> None:
     with name_parameter("session"):
         session = choose_session(ctx, meeting, ctx.tx.sessions.of_meeting(meeting.id))
-    ctx.exact["session"] = session.uid
+    ctx.pinned_values["session"] = session.uid
     sessions = {other.id: other.session_id for other in list_agenda_items(ctx.tx, meeting)}
     keep_in_sessions(ctx.tx, meeting, sessions | {item.id: session.id})

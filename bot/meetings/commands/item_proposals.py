@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
@@ -63,19 +63,19 @@ def _require_open_agenda(ctx: Context) -> None:
     example="item “Sharing warehouses” of {group} lasts 20 for discussion",
     params=(
         Param("title", Takes.LINE, "Title"),
-        Param("group", Takes.GROUP, "Group", optional=True, after="of", is_preposition=True),
-        Param("minutes", Takes.WORD, "Duration (minutes)", optional=True, after="lasts"),
+        Param("group", Takes.GROUP, "Group", optional=True, keyword="of", is_preposition=True),
+        Param("minutes", Takes.WORD, "Duration (minutes)", optional=True, keyword="lasts"),
         Param(
             "kind",
             Takes.WORD,
             "Purpose",
             optional=True,
-            after="for",
+            keyword="for",
             is_preposition=True,
-            options=offer_names("item kind", rules.ItemKind),
+            options=build_translated_options("item kind", rules.ItemKind),
         ),
         REPEAT,
-        replace(AT, rare=True, is_subject=True),
+        replace(AT, is_rare=True, is_subject=True),
     ),
     form=_build_proposal_form,
     title="Propose an item",
@@ -93,7 +93,7 @@ def item(ctx: Context) -> Reply:
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
     if ctx.text(REPEAT.name):
         proposed = start_series(ctx, proposed)
-    ctx.exact["meeting"] = str(meeting.id)
+    ctx.pinned_values["meeting"] = str(meeting.id)
     ctx.propose(
         ctx.l10n.words("Propose this item for {meeting}?", meeting=meeting),
         cards.summarise_item(ctx.tx, proposed, ctx.l10n),
@@ -126,10 +126,12 @@ def add_item(
         if (item.title, item.member_id, item.group_id) == fields:
             return item
     item = ctx.tx.agenda.propose(meeting.id, title, kind, *fields[1:], minutes)
-    if ctx.may_run(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
+    if ctx.may_run_group(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         item = ctx.tx.agenda.change(item.id, state=rules.ItemState.ACCEPTED.value)
     slug = group.slug if group else ""
-    ctx.log("item-proposed", Key.ITEM.of(item.id), meeting=meeting.id, title=ctx.quote(title), group=slug)
+    ctx.log(
+        "item-proposed", Key.ITEM.of(item.id), meeting=meeting.id, title=ctx.quote_for_log(title), group=slug
+    )
     return item
 
 
@@ -164,4 +166,4 @@ def _read_kind(ctx: Context) -> rules.ItemKind:
     if not ctx.text("kind"):
         return rules.ItemKind.DISCUSSION
     unknown = gettext_noop("“{word}” is not a valid purpose for an agenda item.")
-    return ctx.choose("item kind", rules.ItemKind, ctx.text("kind"), unknown)
+    return ctx.require_choice("item kind", rules.ItemKind, ctx.text("kind"), unknown)

@@ -6,13 +6,13 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import offer_names
-from bot.commands.periods import write_period
+from bot.commands.params import build_translated_options
+from bot.commands.periods import format_period
 from bot.commands.registry import Router
-from bot.commands.values import read_move
+from bot.commands.values import read_new_time
 from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Phase, can_be_at
@@ -41,7 +41,9 @@ router = Router()
 MOST_AHEAD = 50
 
 _MEETING = replace(MEETING, key=True)
-_WHEN = Param("when", Takes.MOMENT, "When", optional=True, after="by", day=True, moves=True)
+_WHEN = Param(
+    "when", Takes.MOMENT, "When", optional=True, keyword="by", is_time_optional=True, is_new_time=True
+)
 
 
 def _build_meeting_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -65,7 +67,7 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if values.get("date"):
         with suppress(Refusal):  # the form then shows the words as they were typed
             sitting = _read_first_sitting(ctx.with_values(**values))
-            shown["date"] = write_period(sitting.starts_at, sitting.ends_at, sitting.zone)
+            shown["date"] = format_period(sitting.starts_at, sitting.ends_at, sitting.zone)
             shown.pop("lasts", None)
     return build_form(ctx, ctx.command, shown)
 
@@ -89,12 +91,12 @@ def _require_room_in_calendar(ctx: Context) -> None:
             Takes.WORD,
             "Number of days",
             optional=True,
-            after="for",
+            keyword="for",
             hint="The same times apply to each day",
             is_common_word=True,
         ),
         ZONE,
-        Param("lasts", Takes.LINE, "Duration", optional=True, after="lasts", typed_only=True),
+        Param("lasts", Takes.LINE, "Duration", optional=True, keyword="lasts", typed_only=True),
         *DETAILS,
     ),
     submit="Schedule meeting",
@@ -113,7 +115,9 @@ def add_meeting(ctx: Context) -> Reply:
     added = save_details(ctx, added, {name: text for name, text in details.items() if text})
     keep_agenda_open(ctx.tx, added)
     plan_meeting(ctx.tx, added)
-    ctx.log("meeting-planned", Key.MEETING.of(added.id), title=ctx.quote(title), at=starts_at.isoformat())
+    ctx.log(
+        "meeting-planned", Key.MEETING.of(added.id), title=ctx.quote_for_log(title), at=starts_at.isoformat()
+    )
     ctx.propose(
         ctx.l10n.words("Schedule “{name}”?", name=title),
         *(describe_sitting(planned, ctx.l10n) for planned in sittings),
@@ -136,10 +140,10 @@ def add_meeting(ctx: Context) -> Reply:
     )
 
 
-def _read_saved_date(ctx: Context) -> Saved:
+def _read_saved_date(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     meeting = find_coming_meeting(ctx)
-    return Saved({"date": write_moment(meeting.starts_at, meeting.zone)})
+    return StoredValues({"date": write_moment(meeting.starts_at, meeting.zone)})
 
 
 @router.command(
@@ -150,7 +154,7 @@ def _read_saved_date(ctx: Context) -> Saved:
     example="move-meeting 1 date 2027-05-14 09:00",
     params=(
         _MEETING,
-        Param("date", Takes.MOMENT, "Date", after="date", day=True, moves=True),
+        Param("date", Takes.MOMENT, "Date", keyword="date", is_time_optional=True, is_new_time=True),
         replace(_WHEN, typed_only=True),
     ),
     submit="Reschedule meeting",
@@ -164,9 +168,9 @@ def change_date(ctx: Context) -> Reply:
     # In “earlier by 2 days”, “by” is also the keyword of a phase.
     words = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
     with name_parameter("date"):
-        date = read_move(ctx.with_values(date=words), "date", before.starts_at, before.zone)
+        date = read_new_time(ctx.with_values(date=words), "date", before.starts_at, before.zone)
         starts_at = shift(date, before.starts_at, ctx.now, before.zone, hour)
-    ctx.exact.update(date=write_moment(starts_at, before.zone), when="")
+    ctx.pinned_values.update(date=write_moment(starts_at, before.zone), when="")
     if starts_at == before.starts_at:
         raise Refusal(
             "{meeting} is already scheduled for that date. It starts on {at}.", meeting=before, at=starts_at
@@ -188,11 +192,11 @@ def change_date(ctx: Context) -> Reply:
     )
 
 
-def _read_saved_phase(ctx: Context) -> Saved:
+def _read_saved_phase(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     meeting = find_held_meeting(ctx)
     phase, _ = _read_phase(ctx)
-    return Saved({"when": write_moment(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
+    return StoredValues({"when": write_moment(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
 
 
 def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -214,7 +218,14 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="set-phase 1 phase papers by 2027-05-14",
     params=(
         replace(ANY_MEETING, key=True),
-        Param("phase", Takes.LINE, "Phase", after="phase", key=True, options=offer_names("phase", Phase)),
+        Param(
+            "phase",
+            Takes.LINE,
+            "Phase",
+            keyword="phase",
+            key=True,
+            options=build_translated_options("phase", Phase),
+        ),
         _WHEN,
     ),
     submit="Save deadline",
@@ -226,12 +237,14 @@ def change_phase(ctx: Context) -> Reply:
     meeting = find_held_meeting(ctx)
     phase, when = _read_phase(ctx)
     if not when:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     planned = find_phases(ctx.tx, meeting)
-    placed = replace(ctx.with_values(when=when), words={**ctx.words, "phase": phase.value, "when": when})
-    words = read_move(placed, "when", planned[phase], meeting.zone)
+    placed = replace(
+        ctx.with_values(when=when), raw_values={**ctx.raw_values, "phase": phase.value, "when": when}
+    )
+    words = read_new_time(placed, "when", planned[phase], meeting.zone)
     at = put_off(words, planned[phase], ctx.now, meeting.zone, END_OF_DAY)
-    ctx.exact.update(phase=phase.value, when=write_moment(at, meeting.zone))
+    ctx.pinned_values.update(phase=phase.value, when=write_moment(at, meeting.zone))
     if not can_be_at(phase, at, meeting):
         raise Refusal(
             "That deadline does not fit the schedule for {meeting}. "
@@ -266,10 +279,10 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
     """The phase and its time, from one parameter or two."""
     words = ctx.text("phase").split()
     for length_of_name in range(min(len(words), 4), 0, -1):
-        if phase := ctx.find_spelled("phase", Phase, " ".join(words[:length_of_name])):
+        if phase := ctx.find_choice("phase", Phase, " ".join(words[:length_of_name])):
             return phase, ctx.text("when") or " ".join(words[length_of_name:])
     unknown = gettext_noop("“{word}” is not one of the meeting phases.")
-    return ctx.choose("phase", Phase, " ".join(words), unknown), ctx.text("when")
+    return ctx.require_choice("phase", Phase, " ".join(words), unknown), ctx.text("when")
 
 
 def _require_cancellable(ctx: Context) -> None:
@@ -296,7 +309,7 @@ def _require_cancellable(ctx: Context) -> None:
     hidden=True,
     summary="Cancel meeting",
     example="cancel-meeting 1 drop Storm",
-    params=(_MEETING, Param("drop", Takes.LINE, "Reason", after="drop")),
+    params=(_MEETING, Param("drop", Takes.LINE, "Reason", keyword="drop")),
     submit="Cancel meeting",
     form=_build_meeting_form,
     requires=_require_cancellable,
@@ -306,7 +319,7 @@ def cancel_meeting(ctx: Context) -> Reply:
     reason = ctx.text("drop").strip()
     has_proposals = any(item.member_id for item in ctx.tx.agenda.of_meeting(meeting.id))
     loses = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
-    drop_meeting(ctx.tx, meeting, ctx.quote(reason), ctx.member.id)
+    drop_meeting(ctx.tx, meeting, ctx.quote_for_log(reason), ctx.member.id)
     ctx.confirm(
         ctx.l10n.words("Cancel {meeting}?", meeting=meeting),
         ctx.l10n.text("The meeting’s agenda and sign-ups will be lost. You cannot undo this.")

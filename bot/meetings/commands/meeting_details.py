@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from contextlib import nullcontext
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
@@ -33,11 +33,11 @@ DETAILS = (
         Takes.LINE,
         "Location",
         optional=True,
-        after="place",
+        keyword="place",
         hint="Leave this blank if you are only meeting online.",
     ),
-    Param("link", Takes.WORD, "Meeting link", optional=True, after="link"),
-    Param("chair", Takes.LINE, "Chaired by", optional=True, after="chair"),
+    Param("link", Takes.WORD, "Meeting link", optional=True, keyword="link"),
+    Param("chair", Takes.LINE, "Chaired by", optional=True, keyword="chair"),
 )
 _CHECKS: Mapping[str, Callable[[str], str]] = {
     "place": check_place,
@@ -66,13 +66,13 @@ def save_details(ctx: Context, meeting: Meeting, details: Mapping[str, str]) -> 
     with announce_changes(ctx, meeting) if meeting.is_ahead(ctx.now) else nullcontext():
         if "place" in changed:
             store.set_place(meeting.id, changed["place"])
-            ctx.log("meeting-placed", subject, place=ctx.quote(changed["place"]))
+            ctx.log("meeting-placed", subject, place=ctx.quote_for_log(changed["place"]))
         if "link" in changed:
             store.set_link(meeting.id, changed["link"])
-            ctx.log("meeting-linked", subject, link=ctx.quote(changed["link"]))
+            ctx.log("meeting-linked", subject, link=ctx.quote_for_log(changed["link"]))
         if "chair" in changed:
             store.set_chair(meeting.id, changed["chair"])
-            ctx.log("meeting-chaired", subject, chair=ctx.quote(changed["chair"]))
+            ctx.log("meeting-chaired", subject, chair=ctx.quote_for_log(changed["chair"]))
         follow_changed_entry(ctx.tx, meeting.id)
     return read_meeting(ctx.tx, meeting.id)
 
@@ -86,9 +86,9 @@ def _find_changed(meeting: Meeting, details: Mapping[str, str]) -> dict[str, str
     return {name: text for name, text in details.items() if text != stored[name]}
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
-    return Saved(_collect_details(find_held_meeting(ctx)))
+    return StoredValues(_collect_details(find_held_meeting(ctx)))
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -113,7 +113,7 @@ def change_details(ctx: Context) -> Reply:
     """Place and chair can still be corrected after the meeting, because the minutes name them."""
     details = read_details(ctx)
     if not details:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     before = find_held_meeting(ctx)
     if "link" in _find_changed(before, details):
         before = find_coming_meeting(ctx)

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.commands.values import find_people
 from bot.domain.expecting import expect
@@ -102,7 +102,7 @@ def _list_present_ids(ctx: Context, meeting: Meeting) -> set[int | None]:
     return {row.member_id for row in list_participants(ctx.tx, meeting) if row.has_come}
 
 
-_PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, several=True)
+_PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, allows_several=True)
 
 
 def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -123,9 +123,9 @@ def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
             Takes.LINE,
             "Attending",
             optional=True,
-            after="as",
+            keyword="as",
             hint="Leave empty if they are attending in person.",
-            options=offer_names("attendance", _WAYS),
+            options=build_translated_options("attendance", _WAYS),
         ),
     ),
     title="Sign someone up",
@@ -137,7 +137,7 @@ def enter_sign_up(ctx: Context) -> Reply:
     ctx = split_off_way(ctx, "people", "attendance", Attendance)
     meeting = find_coming_meeting(ctx)
     unknown = gettext_noop("“{word}” is not one of the attendance options.")
-    how = ctx.choose("attendance", _WAYS, ctx.text("how") or Attendance.IN, unknown)
+    how = ctx.require_choice("attendance", _WAYS, ctx.text("how") or Attendance.IN, unknown)
     people = _read_people(ctx)
     _enter_answers(ctx, meeting, people, how)
     way = ctx.l10n.name("attendance", how.value)
@@ -153,9 +153,9 @@ def split_off_way(ctx: Context, name: str, context: str, ways: Iterable[str]) ->
     for length in range(LONGEST_WAY, 0, -1):
         names, *last = text.rsplit(maxsplit=length) or [""]
         way = " ".join(last)
-        if way.islower() and ctx.find_spelled(context, ways, way):
+        if way.islower() and ctx.find_choice(context, ways, way):
             split = {name: names, "how": way}
-            return replace(ctx.with_values(**split), words={**ctx.words, **split})
+            return replace(ctx.with_values(**split), raw_values={**ctx.raw_values, **split})
     return ctx
 
 

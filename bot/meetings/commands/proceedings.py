@@ -60,7 +60,7 @@ def _find_item(ctx: Context) -> Item:
     item = decisions.find_item_meant(ctx, ctx.text("item"), meeting)
     if item is None:
         raise Refusal("No agenda item has been started yet.").offer("Agenda", "agenda")
-    ctx.exact["item"] = str(item.id)
+    ctx.pinned_values["item"] = str(item.id)
     return item
 
 
@@ -85,7 +85,7 @@ def _refuse_published(ctx: Context) -> None:
     hidden=True,
     summary="Save notes",
     example="save-notes 1 Costs differ.",
-    params=(ITEM, NOTES, replace(NOTES, name="base", after="base", key=True)),
+    params=(ITEM, NOTES, replace(NOTES, name="base", keyword="base", key=True)),
     form=_build_item_form,
     requires=_refuse_published,
 )
@@ -193,7 +193,7 @@ def _require_room(ctx: Context) -> None:
         replace(QUESTION, hint="Participants answer on their phones."),
         OPTIONS,
         SECRET,
-        Param("closes", Takes.LINE, "Voting period", optional=True, after="closes", options=_list_lengths),
+        Param("closes", Takes.LINE, "Voting period", optional=True, keyword="closes", options=_list_lengths),
         TWO_THIRDS,
     ),
     submit="Preview",
@@ -258,7 +258,7 @@ def _find_meeting_to_end(ctx: Context) -> Meeting:
 def end_meeting(ctx: Context) -> Reply:
     """Ends the running session now, and cancels the later ones."""
     meeting = _find_meeting_to_end(ctx)
-    ctx.exact["meeting"] = str(meeting.id)
+    ctx.pinned_values["meeting"] = str(meeting.id)
     if meeting.adjourned_at is None:
         _adjourn(ctx, meeting)
     return ctx.done("The meeting has ended")

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.job_forms import open_job_form
-from bot.commands.periods import write_period
+from bot.commands.job_forms import open_subcommand_form
+from bot.commands.periods import format_period
 from bot.commands.registry import Router
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
@@ -50,18 +50,18 @@ _SESSION = Param(
     "session", Takes.NUMBER, "Session", key=True, options=_list_sessions, comes_from="add-session"
 )
 """Its id, because its number changes with the order of the sessions."""
-_TITLE = Param("title", Takes.LINE, "Title", optional=True, after="titled")
+_TITLE = Param("title", Takes.LINE, "Title", optional=True, keyword="titled")
 _SITES = Param(
     "sites",
     Takes.LINE,
     "Venues",
     optional=True,
-    after="at",
+    keyword="at",
     hint="Leave empty to hold the session at all venues",
-    several=True,
-    rare=True,
+    allows_several=True,
+    is_rare=True,
 )
-_FIELDS = (_TITLE, PERIOD, replace(ZONE, rare=True), _SITES)
+_FIELDS = (_TITLE, PERIOD, replace(ZONE, is_rare=True), _SITES)
 
 
 def _build_fields(ctx: Context, meeting: Meeting, values: Mapping[str, str], note: Text) -> Form:
@@ -80,7 +80,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     shown = {"zone": meeting.zone, **values, "meeting": str(meeting.id)}
     if not shown.get("date"):
         usual = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
-        shown["date"] = write_period(usual.starts_at, usual.ends_at, meeting.zone)
+        shown["date"] = format_period(usual.starts_at, usual.ends_at, meeting.zone)
     note = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.l10n))
     change = ctx.button("Edit session", "change-session", str(meeting.id), form=True)
     return replace(_build_fields(ctx, meeting, shown, note), others=(change,))
@@ -137,14 +137,14 @@ def _find_session(ctx: Context) -> tuple[Meeting, Session]:
     return meeting, session
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     meeting, session = _find_session(ctx)
     sitting = session.sitting
-    return Saved(
+    return StoredValues(
         {
             "title": _write_title(ctx, session),
-            "date": write_period(sitting.starts_at, sitting.ends_at, sitting.zone),
+            "date": format_period(sitting.starts_at, sitting.ends_at, sitting.zone),
             "zone": sitting.zone,
             "sites": ",".join(s.name for s in ctx.tx.sites.of_meeting(meeting.id) if s.id in sitting.sites),
         }
@@ -160,7 +160,7 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("session"):
         offered = _list_sessions(ctx)
         if len(offered) == 1:
-            return open_job_form(ctx, ctx.command.name, {**values, "session": offered[0][0]})
+            return open_subcommand_form(ctx, ctx.command.name, {**values, "session": offered[0][0]})
         return build_form(ctx, ctx.command, values)
     meeting, session = _find_session(ctx)
     informed = list_informed(ctx.tx, meeting, with_declined=session.starts_at == meeting.starts_at)
@@ -277,7 +277,7 @@ def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
 
 
 def _follow_change(ctx: Context, before: Meeting, session: Session) -> Meeting:
-    ctx.log("sessions-changed", Key.MEETING.of(before.id), session=ctx.quote(session.sitting.title))
+    ctx.log("sessions-changed", Key.MEETING.of(before.id), session=ctx.quote_for_log(session.sitting.title))
     return follow_sessions(ctx, before)
 
 

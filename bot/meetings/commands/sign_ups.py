@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Command, Param, Saved, Takes
+from bot.commands.command import Command, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import list_organisations, offer_names
+from bot.commands.params import build_translated_options, list_organisation_options
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
@@ -76,7 +76,7 @@ _DELEGATE = Param(
     Takes.PERSON,
     "Who will vote for your organisation?",
     optional=True,
-    after="delegate",
+    keyword="delegate",
     hint=(
         "Leave empty to keep the person who votes now. "
         "Your delegate or the secretariat can appoint someone else."
@@ -95,24 +95,24 @@ def drop_delegate(tx: Transaction, command: Command) -> Command:
 def _find_meeting(ctx: Context) -> Meeting:
     """The given meeting, or the next. In “attend online” the word in its place is the answer."""
     words = ctx.text("meeting")
-    if words.isdecimal() or (words and not ctx.find_spelled("attendance", Attendance, words)):
+    if words.isdecimal() or (words and not ctx.find_choice("attendance", Attendance, words)):
         return find_coming_meeting(ctx)
     return require_planned(next(iter(ctx.tx.meetings.upcoming()), None))
 
 
-def _read_saved_answer(ctx: Context) -> Saved:
+def _read_saved_answer(ctx: Context) -> StoredValues:
     ctx.authorise(Action.TAKE_PART)
     meeting = _find_meeting(ctx)
     answer = find_own_answer(ctx.tx, meeting, ctx.member)
     checks_in = any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id))
-    return Saved({"how": answer.value if answer else ""}, is_draft=checks_in)
+    return StoredValues({"how": answer.value if answer else ""}, is_draft=checks_in)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """The form for one meeting, with a button for the other coming ones."""
     meeting = _find_meeting(ctx)
     intro = (meetings.render_line(meeting, ctx.l10n),)
-    how = ctx.find_spelled("attendance", Attendance, ctx.text("meeting")) or values["how"]
+    how = ctx.find_choice("attendance", Attendance, ctx.text("meeting")) or values["how"]
     command = drop_delegate(ctx.tx, ctx.command)
     form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
     form = drop_online(ctx.tx, meeting, form, "how")
@@ -139,7 +139,7 @@ def _require_meeting_to_attend(ctx: Context) -> None:
     example="attend 1 online",
     params=(
         replace(MEETING, optional=True, key=True),
-        Param("how", Takes.LINE, "Attending", options=offer_names("attendance", Attendance)),
+        Param("how", Takes.LINE, "Attending", options=build_translated_options("attendance", Attendance)),
         _DELEGATE,
         replace(SESSION, typed_only=True),
     ),
@@ -154,7 +154,7 @@ def attend(ctx: Context) -> Reply:
     meeting = _find_meeting(ctx)
     how = _read_attendance(ctx, meeting)
     organisation = ctx.own_organisation()
-    ctx.exact["meeting"] = str(meeting.id)
+    ctx.pinned_values["meeting"] = str(meeting.id)
     if "person" in ctx.values:
         _name_delegate(ctx, organisation)
     if how is Attendance.NO and (left := leave_meeting(ctx, meeting)):
@@ -281,7 +281,7 @@ def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
 
 def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
     if ctx.is_allowed(Action.SIGN_OFF):  # the secretariat
-        return list_organisations(ctx)
+        return list_organisation_options(ctx)
     related = list_related(ctx.tx, ctx.own_organisation()) if ctx.member.organisation_id else ()
     return [
         (organisation.name, organisation.name)
@@ -448,7 +448,7 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
 
 
 def _read_attendance(ctx: Context, meeting: Meeting) -> Attendance:
-    if how := ctx.find_spelled("attendance", Attendance, ctx.text("how")):
+    if how := ctx.find_choice("attendance", Attendance, ctx.text("how")):
         return how
     refusal = Refusal(
         "“{word}” is not one of the attendance options.", word=ctx.text("how"), remedy="Choose one:"

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.job_forms import open_job_form
+from bot.commands.job_forms import open_subcommand_form
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings import sessions as rules
@@ -51,7 +51,7 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     meeting = find_coming_meeting(ctx)
     job = "change-site" if _find_site(ctx, meeting, values.get("name", "")) else "add-site"
-    return open_job_form(ctx, job, {**values, "meeting": str(meeting.id)})
+    return open_subcommand_form(ctx, job, {**values, "meeting": str(meeting.id)})
 
 
 @router.command(
@@ -63,7 +63,7 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
         _MEETING,
         _NAME,
         ZONE,
-        Param("drop", Takes.FLAG, "Remove from meeting", optional=True, after="drop"),
+        Param("drop", Takes.FLAG, "Remove from meeting", optional=True, keyword="drop"),
     ),
     title="Add venue",
     submit="Save venue",
@@ -130,9 +130,9 @@ def _list_sites(ctx: Context) -> list[tuple[str, str]]:
     return [(site.name, site.name) for site in ctx.tx.sites.of_meeting(ctx.number("meeting"))]
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
-    return Saved({"zone": _require_site(ctx, find_coming_meeting(ctx)).zone})
+    return StoredValues({"zone": _require_site(ctx, find_coming_meeting(ctx)).zone})
 
 
 def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -178,7 +178,7 @@ def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
 
 
 def _show_sites(ctx: Context, meeting: Meeting, changed: str) -> Reply:
-    ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote(changed))
+    ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote_for_log(changed))
     return ctx.done(
         "Venues updated",
         ctx.l10n.text("Updated details for {meeting}:", meeting=Strong(ctx.l10n.title(meeting))),

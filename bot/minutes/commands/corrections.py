@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, open_other_form
-from bot.commands.job_forms import open_job_form
-from bot.commands.params import find_language, list_languages, offer_names
+from bot.commands.job_forms import open_subcommand_form
+from bot.commands.params import build_translated_options, find_language, list_language_options
 from bot.commands.registry import Router
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.meetings.minutes import Part
@@ -45,24 +45,31 @@ TRANSLATION = Param(
     hint="If you do not select this option, your text will also replace the text in the other languages.",
     options=lambda ctx: [(YES, ctx.l10n.words("Keep other languages unchanged (this is a translation)"))],
 )
-_TEXT = Param("text", Takes.TEXT, "Text", optional=True, shaped=True, limit=LONGEST_BOX)
+_TEXT = Param("text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=LONGEST_BOX)
 _KEYS = (
     replace(MEETING, key=True),
-    Param("part", Takes.WORD, "Section", optional=True, key=True, options=offer_names("note part", Part)),
-    Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages),
+    Param(
+        "part",
+        Takes.WORD,
+        "Section",
+        optional=True,
+        key=True,
+        options=build_translated_options("note part", Part),
+    ),
+    Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options),
 )
 
 
 def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.request.args.tokens or ctx.request.args.by_name):  # as in “correct the minutes”
-        return open_job_form(ctx, "edit-minutes", values)
+        return open_subcommand_form(ctx, "edit-minutes", values)
     if not ctx.text("meeting"):
         return build_form(ctx, ctx.command, values)
     part = _read_part(ctx)
     shown = {"meeting": ctx.text("meeting"), "part": part or "", "language": ctx.text("language")}
     if part:
         shown[f"text-{part}"] = values.get("text", "")
-    return open_job_form(ctx, "correct-parts", shown)
+    return open_subcommand_form(ctx, "correct-parts", shown)
 
 
 def _require_editable_draft(ctx: Context) -> None:
@@ -88,7 +95,7 @@ def correct(ctx: Context) -> Reply:
     language = _read_language(ctx)
     if not (part and ctx.text("text")):
         return correct_parts(ctx)
-    ctx.exact["language"] = language
+    ctx.pinned_values["language"] = language
     text = ctx.text("text")
     if part is Part.DECISIONS:
         text = spell_out_lines(ctx.l10n.prose(text).lines) if text != editors.AS_RECORDED else text
@@ -102,7 +109,7 @@ def _open_minutes(ctx: Context) -> Editing:
 
 def _read_part(ctx: Context) -> Part | None:
     unknown = gettext_noop("The minutes have no section called “{word}”.")
-    return ctx.choose("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
+    return ctx.require_choice("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
 
 
 def _read_language(ctx: Context) -> str:
@@ -142,15 +149,17 @@ def _is_replaced_elsewhere(editing: Editing, part: Part | None) -> bool:
     return bool(original and original.language != _read_language(editing.ctx))
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     """One part, or each part that has a text. A very long one needs its own form."""
     ctx.authorise(Action.ADMINISTER)
     editing = _open_minutes(ctx)
     if part := _read_part(ctx):
-        return Saved({f"text-{part}": _write_box(editing, part)})
+        return StoredValues({f"text-{part}": _write_box(editing, part)})
     texts = {f"text-{which}": _write_box(editing, which) for which in ORDER}
     sent = ctx.request.args.fields
-    return Saved({name: text for name, text in texts.items() if 0 < len(text) <= LIMIT or name in sent})
+    return StoredValues(
+        {name: text for name, text in texts.items() if 0 < len(text) <= LIMIT or name in sent}
+    )
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -198,7 +207,7 @@ def correct_parts(ctx: Context) -> Reply:
     fields = ctx.request.args.fields
     sent = {part: ctx.text(name) or fields[name] for part in Part if (name := f"text-{part}") in fields}
     if not sent:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     editing = _open_minutes(ctx)
     changes = {part: text for part, text in sent.items() if _is_touched(editing, part)}
     if not changes:

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
@@ -70,7 +70,12 @@ MEETING = Param(
     ],
 )
 STEP = Param(
-    "step", Takes.WORD, "Step", optional=True, key=True, options=offer_names("note step", MinutesStep)
+    "step",
+    Takes.WORD,
+    "Step",
+    optional=True,
+    key=True,
+    options=build_translated_options("note step", MinutesStep),
 )
 
 
@@ -91,7 +96,7 @@ def handle_minutes(ctx: Context) -> Reply:
         return _show_minutes(ctx, find_minutes(ctx) if ctx.text("meeting") else _find_latest(ctx))
     ctx.authorise(Action.ADMINISTER)
     unknown = gettext_noop("“{word}” is not a valid command for the minutes.")
-    return _STEPS[ctx.choose("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
+    return _STEPS[ctx.require_choice("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 
 def _offer_objecting(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
@@ -369,7 +374,7 @@ def _publish(ctx: Context) -> Reply:
         ctx.tx.votes.lock(vote.id)
     pending = list_votes_to_make_final(ctx.tx, agreed)
     for vote in pending:
-        make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
+        make_final(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
     if find_obstacle(ctx.tx, agreed, by_hand=True):
         raise build_waiting_refusal(ctx, agreed)
     has_unsent = has_unsent_corrections(ctx.tx, agreed)

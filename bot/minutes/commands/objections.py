@@ -32,7 +32,7 @@ def _identify(objection: Step) -> str:
 
 def list_ticked(ctx: Context, objections: Sequence[Step]) -> list[Step]:
     """The objections that the secretary has ticked. Until she has answered, those that her form ticks."""
-    if not ctx.is_sure:
+    if not ctx.has_confirmed:
         return [*objections] if len(objections) == 1 else []  # among several, corrections seldom answer all
     ticked = ctx.request.args.by_name.get(ANSWERED, "").split(",")
     return [objection for objection in objections if _identify(objection) in ticked]

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import list_languages, read_language
+from bot.commands.params import list_language_options, read_language
 from bot.commands.registry import Router
 from bot.domain.meetings.agenda import LONGEST_TITLE, ItemKind, ItemState, is_under_way
 from bot.domain.meetings.minutes import Part
@@ -35,25 +35,25 @@ PART_BOXES = tuple(
         Takes.TEXT,
         "Text",
         optional=True,
-        shaped=part is not Part.DECISIONS,
+        is_rich_text=part is not Part.DECISIONS,
         limit=LONGEST_BOX,
     )
     for part in Part
 )
 _BOXES = (
     Param("title", Takes.LINE, "Title", optional=True),
-    Param("report", Takes.TEXT, "Text", optional=True, shaped=True, limit=LONGEST_BOX),
+    Param("report", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=LONGEST_BOX),
     Param("request", Takes.TEXT, "Text", optional=True),
     *PART_BOXES,
 )
 _MEETING = replace(MEETING, key=True)
 _PASSAGE = Param("passage", Takes.WORD, "Item", optional=True, key=True)
-_LANGUAGE = Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_languages)
+_LANGUAGE = Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options)
 
 
 def _read_boxes(ctx: Context, originals: Sequence[Original]) -> dict[Original, str]:
     """The boxes that a form has sent. Decisions and actions have no parameter, as their number varies."""
-    sent = {**ctx.request.args.fields, **ctx.words} if ctx.request.args.fields else {}
+    sent = {**ctx.request.args.fields, **ctx.raw_values} if ctx.request.args.fields else {}
     return {one: sent[name].strip() for one in originals if (name := editors.name_box(one)) in sent}
 
 
@@ -81,11 +81,11 @@ def _offer_facts(ctx: Context, form: Form) -> Form:
     return replace(form, others=(attendance, ctx.button("Change who chaired", "change-meeting", meeting)))
 
 
-def _read_saved(ctx: Context) -> Saved | None:
+def _read_saved(ctx: Context) -> StoredValues | None:
     ctx.authorise_command()
     if not ctx.text("passage"):
         return None
-    return Saved({editors.name_box(one): one.text for one in open_editing(ctx).find_passage().own})
+    return StoredValues({editors.name_box(one): one.text for one in open_editing(ctx).find_passage().own})
 
 
 def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -133,7 +133,7 @@ def edit_minutes(ctx: Context) -> Reply:
     editing = open_editing(ctx)
     boxes = _read_boxes(ctx, editing.find_passage().own) if ctx.text("passage") else {}
     if not boxes:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     if ctx.text("passage") == NEW_ITEM:
         return editing.finish(_add_item(editing))
     for original, text in boxes.items():
@@ -165,7 +165,7 @@ def _find_translatable(editing: Editing) -> tuple[Passage, list[Original], str]:
     return passage, originals, language
 
 
-def _read_saved_translation(ctx: Context) -> Saved | None:
+def _read_saved_translation(ctx: Context) -> StoredValues | None:
     """Saving an outdated translation untouched says that it is still right."""
     ctx.authorise_command()
     if not (ctx.text("passage") and ctx.text("language")):
@@ -173,7 +173,7 @@ def _read_saved_translation(ctx: Context) -> Saved | None:
     editing = open_editing(ctx)
     _, originals, language = _find_translatable(editing)
     found = {one: editing.texts.find_translation(one, language) for one in originals}
-    return Saved(
+    return StoredValues(
         {editors.name_box(one): (row.text or "") if row else "" for one, row in found.items()},
         is_draft=any(row and not editing.texts.is_translated(one, language) for one, row in found.items()),
     )
@@ -227,11 +227,11 @@ def translate_minutes(ctx: Context) -> Reply:
     """A translation belongs to the original that its form has shown, which may have changed since."""
     editing = open_editing(ctx)
     if not (ctx.text("passage") and ctx.text("language")):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     passage, originals, language = _find_translatable(editing)
     boxes = _read_boxes(ctx, originals)
     if not boxes:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     for original, text in boxes.items():
         shown = ctx.request.args.fields.get(f"{editors.name_box(original)}-of", "")
         editing.save_translation(original, language, text, shown)

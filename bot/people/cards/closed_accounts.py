@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import Member, Unreachable
 from bot.domain.policy import Action
 from bot.facts.closed_accounts import has_way_in, is_in_question, list_closed_accounts
@@ -82,7 +82,7 @@ def _offer_staying(tx: Transaction, person: Member, l10n: Localizer, *, mails: b
 
 def ask_for_address(person: Member) -> tuple[str, ...]:
     """The arguments with which `keep-member` opens its form."""
-    return Args.from_names({"person": f"#{person.id}", EDIT: "yes"}).to_button()
+    return Args.from_names({"person": f"#{person.id}", OPEN_FORM_FIELD: "yes"}).to_button()
 
 
 def _word_question(tx: Transaction, person: Member, l10n: Localizer) -> str:

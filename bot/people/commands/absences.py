@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime, time, timedelta
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.date_grammar import ISO_DATE
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
@@ -27,22 +27,22 @@ from bot.views import Button, Form, Style
 router = Router()
 
 
-def _read_absence(ctx: Context) -> Saved:
+def _read_absence(ctx: Context) -> StoredValues:
     """The present absence, or else the planned one."""
     ctx.authorise(Action.OWN_SETTINGS)
     zone = ctx.member.zone
     if end := ctx.member.find_absence_end(ctx.now):
-        return Saved({"since": "", "until": write_last_day(end, zone)})
+        return StoredValues({"since": "", "until": write_last_day(end, zone)})
     if planned := _find_plan(ctx):
         since = to_local(planned.since, zone).date().isoformat()
-        return Saved({"since": since, "until": write_last_day(planned.until, zone)})
-    return Saved({"since": "", "until": ""})
+        return StoredValues({"since": since, "until": write_last_day(planned.until, zone)})
+    return StoredValues({"since": "", "until": ""})
 
 
 def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """People type the last day with or without “until”. The form has one input for it."""
     dates = {name: values.get(name, "") for name in ("since", "until")}
-    if values.get("answer") and not ctx.means("choice", "back", values["answer"]):
+    if values.get("answer") and not ctx.is_word_for("choice", "back", values["answer"]):
         dates["until"] = values["answer"]
     return build_form(ctx, ctx.command, dates)
 
@@ -54,15 +54,22 @@ def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="away until 2027-05-14",
     params=(
         Param("answer", Takes.MOMENT, "Answer", optional=True, typed_only=True),
-        Param("since", Takes.MOMENT, "Start date, if not today", optional=True, after="from", day=True),
+        Param(
+            "since",
+            Takes.MOMENT,
+            "Start date, if not today",
+            optional=True,
+            keyword="from",
+            is_time_optional=True,
+        ),
         Param(
             "until",
             Takes.MOMENT,
             "Away until",
             optional=True,
-            after="until",
+            keyword="until",
             hint="If you do not enter a time, 17:00 is used.",
-            day=True,
+            is_time_optional=True,
         ),
     ),
     title="Away",
@@ -74,7 +81,7 @@ def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def set_absence(ctx: Context) -> Reply:
     """Sets or ends an absence. Without a date it shows the current one, or asks for the end."""
     words = ctx.text("until") or ctx.text("answer")
-    if ctx.means("choice", "back", words):
+    if ctx.is_word_for("choice", "back", words):
         return end_absence(ctx)
     if words:
         return _begin_absence(ctx, words)
@@ -83,7 +90,7 @@ def set_absence(ctx: Context) -> Reply:
             return _show_absence(ctx, end)
         if planned := _find_plan(ctx):
             return _show_plan(ctx, planned)
-    return Reply(open_form(ctx, ctx.words))
+    return Reply(open_form(ctx, ctx.raw_values))
 
 
 def _begin_absence(ctx: Context, words: str) -> Reply:
@@ -91,7 +98,7 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
     zone = ctx.member.zone
     since = _read_first_day(ctx)
     until = _read_last_day(ctx, words, since) if since else read_instant(words, ctx.now, zone)
-    ctx.exact["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
+    ctx.pinned_values["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
     ctx.propose(
         ctx.l10n.words("Mark yourself as away?"),
         ctx.l10n.text("You will be away from {since} until {until}.", since=since, until=until)
@@ -103,14 +110,16 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
         before = _find_plan(ctx)
         plan_absence(ctx.tx, ctx.member.id, since, until)
         return _show_plan(ctx, expect(_find_plan(ctx)), before)
-    if SEEN in ctx.request.args.fields and not ctx.member.find_absence_end(ctx.now):
+    if SEEN_DIGESTS_FIELD in ctx.request.args.fields and not ctx.member.find_absence_end(ctx.now):
         ctx.tx.absences.drop_planned(ctx.member.id)  # the form has shown it, and now it begins today
     _change(ctx, until)
     return _show_absence(ctx, until)
 
 
 def _offer_form(ctx: Context) -> Button:
-    return ctx.button("Change dates", "away", *Args.from_names({EDIT: "yes"}).to_button(), form=True)
+    return ctx.button(
+        "Change dates", "away", *Args.from_names({OPEN_FORM_FIELD: "yes"}).to_button(), form=True
+    )
 
 
 def _find_plan(ctx: Context) -> Absence | None:
@@ -123,7 +132,7 @@ def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
     zone = ctx.member.zone
     known = ctx.l10n.vocabulary
     until = put_off(words, since, ctx.now, zone)
-    later = find_dates(ctx.words.get("until", ""), since, zone, known) if until <= since else ()
+    later = find_dates(ctx.raw_values.get("until", ""), since, zone, known) if until <= since else ()
     if later and (meant := read_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
         until = meant
     if until <= since:

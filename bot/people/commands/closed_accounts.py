@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import PERSON
+from bot.commands.params import PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
@@ -36,8 +36,8 @@ def _require_closed_account(ctx: Context) -> None:
     summary="Keep someone as a member even though their account is closed",
     example="keep-member ana@example.org",
     params=(
-        replace(PERSON, key=True),
-        Param("mail", Takes.WORD, "Email address", optional=True, after="mail"),
+        replace(PERSON_PARAM, key=True),
+        Param("mail", Takes.WORD, "Email address", optional=True, keyword="mail"),
     ),
     title="Invite by email",
     submit="Invite",

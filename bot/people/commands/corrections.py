@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import open_form
-from bot.commands.params import I_AM_SURE, PERSON
+from bot.commands.params import CONFIRM_PARAM, PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import Key, join_key
 from bot.domain.people.mail import check_address
@@ -28,10 +28,10 @@ from bot.views import Strong
 router = Router()
 
 
-def _read_entry(ctx: Context) -> Saved:
+def _read_entry(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     person = ctx.person()
-    return Saved({"name": person.name, "mail": person.mail, "zone": person.zone})
+    return StoredValues({"name": person.name, "mail": person.mail, "zone": person.zone})
 
 
 @router.command(
@@ -40,10 +40,10 @@ def _read_entry(ctx: Context) -> Saved:
     summary="Correct somebody’s name, email address or time zone",
     example="person ana@example.org name “Ana Reyes”",
     params=(
-        replace(PERSON, key=True),
-        Param("name", Takes.LINE, "Name", optional=True, after="name"),
-        Param("mail", Takes.LINE, "Email address", optional=True, after="mail"),
-        Param("zone", Takes.LINE, "Time zone", optional=True, after="zone"),
+        replace(PERSON_PARAM, key=True),
+        Param("name", Takes.LINE, "Name", optional=True, keyword="name"),
+        Param("mail", Takes.LINE, "Email address", optional=True, keyword="mail"),
+        Param("zone", Takes.LINE, "Time zone", optional=True, keyword="zone"),
     ),
     title="Edit profile",
     submit="Save profile",
@@ -85,9 +85,9 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
     summary="Merge two profiles that belong to the same person",
     example="same ana@example.org as “Ana Reyes”",
     params=(
-        PERSON,
-        Param("other", Takes.PERSON, "Merge with", after="as"),
-        I_AM_SURE,
+        PERSON_PARAM,
+        Param("other", Takes.PERSON, "Merge with", keyword="as"),
+        CONFIRM_PARAM,
     ),
     title="Same person",
     submit="Same person",
@@ -136,7 +136,7 @@ def _require_second_account(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Record that a Teams user and a member with the same email address are different people",
     example="not-same ana@example.org",
-    params=(PERSON,),
+    params=(PERSON_PARAM,),
     title="Not the same person",
     submit="Not the same person",
     requires=_require_second_account,

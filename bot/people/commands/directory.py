@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from bot.commands.command import Effect, Param, Saved, Takes
+from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import CLASS, I_AM_SURE, ORGANISATION, read_class
+from bot.commands.params import CATEGORY_PARAM, CONFIRM_PARAM, ORGANISATION_PARAM, read_category
 from bot.commands.registry import Router
 from bot.domain.community import OrganisationRow
 from bot.domain.expecting import expect
@@ -95,7 +95,7 @@ def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
 
 
 def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    params = (NAME, CLASS) if len(ctx.tx.community.kinds) > 1 else (NAME,)
+    params = (NAME, CATEGORY_PARAM) if len(ctx.tx.community.kinds) > 1 else (NAME,)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
@@ -104,7 +104,7 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.ADMINISTER,
     summary="Add an organisation to the list",
     example="add organisation “Atlas Aid”",
-    params=(NAME, replace(CLASS, optional=True)),
+    params=(NAME, replace(CATEGORY_PARAM, optional=True)),
     title="Add an organisation",
     submit="Add to list",
     form=_build_adding_form,
@@ -117,7 +117,7 @@ def add_organisation(ctx: Context) -> Reply:
         raise _build_taken_refusal(listed)
     if not ctx.text("class") and len(ctx.tx.community.kinds) > 1:
         return Reply(open_form(ctx, {"name": name}))
-    kind = read_class(ctx)
+    kind = read_category(ctx)
     load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
     added = expect(ctx.tx.organisations.find_by_name(name))
     return ctx.show(
@@ -138,14 +138,14 @@ def _build_taken_refusal(other: Organisation) -> Refusal:
     return refusal.offer(phrase("{name}", name=other.name), "people", other.name)
 
 
-def _read_organisation(ctx: Context) -> Saved:
+def _read_organisation(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     organisation = expect(ctx.organisation())
-    return Saved({"name": organisation.name, "class": organisation.kind})
+    return StoredValues({"name": organisation.name, "class": organisation.kind})
 
 
 def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    return build_form(ctx, replace(ctx.command, params=(ctx.command.params[0], NAME, CLASS)), values)
+    return build_form(ctx, replace(ctx.command, params=(ctx.command.params[0], NAME, CATEGORY_PARAM)), values)
 
 
 @router.command(
@@ -154,9 +154,9 @@ def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Change an organisation’s name or category",
     example="rename “Blue Ridge Relief” to “Blue Ridge Aid”",
     params=(
-        replace(ORGANISATION, key=True),
-        replace(NAME, optional=True, after="to"),
-        replace(CLASS, optional=True),
+        replace(ORGANISATION_PARAM, key=True),
+        replace(NAME, optional=True, keyword="to"),
+        replace(CATEGORY_PARAM, optional=True),
     ),
     title="Edit organisation",
     submit="Save changes",
@@ -168,7 +168,7 @@ def rename(ctx: Context) -> Reply:
     """Votes that have opened keep the old name, because their rolls contain it."""
     organisation, organisations = expect(ctx.organisation()), ctx.tx.organisations
     if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):  # a button shows no new name
-        return Reply(open_form(ctx, {**ctx.words, "organisation": organisation.name}))
+        return Reply(open_form(ctx, {**ctx.raw_values, "organisation": organisation.name}))
     name = check_organisation_name(ctx.text("name") or organisation.name)
     other = organisations.find_by_name(name) or organisations.find_unlisted(name)
     if other and other.id != organisation.id:
@@ -176,7 +176,7 @@ def rename(ctx: Context) -> Reply:
     if name != organisation.name:
         organisations.rename(organisation, name)
         ctx.log("organisation-renamed", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
-    if ctx.text("class") and (kind := read_class(ctx)).slug != organisation.kind:
+    if ctx.text("class") and (kind := read_category(ctx)).slug != organisation.kind:
         organisations.set_class(organisation.id, kind)
         ctx.log("organisation-classed", Key.ORGANISATION.of(organisation.id), kind=kind.slug)
     return ctx.show(
@@ -194,7 +194,7 @@ def rename(ctx: Context) -> Reply:
     Action.ADMINISTER,
     summary="End an organisation’s membership",
     example="end membership “Blue Ridge Relief”",
-    params=(ORGANISATION, I_AM_SURE),
+    params=(ORGANISATION_PARAM, CONFIRM_PARAM),
     title="End a membership",
     submit="End membership",
     is_offered=has_organisations,

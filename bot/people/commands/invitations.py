@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import ORGANISATION, suggest_example
+from bot.commands.params import ORGANISATION_PARAM, suggest_example
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
@@ -38,7 +38,7 @@ router = Router()
     Action.ADMINISTER,
     summary="Create an invitation code for someone from an organisation",
     example="invite “Blue Ridge Relief” Ana Reyes ana@example.org",
-    params=(ORGANISATION, Param("name", Takes.LINE, "Name, optionally followed by an email address")),
+    params=(ORGANISATION_PARAM, Param("name", Takes.LINE, "Name, optionally followed by an email address")),
     title="Invite a person",
     submit="Invite",
     never_asks=True,
@@ -70,7 +70,7 @@ def issue_invitation(
 ) -> Reply:
     """Issues the code for a name and an address, and mails it if that is possible."""
     name, mail = invited
-    ctx.secret = True
+    ctx.has_secret_reply = True
     code = make_code()
     payload = {
         "organisation": organisation.id,
@@ -85,12 +85,12 @@ def issue_invitation(
     ctx.log("invited", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
     return ctx.done(
         "Invitation",
-        *(_mail_invitation(ctx, listed.id, mail) if listed and mail and ctx.mails else ()),
+        *(_mail_invitation(ctx, listed.id, mail) if listed and mail and ctx.can_send_email else ()),
         ctx.l10n.text("Share this code privately with {name}: {code}", name=Strong(name), code=Code(code)),
         ctx.l10n.text("The previous code no longer works.") if is_again else None,
         ctx.l10n.text(
             "The person can send the code to Plenary in Slack or Teams, or enter it in a browser at {url}.",
-            url=ctx.page("/sign-in"),
+            url=ctx.page_link("/sign-in"),
         ),
         ctx.muted("{name} is already on the list and will keep all their roles.", name=listed.name)
         if listed and is_known
@@ -106,7 +106,12 @@ def issue_invitation(
 
 def _offer_other_address(ctx: Context, person: Member | None) -> Button | None:
     """A mailbox is often closed together with the account."""
-    if ctx.mails and person and list_closed_accounts(ctx.tx, person.id) and not has_way_in(ctx.tx, person.id):
+    if (
+        ctx.can_send_email
+        and person
+        and list_closed_accounts(ctx.tx, person.id)
+        and not has_way_in(ctx.tx, person.id)
+    ):
         return ctx.button("Use another email address", "keep-member", *ask_for_address(person), form=True)
     return None
 

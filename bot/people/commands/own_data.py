@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import I_AM_SURE, PERSON
+from bot.commands.params import CONFIRM_PARAM, PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.people.people import Member, Platform
 from bot.domain.people.retention import COOLING
@@ -24,7 +24,7 @@ from bot.views import Link, Strong, Style
 
 router = Router()
 
-SOMEBODY = replace(PERSON, optional=True)
+SOMEBODY = replace(PERSON_PARAM, optional=True)
 """The member themselves, if nobody is named."""
 
 
@@ -79,7 +79,7 @@ def _require_erasable(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Erase your name, accounts and email addresses",
     example="forget",
-    params=(SOMEBODY, I_AM_SURE),
+    params=(SOMEBODY, CONFIRM_PARAM),
     title="Erase my data",
     submit="Continue",
     requires=_require_erasable,
@@ -105,7 +105,7 @@ def forget(ctx: Context) -> Reply:
 
 def _find_person(ctx: Context) -> Member:
     """The member to erase. Refuses if the person who asks may not decide that."""
-    person = ctx.person() if PERSON.name in ctx.values else ctx.member
+    person = ctx.person() if PERSON_PARAM.name in ctx.values else ctx.member
     ctx.authorise(Action.BASICS if person.id == ctx.member.id else Action.ADMINISTER)
     return person
 

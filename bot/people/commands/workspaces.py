@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import ORGANISATION
+from bot.commands.params import ORGANISATION_PARAM
 from bot.commands.registry import Router
 from bot.domain.people.people import IdentityKey
 from bot.domain.policy import Action
@@ -83,10 +83,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             ],
         ),
         replace(
-            ORGANISATION,
+            ORGANISATION_PARAM,
             label=gettext_noop("Organisation that owns the workspace"),
             optional=True,
-            after="of",
+            keyword="of",
         ),
     ),
     title="Connect a workspace",

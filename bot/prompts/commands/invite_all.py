@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.commands.context import Context
-from bot.commands.params import I_AM_SURE
+from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.codes import INVITATION
@@ -30,13 +30,13 @@ router = Router()
     Action.ADMINISTER,
     summary="Invite everyone by email and see who has joined",
     example="invitations",
-    params=(replace(I_AM_SURE, after="send"),),
+    params=(replace(CONFIRM_PARAM, keyword="send"),),
     title="Invite everyone",
     submit="Send invitations",
 )
 def invitations(ctx: Context) -> Reply:
     """Shows who would be invited and how far invitations have come. “send” sends them."""
-    if not ctx.mails:
+    if not ctx.can_send_email:
         raise Refusal(
             "Email is not set up for this community.",
             remedy="Invite people one at a time and give each person their invitation code.",

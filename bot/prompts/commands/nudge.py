@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import I_AM_SURE
+from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.policy import Action
@@ -45,7 +45,7 @@ def _prepare_nudge(ctx: Context) -> Nudge | None:
 
     If somebody acts in the meantime, their reminder is skipped when it is sent.
     """
-    return _calculate_nudge(ctx) if ctx.is_sure else None
+    return _calculate_nudge(ctx) if ctx.has_confirmed else None
 
 
 def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
@@ -71,8 +71,8 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
     example="nudge",
     params=(
         Param("vote", Takes.NUMBER, "Limit reminder to this vote", optional=True),
-        I_AM_SURE,
-        Param("about", Takes.WORD, "Type of reminder", optional=True, after="for", key=True),
+        CONFIRM_PARAM,
+        Param("about", Takes.WORD, "Type of reminder", optional=True, keyword="for", key=True),
     ),
     writes_if=_prepare_nudge,
     helps=_offer_missing,
@@ -81,7 +81,7 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
     labels=("Remind non-responders",),
 )
 def nudge(ctx: Context) -> Reply:
-    planned = ctx.prepared if isinstance(ctx.prepared, Nudge) else _calculate_nudge(ctx)
+    planned = ctx.writes_if_result if isinstance(ctx.writes_if_result, Nudge) else _calculate_nudge(ctx)
     if planned.prompts:
         ctx.tx.deliveries.plan(planned.prompts)
         ctx.log("nudged", "community", people=planned.people)
@@ -110,7 +110,7 @@ def _calculate_nudge(ctx: Context) -> Nudge:
     lost = select_unreached(ctx.tx, ctx.tx.people.list_by_ids(others))
     if not reached:
         return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.l10n)))
-    if not ctx.is_sure:
+    if not ctx.has_confirmed:
         _confirm_reminders(ctx, [prompt for prompt in arriving if prompt.member_id in reached], reached, lost)
     chosen = previews.list_chosen(ctx, reached)
     # People whose connection is cut get their reminders once it works again.

@@ -63,7 +63,7 @@ def remind_of_poll(ctx: Context) -> Reply:
     poll = _find_poll(ctx)
     people = _list_silent(ctx, poll)
     show = ctx.button("View poll", "answers", str(poll.id), "own")
-    reach = find_reach(ctx.tx, PollReminder, people, None, deadline=poll.closes_at, mails=ctx.mails)
+    reach = find_reach(ctx.tx, PollReminder, people, None, deadline=poll.closes_at, mails=ctx.can_send_email)
     if not (people if poll.anonymous else reach.arrivals):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already answered, has paused reminders or will "
@@ -117,7 +117,7 @@ def remind_of_vote(ctx: Context) -> Reply:
     people = {expect(reminder.member_id) for reminder in reminders}
     awake = list_in_session(ctx.tx, vote.id)
     reach = find_reach(
-        ctx.tx, VoteReminder, people, None, deadline=vote.closes_at, mails=ctx.mails, awake=awake
+        ctx.tx, VoteReminder, people, None, deadline=vote.closes_at, mails=ctx.can_send_email, awake=awake
     )
     is_secret = vote.rule.secrecy is not Secrecy.OPEN
     details = ctx.button("Details", "vote", str(vote.id))

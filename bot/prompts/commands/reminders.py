@@ -102,7 +102,7 @@ def _render_days(ctx: Context, rows: Sequence[_Row], *, has_counts: bool) -> Ite
 
 def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Iterator[_Row]:
     alike: dict[object, list[ForecastPrompt]] = {}
-    for one in forecast_prompts(ctx.tx, ctx.now + horizon, mails=ctx.mails, reader=reader):
+    for one in forecast_prompts(ctx.tx, ctx.now + horizon, mails=ctx.can_send_email, reader=reader):
         is_named_alike = one.about in _NAMES or REMINDERS[one.about].label
         subject = one.deadline if is_named_alike else one.subject_id
         alike.setdefault((one.about, one.time_name, subject), []).append(one)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.commands.context import AGAIN, Context
-from bot.commands.params import I_AM_SURE
+from bot.commands.context import DUPLICATE_WINDOW, Context
+from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import join_key
 from bot.domain.policy import Action
@@ -39,17 +39,20 @@ def _require_briefing_to_send(ctx: Context) -> None:
     example="brief 1",
     title="Send briefing",
     submit="Send briefing",
-    params=(MEETING, I_AM_SURE),
-    writes_if=lambda ctx: ctx.is_sure,
+    params=(MEETING, CONFIRM_PARAM),
+    writes_if=lambda ctx: ctx.has_confirmed,
     requires=_require_briefing_to_send,
 )
 def brief(ctx: Context) -> Reply:
     """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
     tx, meeting = ctx.tx, find_coming_meeting(ctx)
-    if not ctx.is_sure:
+    if not ctx.has_confirmed:
         channels = len(tx.conversations.followers(tx.groups.plenary.id))
         briefed = list_recipients(tx, list_briefed(tx, meeting))
-        readers = {ctx.member.id, *list_reached(tx, ScheduledBriefing, briefed, meeting.id, mails=ctx.mails)}
+        readers = {
+            ctx.member.id,
+            *list_reached(tx, ScheduledBriefing, briefed, meeting.id, mails=ctx.can_send_email),
+        }
         audience = count_audience(len(readers), channels, ctx.l10n)
         message = previews.Message(render_briefing(tx, meeting, ctx.l10n), ())
         intro = (
@@ -58,7 +61,7 @@ def brief(ctx: Context) -> Reply:
             *previews.describe_messages(ctx, [message]),
         )
         ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
-    if all(at < ctx.now - AGAIN for at in list_manual_briefings(tx, meeting)):
+    if all(at < ctx.now - DUPLICATE_WINDOW for at in list_manual_briefings(tx, meeting)):
         key = join_key(BriefingCopy.name, meeting.id, write_stamp(ctx.now))
         BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
         replan_prompts(tx)  # writes to the outbox cause no planning

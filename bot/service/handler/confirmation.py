@@ -11,22 +11,22 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.commands.command import Takes
-from bot.commands.context import Context, Value
-from bot.commands.fitting import CHOSEN
-from bot.commands.forms import describe_values, name_act, name_form
-from bot.commands.left_out import carry_left_out
+from bot.commands.context import ArgumentValue, Context
+from bot.commands.fitting import CHOICE_TYPES
+from bot.commands.forms import describe_values, format_form_title, format_submit_label
+from bot.commands.left_out import build_left_out_field
 from bot.commands.periods import split_period
 from bot.commands.proposals import (
-    AGREEMENT,
-    CONFIRMED,
-    EDIT,
-    LEFT_OUT,
-    LONGEST_ONCE,
-    ONCE,
-    PROPOSED,
-    SHOWN,
-    SURE,
-    VARIANT,
+    AGREEMENT_FIELD,
+    CONFIRMATION_FIELDS,
+    LEFT_OUT_FIELD,
+    OPEN_FORM_FIELD,
+    PROPOSAL_ACCEPTED,
+    QUESTION_DIGEST_FIELD,
+    QUESTION_HASH_LENGTH,
+    QUESTION_ID_FIELD,
+    VARIANT_FIELD,
+    WARNING_ACCEPTED,
     Proposal,
     hash_proposal,
 )
@@ -52,9 +52,9 @@ LONGEST_CARRIED = 500
 
 def find_confirmation(ctx: Context) -> Proposal | None:
     """Returns the question to ask before the handler's changes may be committed; None if there is none."""
-    if ctx.is_agreed:
+    if ctx.skips_confirmation:
         return None
-    if ctx.is_sure or SURE in ctx.request.args.by_name:
+    if ctx.has_confirmed or AGREEMENT_FIELD in ctx.request.args.by_name:
         return _find_changed_question(ctx)
     proposal = ctx.proposals[-1] if ctx.proposals else None
     is_guess = ctx.request.is_guess and not ctx.command.only_shows
@@ -66,7 +66,7 @@ def find_confirmation(ctx: Context) -> Proposal | None:
 
 def _find_changed_question(ctx: Context) -> Proposal | None:
     """The question as it is now, if the reader has agreed to one that said something else."""
-    shown = ctx.request.args.by_name.get(SHOWN)
+    shown = ctx.request.args.by_name.get(QUESTION_DIGEST_FIELD)
     if not (shown and ctx.proposals) or shown in map(hash_proposal, ctx.proposals):
         return None
     proposal = max(reversed(ctx.proposals), key=lambda one: one.is_warning)
@@ -93,26 +93,30 @@ def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
 
 
 def _propose_values(ctx: Context) -> Proposal:
-    title = ctx.l10n.words("{act}?", act=name_form(ctx.command, ctx.l10n))
-    return Proposal(title, tuple(describe_values(ctx, ctx.values)), name_act(ctx.command, ctx.l10n))
+    title = ctx.l10n.words("{act}?", act=format_form_title(ctx.command, ctx.l10n))
+    return Proposal(
+        title, tuple(describe_values(ctx, ctx.values)), format_submit_label(ctx.command, ctx.l10n)
+    )
 
 
 def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     """The question. Its button sends all values again; if they are too long for one, it is a form."""
     values = _write_values(ctx)
     agreed = {
-        SURE: CONFIRMED if proposal.is_warning else PROPOSED,
-        ONCE: hash_text(ctx.request_key)[:LONGEST_ONCE],
-        **carry_left_out(ctx),
+        AGREEMENT_FIELD: WARNING_ACCEPTED if proposal.is_warning else PROPOSAL_ACCEPTED,
+        QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
+        **build_left_out_field(ctx),
     }
     texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
     others = [part for part in proposal.body if isinstance(part, Button)]
     body = (*texts, *_describe_places(ctx), *_describe_readers(ctx, proposal))
-    size = sum(map(len, values.values())) + len(agreed.get(LEFT_OUT, ""))
+    size = sum(map(len, values.values())) + len(agreed.get(LEFT_OUT_FIELD, ""))
     if proposal.inputs or size > LONGEST_ARGUMENT:
         return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
-    if proposal in ctx.proposals or (proposal.is_warning and SHOWN not in ctx.request.args.by_name):
-        agreed[SHOWN] = hash_proposal(proposal)
+    if proposal in ctx.proposals or (
+        proposal.is_warning and QUESTION_DIGEST_FIELD not in ctx.request.args.by_name
+    ):
+        agreed[QUESTION_DIGEST_FIELD] = hash_proposal(proposal)
     style = Style.DANGER if proposal.erases else Style.PRIMARY
     yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
     variant = _offer_variant(ctx, proposal, {**values, **agreed}) if proposal.variant else None
@@ -121,7 +125,7 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
 
 
 def _offer_variant(ctx: Context, proposal: Proposal, values: Mapping[str, str]) -> Button:
-    args = _pack(ctx, {**values, VARIANT: CONFIRMED})
+    args = _pack(ctx, {**values, VARIANT_FIELD: WARNING_ACCEPTED})
     return Button(proposal.variant, ctx.command.name, args.to_button())
 
 
@@ -133,7 +137,7 @@ def _describe_places(ctx: Context) -> Iterator[Element]:
     own = ctx.member.zone
     times = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
     for param in times:
-        words = split_period(ctx.words.get(param.name, "")).start
+        words = split_period(ctx.raw_values.get(param.name, "")).start
         for meant in find_dates(words, ctx.now, own, l10n.vocabulary, l10n.zones_of)[:1]:
             local, _, zone = meant.rpartition(" ")
             if ":" in local and zone != own:
@@ -160,12 +164,12 @@ def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
 
 def _write_values(ctx: Context) -> dict[str, str]:
     """Everything that the request has said, in words that mean the same when the button is pressed."""
-    sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in AGREEMENT}
+    sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in CONFIRMATION_FIELDS}
     values = {name: _write_value(value) for name, value in ctx.values.items()}
-    return {**sent, **values, **write_file_ids(list_offered_ids(ctx)), **ctx.exact}
+    return {**sent, **values, **write_file_ids(list_offered_ids(ctx)), **ctx.pinned_values}
 
 
-def _write_value(value: Value) -> str:
+def _write_value(value: ArgumentValue) -> str:
     match value:
         case str():
             return value
@@ -183,12 +187,14 @@ def _pack(ctx: Context, values: Mapping[str, str]) -> Args:
 
 def _can_edit(ctx: Context, proposal: Proposal) -> bool:
     """Whether a form would offer more than the choice of the thing that the question is about."""
-    written = [param for param in ctx.command.params if param.takes not in CHOSEN and not param.key]
+    written = [param for param in ctx.command.params if param.takes not in CHOICE_TYPES and not param.key]
     return any(param.name in ctx.values for param in written) and not proposal.erases
 
 
 def _offer_form(ctx: Context, values: Mapping[str, str]) -> Button:
-    return ctx.button("Edit", ctx.command.name, *_pack(ctx, {**values, EDIT: "yes"}).to_button(), form=True)
+    return ctx.button(
+        "Edit", ctx.command.name, *_pack(ctx, {**values, OPEN_FORM_FIELD: "yes"}).to_button(), form=True
+    )
 
 
 def _build_question_form(
@@ -196,10 +202,10 @@ def _build_question_form(
 ) -> Form:
     long = [param for param in ctx.command.params if len(values.get(param.name, "")) > LONGEST_CARRIED]
     texts = [
-        Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.shaped)
+        Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.is_rich_text)
         for p in long
     ]
-    box = Several(VARIANT, proposal.variant, ((CONFIRMED, proposal.variant),), optional=True)
+    box = Several(VARIANT_FIELD, proposal.variant, ((WARNING_ACCEPTED, proposal.variant),), optional=True)
     inputs = (*proposal.inputs, *texts, *([box] if proposal.variant else []))
     shown = {field.name for field in inputs}
     hidden = tuple(pair for pair in _pack(ctx, values).to_fields().items() if pair[0] not in shown)

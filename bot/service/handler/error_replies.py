@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
 from bot.commands.command import Command
-from bot.commands.proposals import ONCE
+from bot.commands.proposals import QUESTION_ID_FIELD
 from bot.commands.referrals import offer_secretariat
 from bot.domain.refusal import Refusal, phrase
 from bot.phrases import Localizer
@@ -124,6 +124,6 @@ def answer_busy(request: Request, l10n: Localizer) -> Reply:
 
 def _offer_retry(request: Request, l10n: Localizer) -> tuple[Actions, ...]:
     """The same button again, because this answer may replace the message that had it."""
-    if not (request.args.pressed or ONCE in request.args.by_name):
+    if not (request.args.pressed or QUESTION_ID_FIELD in request.args.by_name):
         return ()
     return (Actions((Button(l10n.words("Try again"), request.command, request.args.to_button()),)),)

@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from bot.commands.context import Context
 from bot.commands.forms import open_form
-from bot.commands.left_out import note_left_out
-from bot.commands.proposals import AGREEMENT, EDIT, SAID
-from bot.commands.seen_values import SEEN
+from bot.commands.left_out import add_left_out_notes
+from bot.commands.proposals import CONFIRMATION_FIELDS, OPEN_FORM_FIELD, SENTENCE_FIELD
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.commands.values import replace_mentions, resolve_values
 from bot.domain.prose import LONGEST_SHAPE
 from bot.domain.refusal import NotAllowed, Refusal
@@ -36,21 +36,21 @@ def complete_reply(ctx: Context, reply: Reply) -> Reply:
     """Carries the sender's text and its formatting into a form, and names attachments that were ignored."""
     line = ctx.request.written.line if ctx.request.written else ""
     if line and isinstance(reply.view, Form):
-        words = dict(ctx.words)
-        if any(param.shaped and words.get(param.name, "") not in line for param in ctx.command.params):
-            only_opens = {EDIT: "yes"} if reply.refused or ctx.request.is_guess else {}
+        words = dict(ctx.raw_values)
+        if any(param.is_rich_text and words.get(param.name, "") not in line for param in ctx.command.params):
+            only_opens = {OPEN_FORM_FIELD: "yes"} if reply.refused or ctx.request.is_guess else {}
             reply = replace(reply, opens=(ctx.command.name, *Args.from_names(words | only_opens).to_button()))
-    said = ctx.request.args.named.get(SAID)
+    said = ctx.request.args.named.get(SENTENCE_FIELD)
     if said and isinstance(reply.view, Form):
         quoted = ctx.l10n.paragraph(replace_mentions(ctx, said), style=Style.MUTED)
         reply = replace(reply, view=replace(reply.view, intro=(quoted, *reply.view.intro)))
-    return note_left_out(ctx, carry_files(ctx, reply))
+    return add_left_out_notes(ctx, carry_files(ctx, reply))
 
 
 def _open_form(ctx: Context, words: Mapping[str, str], intro: tuple[Element, ...]) -> Form:
     resolve_keys(ctx, words)
     emptied = {name: "" for name, text in ctx.request.args.fields.items() if not text}
-    form = open_form(ctx, {**emptied, **words} if SEEN in ctx.request.args.fields else words)
+    form = open_form(ctx, {**emptied, **words} if SEEN_DIGESTS_FIELD in ctx.request.args.fields else words)
     return replace(form, intro=(*intro, *form.intro))
 
 
@@ -84,10 +84,10 @@ def show_refused_form(ctx: Context, refusal: Refusal) -> Reply | None:
 def _rebuild_form(ctx: Context) -> Form | None:
     """The command's form with the submitted values; None if another form was sent, or its thing is gone."""
     # A yes was given to these values, and not to the corrected ones.
-    sent = {name: text for name, text in ctx.request.args.fields.items() if name not in AGREEMENT}
-    if EDIT in sent:
+    sent = {name: text for name, text in ctx.request.args.fields.items() if name not in CONFIRMATION_FIELDS}
+    if OPEN_FORM_FIELD in sent:
         return None
-    ctx.words = sent
+    ctx.raw_values = sent
     try:
         require_any_right(ctx)
         form = _open_form(ctx, sent, ())

@@ -73,7 +73,7 @@ def show_in_parts(ctx: Context, reply: Reply) -> Reply:
     notes.append(ctx.muted("Part {number} of {count}", number=read + 1, count=len(parts)))
     body: list[Element] = [*notes, *parts[read]]
     if read + 1 < len(parts):
-        args = Args.from_names({**ctx.words, PLACE: _write_place(parts[: read + 1])}).to_button()
+        args = Args.from_names({**ctx.raw_values, PLACE: _write_place(parts[: read + 1])}).to_button()
         body.append(Actions((ctx.button("Continue reading", ctx.command.name, *args, style=Style.PRIMARY),)))
     return replace(reply, view=replace(card, body=tuple(body)))
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.command import Command
-from bot.commands.proposals import EDIT, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD
 from bot.requests import IN_PLACE_FIELD, TYPED_LINE_COMMAND, Args, Reply, Request
 from bot.views import Form
 
@@ -81,7 +81,7 @@ def _completes_step(reply: Reply, request: Request, command: Command | None) -> 
 
 
 def _is_confirmation(request: Request) -> bool:
-    return SURE in request.args.by_name and EDIT not in request.args.by_name
+    return AGREEMENT_FIELD in request.args.by_name and OPEN_FORM_FIELD not in request.args.by_name
 
 
 def _must_survive_reload(reply: Reply, request: Request, command: Command | None) -> bool:
@@ -106,8 +106,10 @@ def _adapt_to_text(reply: Reply, request: Request, line: str) -> Reply:
 def _build_opener(request: Request, line: str) -> tuple[str, ...]:
     """Returns the command and the arguments of the button *Open the form*."""
     args = request.args
-    if request.is_guess and args.by_name:  # without `EDIT`, the press would run the guessed command
-        only_open = Args.from_form({**args.to_fields(), EDIT: "yes"})
+    if (
+        request.is_guess and args.by_name
+    ):  # without `OPEN_FORM_FIELD`, the press would run the guessed command
+        only_open = Args.from_form({**args.to_fields(), OPEN_FORM_FIELD: "yes"})
         return (request.command, *only_open.to_button())
     if args.pressed or args.by_name:
         return (request.command, *args.to_button())

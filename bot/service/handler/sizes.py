@@ -71,7 +71,7 @@ def _find_limit(command: Command | None, name: str) -> int:
 def answer_excess(ctx: Context, excess: Excess) -> Reply:
     """Names the text's own limit if it has one, so that its writer need not shorten it twice."""
     params = _list_params(excess.command, excess.name)
-    texts = (param for param in params if param.shaped or param.takes is Takes.TEXT)
+    texts = (param for param in params if param.is_rich_text or param.takes is Takes.TEXT)
     text = max(texts, key=lambda param: param.limit, default=None)
     if text and text.explain_length:
         refusal = text.explain_length(ctx, excess.length)

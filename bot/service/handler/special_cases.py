@@ -81,6 +81,6 @@ def describe_vote(ctx: Context, words: Mapping[str, str]) -> tuple[Element, ...]
 
 def require_vote_to_pick(ctx: Context, words: Mapping[str, str]) -> None:
     """Refuses instead of showing a form whose list of votes would be empty."""
-    for param in ctx.command.required:
+    for param in ctx.command.required_params:
         if param.name == "vote" and not words.get("vote") and param.options and not param.options(ctx):
             raise Refusal("There are no votes to choose from at the moment.").offer("See votes", "votes")

@@ -8,8 +8,8 @@ from dataclasses import fields, is_dataclass, replace
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
-from bot.commands.fitting import FREE
-from bot.commands.proposals import LEFT_OUT, SURE
+from bot.commands.fitting import FREE_TEXT_TYPES
+from bot.commands.proposals import AGREEMENT_FIELD, LEFT_OUT_FIELD
 from bot.domain.prose import quote_plain
 from bot.domain.spelling import replace_ids
 from bot.domain.text_limits import cut_line, cut_text
@@ -37,7 +37,9 @@ def quote_values(ctx: Context, reply: Reply) -> Reply:
         reply = quote_texts(reply, _list_form_texts(ctx), ctx.l10n)
     if request.args.line or (request.args.named and request.clicked_at is None):
         return quote_texts(reply, _list_typed_texts(ctx), ctx.l10n)
-    if reply.refused and SURE in request.args.by_name:  # the button of a question carries its texts
+    if (
+        reply.refused and AGREEMENT_FIELD in request.args.by_name
+    ):  # the button of a question carries its texts
         return quote_texts(reply, list_texts(command, request.args.by_name), ctx.l10n)
     if request.form or not (ctx.in_chat or reply.refused):  # a page shows its refused form again
         return quote_texts(reply, list_texts(command, request.args.fields), ctx.l10n)
@@ -75,7 +77,7 @@ def _find_line(request: Request, reply: Reply, command: Command | None, l10n: Lo
 
 def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:
     """The Markdown of each value that is a text."""
-    shaped = {param.name for param in command.params if param.shaped} if command else set()
+    shaped = {param.name for param in command.params if param.is_rich_text} if command else set()
     for name, text in _select_texts(command, values).items():
         yield text if name in shaped else _write_plain(text)
 
@@ -87,11 +89,11 @@ def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[st
     for name, whole in values.items():
         value = cut_text(whole)
         param = params.get(name)
-        is_picked = bool(param and param.options and param.takes not in FREE)
+        is_picked = bool(param and param.options and param.takes not in FREE_TEXT_TYPES)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
-        is_link = bool(param and param.shaped) and "://" in value
+        is_link = bool(param and param.is_rich_text) and "://" in value
         is_text = _count_words(value) >= _SHORTEST_TEXT or is_link
-        if is_text and not is_choice and name not in (*SECRET_PARAMS, LEFT_OUT):
+        if is_text and not is_choice and name not in (*SECRET_PARAMS, LEFT_OUT_FIELD):
             texts[name] = value
     return texts
 
@@ -120,10 +122,10 @@ def _count_words(text: str) -> int:
 def _list_typed_texts(ctx: Context) -> Iterator[str]:
     """The free texts of a typed command, and the words for which it has no place."""
     free = [param for param in ctx.command.params if _is_free(param)]
-    values = {param.name: ctx.words.get(param.name, "") for param in free}
-    if free and not ctx.words:  # it was refused before its words got their places
+    values = {param.name: ctx.raw_values.get(param.name, "") for param in free}
+    if free and not ctx.raw_values:  # it was refused before its words got their places
         values[""] = ctx.request.args.source
-    return list_texts(ctx.command, {"": ctx.unplaced, **values})
+    return list_texts(ctx.command, {"": ctx.leftover_text, **values})
 
 
 def _list_form_texts(ctx: Context) -> Iterator[str]:
@@ -132,10 +134,10 @@ def _list_form_texts(ctx: Context) -> Iterator[str]:
         return
     for param in ctx.command.params:
         is_written = _is_free(param) or param.takes is Takes.LINK
-        if is_written and not param.key and (text := cut_text(ctx.words.get(param.name, ""))):
-            yield text if param.shaped else _write_plain(text)
-    if ctx.unplaced:
-        yield _write_plain(cut_text(ctx.unplaced))
+        if is_written and not param.key and (text := cut_text(ctx.raw_values.get(param.name, ""))):
+            yield text if param.is_rich_text else _write_plain(text)
+    if ctx.leftover_text:
+        yield _write_plain(cut_text(ctx.leftover_text))
 
 
 def _may_have_secret(line: str, reply: Reply, command: Command | None, l10n: Localizer) -> bool:
@@ -146,7 +148,7 @@ def _may_have_secret(line: str, reply: Reply, command: Command | None, l10n: Loc
 
 
 def _is_free(param: Param) -> bool:
-    return param.takes in FREE and param.name not in SECRET_PARAMS
+    return param.takes in FREE_TEXT_TYPES and param.name not in SECRET_PARAMS
 
 
 def _is_ballot(command: Command | None) -> bool:

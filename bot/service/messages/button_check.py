@@ -8,13 +8,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.commands.command import Command
 from bot.commands.context import Context
-from bot.commands.parsing import place_words
+from bot.commands.parsing import assign_words
 from bot.commands.preconditions import predict_refusal
 from bot.commands.registry import Registry
-from bot.commands.values import measure_names
+from bot.commands.values import build_name_matchers
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
 from bot.phrases import Localizers, fit_localizers
 from bot.ports import Transaction
@@ -38,33 +38,33 @@ class ButtonCheck:
     localizers: Localizers
 
     def find_refused(self, tx: Transaction, reader: Member, buttons: Iterable[Button]) -> set[Button]:
-        actor = Asker(tx, reader, admitted=True)
+        actor = MemberActor(tx, reader, admitted=True)
         return {button for button in buttons if self._is_refused(tx, reader, actor, button)}
 
-    def _is_refused(self, tx: Transaction, reader: Member, actor: Asker, button: Button) -> bool:
+    def _is_refused(self, tx: Transaction, reader: Member, actor: MemberActor, button: Button) -> bool:
         named = self.registry.commands.get(button.command)
         if named is None or named.is_for_ballot:  # a link needs no check, and a ballot must stay fast
             return False
         meant, args = self.registry.resolve(button.command, Args.from_button(*button.args))
-        command = self.registry.fit(tx.community)[(meant or named).name]
+        command = self.registry.commands_for(tx.community)[(meant or named).name]
         if not command.is_open_to(actor):
             return True
         if not command.has_preconditions:
             return False
 
         ctx = self._build_context(tx, reader, actor, command, args)
-        names = measure_names(ctx, command.params)
-        words, _ = place_words(command, args, self.registry.keywords, names)
+        names = build_name_matchers(ctx, command.params)
+        words, _ = assign_words(command, args, self.registry.keywords, names)
         return predict_refusal(ctx, words) is not None
 
     def _build_context(
-        self, tx: Transaction, reader: Member, actor: Asker, command: Command, args: Args
+        self, tx: Transaction, reader: Member, actor: MemberActor, command: Command, args: Args
     ) -> Context:
         localizers = fit_localizers(self.localizers, tx.community)
         return Context(
             tx=tx,
             seals=self.seals,
-            after=AFTER_VOTE,
+            after_vote=AFTER_VOTE,
             request=Request("", _ANY_ACCOUNT, _PRIVATE_CHAT, command.name, args),
             command=command,
             identity=Identity(0, _ANY_ACCOUNT, reader.id),
@@ -72,6 +72,6 @@ class ButtonCheck:
             actor=actor,
             l10n=localizers(reader.language),
             localizers=localizers,
-            commands=self.registry.fit(tx.community),
+            commands=self.registry.commands_for(tx.community),
             url="",
         )

@@ -61,19 +61,19 @@ def _find_alias(line: Line) -> tuple[Alias, Args] | None:
 
 def _answers_question(line: Line) -> bool:
     """Whether it is the label of a button that Plenary has just shown, such as *Undo*."""
-    labels = {fold_text(button.label) for button in line.ctx.question.buttons}
+    labels = {fold_text(button.label) for button in line.ctx.last_question.buttons}
     return not line.is_addressed and fold_text(line.text) in labels
 
 
 def _is_typed_as_command(line: Line) -> bool:
     """In a private chat, “Standup is cancelled today” is a sentence."""
-    return line.is_addressed or (line.text[:1].islower() and not line.ctx.question.awaits_text)
+    return line.is_addressed or (line.text[:1].islower() and not line.ctx.last_question.awaits_text)
 
 
 def _read_members(rest: Args, line: Line) -> Intent | None:
     if not rest.tokens:
         return Intent("people", rest, is_certain=True)
-    is_group = line.fitter.names[Takes.GROUP].measure(rest.tokens) == len(rest.tokens)
+    is_group = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens) == len(rest.tokens)
     return Intent("show", Args.from_text(f"{rest.source} everything"), is_certain=True) if is_group else None
 
 
@@ -107,10 +107,10 @@ def _read_standup(rest: Args, line: Line) -> Understood:
     command = line.ctx.commands[DESTINATIONS[Alias.STANDUP].command]
     if not command.is_open_to(line.ctx.actor):
         return explain_standup(line.ctx, rest.source)
-    named = line.fitter.names[Takes.GROUP].measure(rest.tokens)
+    named = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
     values = {"group": rest.raw_text(range(named))} if named else {}
     text = cut_words(rest, named).source
-    if split_schedule(text, line.vocabulary) or line.ctx.means("schedule", "stop", text):
+    if split_schedule(text, line.vocabulary) or line.ctx.is_word_for("schedule", "stop", text):
         return Intent(command.name, Args.from_names({**values, "text": text}))
     return read_as_form(command.name, values, line.text if text else "")
 
@@ -118,12 +118,12 @@ def _read_standup(rest: Args, line: Line) -> Understood:
 def _read_checkin(rest: Args, line: Line) -> Understood | None:
     ctx = line.ctx
     if ctx.commands[DESTINATIONS[Alias.STANDUP].command].is_open_to(ctx.actor):
-        named = line.fitter.names[Takes.GROUP].measure(rest.tokens)
+        named = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
         has_rhythm = split_schedule(cut_words(rest, named).source, line.vocabulary) is not None
         calls = ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member))
         if has_rhythm or not (calls or ctx.tx.meetings.next()):
             return _read_standup(rest, line)
-    is_answer = not rest.tokens or ctx.find_spelled("attendance", Attendance, rest.source)
+    is_answer = not rest.tokens or ctx.find_choice("attendance", Attendance, rest.source)
     return Intent("attend", rest) if is_answer else None
 
 

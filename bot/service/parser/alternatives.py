@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from bot.commands.command import Command
 from bot.commands.context import Context
-from bot.commands.fitting import Attempt
-from bot.commands.forms import name_act, name_form
-from bot.commands.proposals import EDIT
-from bot.commands.rich_text import shape_words
+from bot.commands.fitting import ParseAttempt
+from bot.commands.forms import format_form_title, format_submit_label
+from bot.commands.proposals import OPEN_FORM_FIELD
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.profiles import Secrecy
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.facts.votes import list_open_votes
@@ -66,12 +66,12 @@ def may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
         names = {meaning.command}
     else:
         names = {button.command for button in meaning.view.buttons}
-    if not any(ctx.commands[name].casts for name in names & ctx.commands.keys()):
+    if not any(ctx.commands[name].casts_ballot for name in names & ctx.commands.keys()):
         return False
     return any(vote.rule.secrecy is not Secrecy.OPEN for vote in list_open_votes(ctx.tx))
 
 
-def offer_literal_command(preferred: Intent, message: Message, match: Attempt) -> Intent:
+def offer_literal_command(preferred: Intent, message: Message, match: ParseAttempt) -> Intent:
     """Makes `preferred` a guess, and adds a button for the command that the line begins with."""
     ctx = message.ctx
     line = _restore_formatting(message, match)
@@ -82,14 +82,14 @@ def offer_literal_command(preferred: Intent, message: Message, match: Attempt) -
     return replace(preferred, is_certain=False, others=(button, *preferred.others))
 
 
-def _restore_formatting(message: Message, match: Attempt) -> str:
+def _restore_formatting(message: Message, match: ParseAttempt) -> str:
     """Returns the line with its texts in Markdown, because a button can only carry a string."""
     line = message.line.text
-    texts = [match.values[param.name] for param in match.given if param.shaped]
+    texts = [match.values[param.name] for param in match.given_params if param.is_rich_text]
     for text in texts:
         before, found, after = line.rpartition(text)
         if found:
-            line = f"{before}{shape_words(message.ctx, text)}{after}"
+            line = f"{before}{convert_to_markdown(message.ctx, text)}{after}"
     return line
 
 
@@ -98,17 +98,17 @@ def offer_request(intent: Intent, ctx: Context) -> Button:
     command = ctx.commands[intent.command]
     if not command.answers_questions:
         return offer_form(intent, ctx)
-    return Button(name_form(command, ctx.l10n), command.name, intent.args.to_button())
+    return Button(format_form_title(command, ctx.l10n), command.name, intent.args.to_button())
 
 
 def offer_form(intent: Intent, ctx: Context) -> Button:
     """A button that opens the form of the reading's command, with its values filled in."""
     label = _label_command(ctx.commands[intent.command], ctx)
-    values = Args.from_names({**intent.args.named, EDIT: "yes"})
+    values = Args.from_names({**intent.args.named, OPEN_FORM_FIELD: "yes"})
     return Button(label, intent.command, values.to_button(), form=True)
 
 
 def _label_command(command: Command, ctx: Context) -> str:
     """The label of its submit button, or its form's title if that label is one word such as “Preview”."""
-    label = name_act(command, ctx.l10n)
-    return label if " " in label else name_form(command, ctx.l10n)
+    label = format_submit_label(command, ctx.l10n)
+    return label if " " in label else format_form_title(command, ctx.l10n)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.files import read_ids
 from bot.domain.policy import Action
 from bot.domain.spelling import read_number
@@ -29,14 +29,16 @@ def list_awaiting_files(question: Question) -> tuple[int, ...]:
 
 def read_files_alone(ctx: Context) -> Intent:
     """Adds the files to the preview that Plenary has just shown. Otherwise it asks where they should go."""
-    posting = [button for button in ctx.question.buttons if button.command in _POSTS_PREVIEW]
-    is_previewing = ctx.question.awaits_confirmation and posting and posting[0] == ctx.question.buttons[0]
+    posting = [button for button in ctx.last_question.buttons if button.command in _POSTS_PREVIEW]
+    is_previewing = (
+        ctx.last_question.awaits_confirmation and posting and posting[0] == ctx.last_question.buttons[0]
+    )
     draft = ctx.tx.update_drafts.get(read_number(posting[0].args[0])) if is_previewing else None
     if draft is None or not draft.text:
         return Intent(OFFER_FILES, Args(), is_certain=True)
     values = {"text": draft.text, "objective": str(draft.content.objective or "")}
-    if ctx.question.proposed:
-        values["group"] = ctx.question.proposed.args[1]
+    if ctx.last_question.proposed:
+        values["group"] = ctx.last_question.proposed.args[1]
     return Intent("update", Args.from_names(values | write_file_ids(draft.content.file_ids)))
 
 
@@ -46,7 +48,7 @@ def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent 
     if not (written and written.downloads and ctx.stores_files and ctx.is_allowed(Action.TAKE_PART)):
         return meaning
     if isinstance(meaning, Intent) and (command := ctx.commands.get(meaning.command)):
-        keeps_files = command.takes_files or any(param.shaped for param in command.params)
+        keeps_files = command.takes_files or any(param.is_rich_text for param in command.params)
         if meaning.is_certain or keeps_files:
             return meaning
     posting = Intent("preview-update", Args.from_names({"text": line}))
@@ -64,7 +66,7 @@ def _read_as_output(ctx: Context, suggestion: Button, posting: Intent) -> Intent
     if publishing and publishing.args:
         values.setdefault("group", publishing.args[0])
     if "group" not in values:
-        form = replace(suggestion, args=Args.from_names({**values, EDIT: "yes"}).to_button())
+        form = replace(suggestion, args=Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button())
         return replace(posting, others=(form,))
     update = ctx.button("Post as update", posting.command, *posting.args.to_button())
     return Intent("output", Args.from_names(values), others=(update,))

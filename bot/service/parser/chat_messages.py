@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from bot.commands.context import Context
 from bot.commands.fitting import Fitter
-from bot.commands.proposals import CONFIRMED, SURE
+from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.commands.registry import Registry
-from bot.commands.rich_text import refuse_edit
+from bot.commands.rich_text import build_edit_refusal
 from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import is_discussed
@@ -48,7 +48,7 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
         return replace(intent, is_certain=True, others=())
     if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
         return _share(typed)
-    raise refuse_edit()
+    raise build_edit_refusal()
 
 
 def read_deletion(ctx: Context) -> Intent | None:
@@ -58,7 +58,7 @@ def read_deletion(ctx: Context) -> Intent | None:
     source = ctx.member.id, ctx.request.origin
     update = ctx.tx.updates.find_by_origin(*source)
     if update and update.withdrawn_at is None and not update.is_report:
-        sure = Args.from_names({"update": str(update.id), SURE: CONFIRMED})
+        sure = Args.from_names({"update": str(update.id), AGREEMENT_FIELD: WARNING_ACCEPTED})
         return Intent("withdraw", sure, is_certain=True)
     draft = ctx.tx.update_drafts.find_by_origin(*source)
     if draft and draft.text:
@@ -78,7 +78,9 @@ def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood |
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
         if _is_empty(typed, ctx):
             return Intent(
-                "unsay", Args.from_names({"remark": str(remark.id), SURE: CONFIRMED}), is_certain=True
+                "unsay",
+                Args.from_names({"remark": str(remark.id), AGREEMENT_FIELD: WARNING_ACCEPTED}),
+                is_certain=True,
             )
         return _share(typed)
     line = Line(typed, Fitter(ctx, registry))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.commands.fitting import Attempt
+from bot.commands.fitting import ParseAttempt
 from bot.domain.policy import can_be_allowed
 from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
@@ -30,7 +30,7 @@ _MESSAGE_COMMANDS = ("announce", "contact", "item", "poll")
 """Their texts are messages to people, which often sound like a request to Plenary."""
 
 
-def read_command_line(message: Message, match: Attempt) -> Understood | None:
+def read_command_line(message: Message, match: ParseAttempt) -> Understood | None:
     """Returns None if the line is rather a sentence, such as a question to the bot."""
     line = message.line
     if _fits_by_chance(line, match):
@@ -45,7 +45,7 @@ def read_command_line(message: Message, match: Attempt) -> Understood | None:
     literal = Intent(match.command.name, match.args, is_certain=commands.is_marked(line, match))
     if doubted := _weigh_guess(message, match, literal):
         return doubted
-    has_all_arguments = set(match.command.required) <= set(match.given)
+    has_all_arguments = set(match.command.required_params) <= set(match.given_params)
     is_clear = literal.is_certain and (line.is_addressed or has_all_arguments)
     if is_clear or not match.args.tokens:
         return literal  # the usual case
@@ -59,7 +59,7 @@ def read_command_line(message: Message, match: Attempt) -> Understood | None:
     return literal
 
 
-def _fits_by_chance(line: Line, match: Attempt) -> bool:
+def _fits_by_chance(line: Line, match: ParseAttempt) -> bool:
     """Whether a sentence names a command that the community lacks, or has more words around a role."""
     if line.roles and match.values.get("role", "").partition(" ")[0] in line.vocabulary.words("single"):
         return True  # “as an observer”
@@ -70,7 +70,7 @@ def _fits_by_chance(line: Line, match: Attempt) -> bool:
     return commands.is_loose(line, match) and not match.command.is_offered(line.ctx.tx)
 
 
-def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
+def _may_be_question_to_bot(line: Line, match: ParseAttempt) -> bool:
     """“update on training?” asks for updates, and does not post one."""
     if not line.is_unclear or match.command.reads or not match.free_texts:
         return False
@@ -80,7 +80,7 @@ def _may_be_question_to_bot(line: Line, match: Attempt) -> bool:
     return match.args.tokens[0].islower()  # a number or a capital letter begins an argument
 
 
-def _takes_precedence(message: Message, match: Attempt) -> bool:
+def _takes_precedence(message: Message, match: ParseAttempt) -> bool:
     """Whether the command comes before any guess: “/wg item remind everybody of the fees”."""
     command = match.command
     if command.name not in _MESSAGE_COMMANDS or not command.is_offered(message.ctx.tx):
@@ -89,12 +89,12 @@ def _takes_precedence(message: Message, match: Attempt) -> bool:
     return is_explicit and not message.guess.has_usual_first_word
 
 
-def _propose_command(message: Message, match: Attempt) -> Intent:
+def _propose_command(message: Message, match: ParseAttempt) -> Intent:
     """Asks before it runs the command, and offers the guess next to it."""
     return Intent(match.command.name, match.args, others=message.guess.offer_instead_of(match.command))
 
 
-def _read_introduced_text(message: Message, match: Attempt) -> Intent | None:
+def _read_introduced_text(message: Message, match: ParseAttempt) -> Intent | None:
     """Reads a text that follows a few opening words: “poll in Training: Where do we meet?”."""
     line = message.line
     intent = None if line.has_quotes else wishes.read_text(line)
@@ -108,7 +108,7 @@ def _read_introduced_text(message: Message, match: Attempt) -> Intent | None:
     return None
 
 
-def _weigh_guess(message: Message, match: Attempt, literal: Intent) -> Understood | None:
+def _weigh_guess(message: Message, match: ParseAttempt, literal: Intent) -> Understood | None:
     """Returns None if the classifier gives no reason to doubt the command."""
     if _is_contradicted(message, match):
         return _read_as_other_request(message, match, literal)
@@ -122,7 +122,7 @@ def _weigh_guess(message: Message, match: Attempt, literal: Intent) -> Understoo
     return _read_as_other_request(message, match, literal)
 
 
-def _is_contradicted(message: Message, match: Attempt) -> bool:
+def _is_contradicted(message: Message, match: ParseAttempt) -> bool:
     """Whether the command is unavailable or fits by chance, and the classifier knows another one."""
     guess = message.guess
     is_unavailable = not match.command.is_offered(message.ctx.tx)
@@ -130,7 +130,7 @@ def _is_contradicted(message: Message, match: Attempt) -> bool:
     return is_doubtful and guess.contradicts(match.command.name)
 
 
-def _sounds_like_other_request(message: Message, match: Attempt) -> bool:
+def _sounds_like_other_request(message: Message, match: ParseAttempt) -> bool:
     """Whether the classifier knows a command with a short text as another request: “update my time zone”."""
     line = message.line
     guess = message.guess
@@ -142,7 +142,7 @@ def _sounds_like_other_request(message: Message, match: Attempt) -> bool:
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
 
 
-def _read_as_other_request(message: Message, match: Attempt, literal: Intent) -> Understood:
+def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> Understood:
     if message.guess.is_withheld:
         has_rights = all(can_be_allowed(message.ctx.actor, action) for action in match.command.actions)
         is_usable = has_rights and match.command.is_offered(message.ctx.tx)
@@ -155,7 +155,7 @@ def _read_as_other_request(message: Message, match: Attempt, literal: Intent) ->
     return offer_literal_command(likelier, message, match)
 
 
-def _is_statement(message: Message, match: Attempt) -> bool:
+def _is_statement(message: Message, match: ParseAttempt) -> bool:
     """Whether the command's name is only the first word of a sentence: “Name tags are printed”."""
     line = message.line
     takes_title = any(param.is_preposition for param in match.command.params)
@@ -167,7 +167,7 @@ def _is_statement(message: Message, match: Attempt) -> bool:
     return (
         not sounds_like_command
         or message.guess.may_be_news
-        or message.ctx.question.awaits_text
+        or message.ctx.last_question.awaits_text
         or read_in_conversation(message.text, line) is not None
         or not match.command.is_open_to(message.ctx.actor)
     )
@@ -182,12 +182,12 @@ def _read_as_news(message: Message) -> Intent | None:
     return message.guess.read_as_news() if message.guess.can_post else None
 
 
-def _keep_first_word(message: Message, match: Attempt, literal: Intent) -> Intent:
+def _keep_first_word(message: Message, match: ParseAttempt, literal: Intent) -> Intent:
     """“Update on the course” keeps its first word. If that is in lower case, a button can drop it."""
     is_lower_case = message.line.text[:1].islower()
     if is_lower_case and literal.command == "announce":  # no announcement begins with this verb
         return literal
-    args = Args.from_names({match.given[0].name: message.text})
+    args = Args.from_names({match.given_params[0].name: message.text})
     may_be_command = literal.command in POSTING and is_lower_case
     others = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
     return replace(literal, args=args, others=others)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.commands.context import Context
-from bot.commands.rich_text import shape_words
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.cards.replies import REPLY
 from bot.meetings.reading import read_note
@@ -15,14 +15,14 @@ from bot.views import Button
 
 def read_in_conversation(typed: str, line: Line) -> Intent | None:
     """If the last message asks for a text, that comes before the meeting."""
-    if line.ctx.question.awaits_text:
+    if line.ctx.last_question.awaits_text:
         return read_awaited_reply(typed, line.ctx)
     return read_note(typed, line)
 
 
 def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
     """Proposes the words after an announcement or a reply. Those after `/wg` are for Plenary."""
-    asked = ctx.question.text
+    asked = ctx.last_question.text
     if asked is None or asked.command != REPLY or ctx.request.is_addressed:
         return None
     return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
@@ -30,7 +30,7 @@ def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
 
 def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:
     """The same as a button, for words that Plenary answers itself."""
-    text = shape_words(ctx, typed)
+    text = convert_to_markdown(ctx, typed)
     reply = read_awaited_reply(text, ctx)
     if reply is None or len(text) > LONGEST_ARGUMENT:
         return ()

@@ -30,7 +30,7 @@ def is_private_message(request: Request) -> bool:
 def store_question(ctx: Context, reply: Reply) -> None:
     """Stores what the reply asks, in the command's own transaction."""
     if is_private_message(ctx.request):
-        question = Question() if ctx.secret else find_question(reply)
+        question = Question() if ctx.has_secret_reply else find_question(reply)
         ctx.tx.last_questions.put(ctx.identity, question.dump())
 
 
@@ -41,7 +41,7 @@ def find_replied_card(ctx: Context) -> Card | None:
     if message is None:
         return None
     cards = (
-        (prompt, render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, mails=ctx.mails))
+        (prompt, render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, mails=ctx.can_send_email))
         for prompt in message.prompts
     )
     open_cards = [(prompt, card) for prompt, card in cards if card]

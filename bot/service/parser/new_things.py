@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.command import Command, Takes
-from bot.commands.fitting import FREE, Attempt
-from bot.commands.forms import name_form
+from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
+from bot.commands.forms import format_form_title
 from bot.commands.periods import split_period
 from bot.home.grammar import NOUNS, Verb
 from bot.home.reading.guesses import offer_without_opening
@@ -41,19 +41,23 @@ def read_new_thing(command: Command, rest: Args, line: Line) -> Intent:
 
     attempt = line.fitter.fit(command, rest)
     is_complete = (
-        attempt.fits and set(command.required) <= set(attempt.given) and _has_clear_date(attempt, line)
+        attempt.fits
+        and set(command.required_params) <= set(attempt.given_params)
+        and _has_clear_date(attempt, line)
     )
     has_flags = bool(list_unknown_flags(command, rest, line.fitter.registry.keywords))
-    has_choices_only = not any(param.takes in FREE for param in command.params)
+    has_choices_only = not any(param.takes in FREE_TEXT_TYPES for param in command.params)
     if (is_complete or has_choices_only) and not has_flags:
         return Intent(command.name, rest)
     return read_as_form(command.name, _pick_values(command, rest, line), line.text)
 
 
-def _has_clear_date(attempt: Attempt, line: Line) -> bool:
+def _has_clear_date(attempt: ParseAttempt, line: Line) -> bool:
     """Any words with an hour fit a date, so that the command can refuse them. Here the form is kinder."""
     dates = (
-        attempt.values[param.name] for param in attempt.given if param.takes in (Takes.PERIOD, Takes.WHEN)
+        attempt.values[param.name]
+        for param in attempt.given_params
+        if param.takes in (Takes.PERIOD, Takes.WHEN)
     )
     return "repeat" in attempt.values or all(line.fitter.is_date(split_period(date).start) for date in dates)
 
@@ -66,7 +70,9 @@ def _pick_values(command: Command, rest: Args, line: Line) -> dict[str, str]:
     found = Sentence(Line(unquoted, line.fitter)).values if unquoted else {}
     named = (param for param in command.params if param.takes in _IN_SENTENCE and not param.is_preposition)
     values = {param.name: found.get(_IN_SENTENCE[param.takes], "") for param in named}
-    title = next((param for param in command.params if param.takes in FREE and not param.after), None)
+    title = next(
+        (param for param in command.params if param.takes in FREE_TEXT_TYPES and not param.keyword), None
+    )
     if title and quoted and title.takes is not Takes.TEXT:
         values[title.name] = quoted[0]
     elif title and (title.takes is Takes.TEXT or not title.optional):
@@ -87,5 +93,5 @@ def read_whole_update(pair: Pair, line: Line) -> Intent:
     if route is None:
         return Intent("update", whole)
     command = line.ctx.commands[route.command]
-    label = name_form(command, line.ctx.l10n)
+    label = format_form_title(command, line.ctx.l10n)
     return Intent("update", whole, others=(Button(label, command.name),))

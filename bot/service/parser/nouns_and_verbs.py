@@ -69,7 +69,7 @@ def _has_own_meaning(pair: Pair, line: Line) -> bool:
     if attempt is None:
         return False
     if attempt.command.name == "meeting" and attempt.values.keys() & {"date", "drop"}:
-        has_meeting = attempt.command.params[0] in {*attempt.given} - {*attempt.wrong}
+        has_meeting = attempt.command.params[0] in {*attempt.given_params} - {*attempt.invalid_params}
         return has_meeting and line.ctx.is_allowed(Action.ADMINISTER)
     is_its_name = not pair.is_noun_first and attempt.args.source != split_command(line.text)[1].source
     shows_group = attempt.command.name == "show" and attempt.fits  # a group may be called “Action Plan”
@@ -146,24 +146,26 @@ def _run(route: Route, pair: Pair, words: str, line: Line) -> Intent | None:
     args = Args.from_text(f"{words} {route.suffix}".strip(), line.text)
     attempt = line.fitter.fit(command, args)
     only_shows = pair.verb in (Verb.LIST, Verb.SHOW)
-    says_more = len(attempt.given) > (2 if route.suffix else 1)
-    lacks_thing = bool(words) and attempt.given[:1] != command.params[:1]
+    says_more = len(attempt.given_params) > (2 if route.suffix else 1)
+    lacks_thing = bool(words) and attempt.given_params[:1] != command.params[:1]
     if not attempt.fits or lacks_thing or (only_shows and says_more and not command.reads):
         return None
-    opens_form = any(param not in attempt.given and not param.key for param in command.required)
+    opens_form = any(param not in attempt.given_params and not param.key for param in command.required_params)
     return Intent(command.name, args, is_certain=only_shows or opens_form)
 
 
 def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
     """The command's own picker. If it has none, the list of the noun shows the numbers."""
     command = line.ctx.commands[route.command]
-    if not (command.required or route.things):
+    if not (command.required_params or route.things):
         return _run(route, pair, "", line)
     first = command.params[0]
     if first.options is None and first.takes is not Takes.GROUP:
         return _follow_route(replace(pair, verb=Verb.LIST, rest=Args()), line)
     flags = {
-        param.name: param.after for param in command.params if route.suffix and param.after == route.suffix
+        param.name: param.keyword
+        for param in command.params
+        if route.suffix and param.keyword == route.suffix
     }
     return Intent(command.name, Args.from_names(flags) if flags else Args(line=line.text), command.reads)
 

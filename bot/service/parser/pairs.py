@@ -83,7 +83,7 @@ def count_naming_words(rest: Args, line: Line) -> int:
     """How many words at the beginning are a number or a group."""
     if rest.tokens and read_number(rest.tokens[0].rstrip(",:")):
         return 1
-    return line.fitter.names[Takes.GROUP].measure(rest.tokens)
+    return line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
 
 
 def _find_other_verb(noun: str, word: str, rest: Args, line: Line) -> Verb | None:

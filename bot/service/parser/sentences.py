@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.command import Takes
-from bot.commands.fitting import Attempt
-from bot.commands.rich_text import shape_words
+from bot.commands.fitting import ParseAttempt
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.text_limits import LONGEST_ARGUMENT
 from bot.groups.reading import read_under_update
 from bot.home.cards.impossible import explain_impossible
@@ -39,7 +39,7 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> Understoo
     if continued and find_marked_note(message.text, message.line):
         return continued
     near_command = _read_near_command(message) if may_be_command else None
-    if near_command and (near_command.is_certain or not message.ctx.question.awaits_text):
+    if near_command and (near_command.is_certain or not message.ctx.last_question.awaits_text):
         return near_command
     by_keywords = _read_by_keywords(message)
     if continued:
@@ -70,7 +70,7 @@ def _put_conversation_first(
     ballot = _guess_ballot(message)
     if ballot and may_be_secret_ballot(ballot, ctx):
         return ballot
-    is_typed_as_command = message.text[:1].islower() and not ctx.question.awaits_text
+    is_typed_as_command = message.text[:1].islower() and not ctx.last_question.awaits_text
     if is_typed_as_command and not ballot and (faulty := _read_faulty_command(message)):
         return faulty
     return replace(continued, others=message.guess.offer_commands())
@@ -83,9 +83,9 @@ def _weigh_request(message: Message, continued: Intent, request: Intent) -> Inte
     """
     ctx = message.ctx
     command = ctx.commands[request.command]
-    if request.is_certain or command.casts:
+    if request.is_certain or command.casts_ballot:
         return request
-    is_lookup = command.answers_questions and not ctx.question.awaits_text
+    is_lookup = command.answers_questions and not ctx.last_question.awaits_text
     is_marked = "text" in request.args.named and message.line.is_separated(1)
     if is_lookup or is_marked or command.name in POSTING:
         return replace(request, others=(*offer_awaited_reply(message.text, ctx), *request.others))
@@ -197,13 +197,13 @@ def _read_faulty_command(message: Message) -> Understood | None:
     return None if means_something_else else _convert_attempt(line, faulty)
 
 
-def _convert_attempt(line: Line, attempt: Attempt) -> Intent:
+def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
     """If the first word is no known group, a button offers to take it as part of the text."""
     intent = Intent(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
-    has_unknown_group = any(param.leads_text for param in attempt.wrong)
+    has_unknown_group = any(param.precedes_text for param in attempt.invalid_params)
     if not has_unknown_group:
         return intent
-    text = shape_words(line.ctx, attempt.args.source)
+    text = convert_to_markdown(line.ctx, attempt.args.source)
     if len(text) > LONGEST_ARGUMENT:
         return intent
     args = Args.from_names({"text": text}).to_button()

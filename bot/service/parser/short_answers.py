@@ -42,12 +42,12 @@ def read_courtesy(line: Line) -> Understood | None:
     is_polite = None in line.plain[:1] and _are_addressees(line, words)
     if words and not (is_polite or (is_noted and known.is_phrase("acknowledging", words))):
         return None
-    if known.is_phrase("declining", line.texts) and ctx.question.no:
-        return answer_proposal(ctx.question.no)
+    if known.is_phrase("declining", line.texts) and ctx.last_question.no:
+        return answer_proposal(ctx.last_question.no)
     agrees = known.is_phrase("agreeing", words) and not line.text.endswith("?")
-    if agrees and (ctx.question.proposed or ctx.question.no):
+    if agrees and (ctx.last_question.proposed or ctx.last_question.no):
         return _read_yes_or_no(line, "yes")
-    if not words and ctx.question.takes_yes and (word := _find_yes_or_no(line)):  # a thumb
+    if not words and ctx.last_question.takes_yes and (word := _find_yes_or_no(line)):  # a thumb
         return _read_yes_or_no(line, word)
     greets = None in known.blank_phrases("greeting", line.texts)
     if greets or not _SAYS_SOMETHING.search(line.text):
@@ -84,12 +84,12 @@ def read_short_answer(line: Line) -> Understood | None:
     if not ctx.request.conversation.personal:
         return None
     word = _find_yes_or_no(line)
-    if word and ctx.question.no and not ctx.question.vote:
+    if word and ctx.last_question.no and not ctx.last_question.vote:
         return _read_yes_or_no(line, word)
     if word == "no" and (nothing := _find_no_news(line)):
         return read_as_press(nothing)
     if word:
-        is_only_question = not (ctx.question.proposed or ctx.question.vote)
+        is_only_question = not (ctx.last_question.proposed or ctx.last_question.vote)
         reply = read_awaited_reply(line.text, ctx) if is_only_question else None
         return reply or _ask_which_question(line)
     return _read_label(line) or read_asked_ballot(line)
@@ -107,7 +107,7 @@ def _find_yes_or_no(line: Line) -> str:
 def _read_yes_or_no(line: Line, word: str) -> Understood | None:
     """The answer to the proposal that the writer's own last line has got."""
     ctx = line.ctx
-    question = ctx.question
+    question = ctx.last_question
     if word == "no" and question.no:
         return answer_proposal(question.no)
     if question.takes_yes and question.proposed:
@@ -125,7 +125,7 @@ def _read_yes_or_no(line: Line, word: str) -> Understood | None:
 def _ask_which_question(line: Line) -> Understood | None:
     """Shows the questions that a yes or a no may answer. It answers none of them."""
     ctx = line.ctx
-    question = ctx.question
+    question = ctx.last_question
     asked_ballot = read_asked_ballot(line)
     if asked_ballot and not question.proposed:
         return asked_ballot
@@ -167,8 +167,8 @@ def _list_questions(ctx: Context) -> list[Card]:
 def _read_label(line: Line) -> Intent | None:
     """The button with this label. It is pressed only if no other question is open; otherwise it proposes."""
     ctx = line.ctx
-    latest = _find_labelled(line, ctx.question)
-    if latest and ctx.question.no:  # the proposal for their own last line
+    latest = _find_labelled(line, ctx.last_question)
+    if latest and ctx.last_question.no:  # the proposal for their own last line
         return answer_proposal(latest[0])
     if _is_older_command(line):
         return None
@@ -185,7 +185,7 @@ def _is_older_command(line: Line) -> bool:
     if line.attempt is None or line.attempt.args.tokens:
         return False
     typed = split_texts(line.text)
-    labels = (button.label for button in line.ctx.question.buttons if split_texts(button.label) == typed)
+    labels = (button.label for button in line.ctx.last_question.buttons if split_texts(button.label) == typed)
     return any(len(line.ctx.l10n.list_wordings(label)) > 1 for label in labels)
 
 
@@ -198,7 +198,7 @@ def read_spoken_label(line: Line) -> Intent | None:
     if line.is_question or not ctx.request.conversation.personal:
         return None
     questions = (find_question(Reply(card)) for card in _list_questions(ctx))
-    proposable = {name for name, command in ctx.commands.items() if not command.casts}
+    proposable = {name for name, command in ctx.commands.items() if not command.casts_ballot}
     buttons = {b for question in questions for b in question.buttons if b.command in proposable}
     for clause in (line.text, *_CLAUSE.findall(line.text[:LONGEST_READ])[:_MOST_CLAUSES]):
         named = [button for button in buttons if _names_button(clause, button, line)]
@@ -240,7 +240,7 @@ def _find_labelled(line: Line, question: Question) -> list[Button]:
 
 def _find_no_news(line: Line) -> Button | None:
     """The button *No news*, if the last question asks for news."""
-    question = line.ctx.question
+    question = line.ctx.last_question
     return next((b for b in question.buttons if question.text and _says_nothing(b, line)), None)
 
 
@@ -258,7 +258,7 @@ def _list_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
 
 def read_text_answer(typed: str, line: Line) -> Intent | None:
     """Any statement, if the last question asks for a text."""
-    asked = line.ctx.question.text
+    asked = line.ctx.last_question.text
     if asked is None or (len(line.words) < _LONGEST_QUESTION and line.text.endswith("?")):
         return None
     if len(line.words) < _LONGEST_LABEL and _find_yes_or_no(line):

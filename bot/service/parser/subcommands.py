@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.commands.command import Takes
-from bot.commands.fitting import FREE, Attempt
+from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.domain.spelling import fold_text, read_number
 from bot.home.grammar import NOUNS, Verb
 from bot.reading.intents import Intent, Understood
@@ -43,10 +43,10 @@ def _begins_with_bare_word(args: Args) -> bool:
     return first.startswith("@") or (first.islower() and first.replace("-", "").isalpha())
 
 
-def _is_no_thing(attempt: Attempt, line: Line) -> bool:
+def _is_no_thing(attempt: ParseAttempt, line: Line) -> bool:
     """Whether a word is where the command needs a number or a group: “meeting join”, “show my votes”."""
     first = next(iter(attempt.command.params), None)
-    if first is None or first not in attempt.wrong:
+    if first is None or first not in attempt.invalid_params:
         return False
     word = fold_text(attempt.args.tokens[0])
     if first.takes is Takes.GROUP:  # its refusal lists the groups, which helps with a wrong name
@@ -60,17 +60,19 @@ def _is_no_thing(attempt: Attempt, line: Line) -> bool:
     return word not in {fold_text(name) for option in options for name in option}
 
 
-def _begins_text(attempt: Attempt) -> bool:
+def _begins_text(attempt: ParseAttempt) -> bool:
     """Whether the first word begins a text that the command would store."""
     if attempt.command.takes_question:
-        return not attempt.given or attempt.given[0].takes is not Takes.GROUP or not attempt.fits
-    first = next(iter(attempt.given), None)
-    if attempt.command.reads or first is None or first.takes not in FREE or first.options:
+        return (
+            not attempt.given_params or attempt.given_params[0].takes is not Takes.GROUP or not attempt.fits
+        )
+    first = next(iter(attempt.given_params), None)
+    if attempt.command.reads or first is None or first.takes not in FREE_TEXT_TYPES or first.options:
         return False
     return attempt.values[first.name].startswith(attempt.args.tokens[0])
 
 
-def _read_text(meaning: Intent, attempt: Attempt, message: Message) -> Understood | None:
+def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> Understood | None:
     line = message.line
     args = attempt.args
     if _has_needless_verb(attempt, line):
@@ -84,7 +86,7 @@ def _read_text(meaning: Intent, attempt: Attempt, message: Message) -> Understoo
     return replace(meaning, is_certain=False) if meaning.is_certain and _is_doubtful(attempt, line) else None
 
 
-def _has_needless_verb(attempt: Attempt, line: Line) -> bool:
+def _has_needless_verb(attempt: ParseAttempt, line: Line) -> bool:
     """“item add Customs delays” has one, and “announce new trucks are here” has none."""
     args = attempt.args
     if attempt.command.name in NOUNS or len(args.tokens) < 2:
@@ -94,7 +96,7 @@ def _has_needless_verb(attempt: Attempt, line: Line) -> bool:
     return is_adding and _is_set_off(cut_words(args, 1))
 
 
-def _is_instruction(attempt: Attempt, line: Line) -> bool:
+def _is_instruction(attempt: ParseAttempt, line: Line) -> bool:
     """Whether the words are too few or too formal for a text: “announce list”, “poll export 1”."""
     args = attempt.args
     size = len(args.tokens)
@@ -108,7 +110,7 @@ def _is_instruction(attempt: Attempt, line: Line) -> bool:
     return (has_number and (size == 2 or is_known)) or (size == 1 and is_known)
 
 
-def _is_doubtful(attempt: Attempt, line: Line) -> bool:
+def _is_doubtful(attempt: ParseAttempt, line: Line) -> bool:
     """Whether a text needs a preview, because it may be an instruction."""
     args = attempt.args
     registry = line.fitter.registry

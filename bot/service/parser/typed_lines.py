@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from bot.commands.command import Takes
 from bot.commands.context import Context
-from bot.commands.fitting import FREE, Attempt
+from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.commands.registry import Registry
 from bot.groups.reading import read_schedule_line, read_under_notice
 from bot.home.reading.labels import read_label
@@ -125,16 +125,16 @@ def _read_pasted_code(text: str) -> Intent | None:
     return None
 
 
-def _read_name_alone(message: Message, match: Attempt | None) -> Intent | None:
+def _read_name_alone(message: Message, match: ParseAttempt | None) -> Intent | None:
     is_one_word = len(message.text.split()) == len(message.line.words) == 1
     if match is None or match.args.tokens or not is_one_word:
         return None
-    if message.ctx.question.awaits_confirmation:  # “join” may then mean the question's *Join* button
+    if message.ctx.last_question.awaits_confirmation:  # “join” may then mean the question's *Join* button
         return None
     return Intent(match.command.name, match.args, is_certain=True)
 
 
-def _read_answer(message: Message, match: Attempt | None) -> Understood | None:
+def _read_answer(message: Message, match: ParseAttempt | None) -> Understood | None:
     is_complete_command = match is not None and (bool(match.args.tokens) or not match.command.params)
     return None if is_complete_command else read_short_answer(message.line)
 
@@ -144,6 +144,10 @@ def _has_stray_question_mark(intent: Intent, line: Line) -> bool:
     command = line.ctx.commands.get(intent.command)
     if "?" not in line.text or command is None or command.reads:
         return False
-    values, _ = line.fitter.place(command, intent.args)
-    texts = [param for param in command.params if param.takes in (*FREE, Takes.LINK) and not param.options]
+    values, _ = line.fitter.assign_words(command, intent.args)
+    texts = [
+        param
+        for param in command.params
+        if param.takes in (*FREE_TEXT_TYPES, Takes.LINK) and not param.options
+    ]
     return not any("?" in values.get(param.name, "") for param in texts)

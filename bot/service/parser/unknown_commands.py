@@ -47,7 +47,7 @@ def read_misspelt_command(message: Message) -> Reply | None:
     if isinstance(meant, Alias):
         corrected = f"{close[0]} {rest}".strip()
         button = Button(close[0].capitalize(), TYPED_LINE_COMMAND, (corrected,))
-    elif rest and not meant.casts:  # a button must not carry a ballot's choice
+    elif rest and not meant.casts_ballot:  # a button must not carry a ballot's choice
         corrected = f"{close[0]} {rest}"
         attempt = line.fitter.try_command(corrected)
         if attempt is None or not attempt.fits:
@@ -64,7 +64,7 @@ def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command 
     for alias, destination in DESTINATIONS.items():
         command = ctx.commands[destination.command]
         if command.is_open_to(ctx.actor) and is_in_use(ctx.tx, command):
-            is_plain = command.reads and not (command.required or has_rest)
+            is_plain = command.reads and not (command.required_params or has_rest)
             names = ctx.list_spellings("alias", alias) if destination.takes_words or not has_rest else ()
             yield from ((name, command if is_plain else alias) for name in names if " " not in name)
     for command in ctx.commands.values():
@@ -113,5 +113,5 @@ def _is_forbidden(intent: Intent, line: Line) -> bool:
         return False
     if not command.is_open_to(line.ctx.actor):
         return True
-    values, _ = line.fitter.place(command, intent.args)
+    values, _ = line.fitter.assign_words(command, intent.args)
     return isinstance(predict_refusal(replace(line.ctx, command=command), values), NotAllowed)

@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from bot.commands.due_timers import DueTimer, Steps
+from bot.commands.due_timers import DueTimer, TimerHandlers
 from bot.domain.keys import Key
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
@@ -52,7 +52,7 @@ MOST_TIMERS = 1000
 CLOCK_TOLERANCE = timedelta(minutes=1)
 """The clock counts as set back if it goes back by more than this."""
 
-STEPS: Steps = {
+STEPS: TimerHandlers = {
     **ELECTION_TIMERS,
     **GROUP_TIMERS,
     **INDEX_TIMERS,

@@ -56,8 +56,8 @@ def tools(ctx: Context) -> Reply:
     """Shows the list, or takes a step: “stop token 3”, “keep token 3”, “try webhook 2”."""
     if "step" not in ctx.values:
         return _show_tools(ctx)
-    number, step = ctx.number("number"), ctx.find_spelled("tool step", Step, ctx.text("step"))
-    match step, ctx.find_spelled("verb", ("token", "webhook"), ctx.text("what")):
+    number, step = ctx.number("number"), ctx.find_choice("tool step", Step, ctx.text("step"))
+    match step, ctx.find_choice("verb", ("token", "webhook"), ctx.text("what")):
         case (Step.STOP | Step.KEEP, "token"):
             return _change_token(ctx, number, step)
         case (Step.STOP | Step.TRY, "webhook"):
@@ -163,7 +163,7 @@ def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
             Takes.WORD,
             "Access",
             optional=True,
-            after="as",
+            keyword="as",
             options=_list_scopes,
         ),
         Param(
@@ -171,9 +171,9 @@ def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
             Takes.MOMENT,
             "Until",
             optional=True,
-            after="until",
+            keyword="until",
             hint="Up to one year from now. If you leave this empty, the token will expire in 90 days.",
-            day=True,
+            is_time_optional=True,
         ),
     ),
     title="New token",
@@ -186,7 +186,7 @@ def token(ctx: Context) -> Reply:
     ends_at = _read_end(ctx)
     can_post = scope == POSTING
     sees = TokenScope.MEMBERS if can_post else TokenScope(scope)
-    ctx.secret, secret = True, PREFIX + secrets.token_urlsafe(32)
+    ctx.has_secret_reply, secret = True, PREFIX + secrets.token_urlsafe(32)
     added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at, can_post=can_post)
     ctx.log("token-made", Key.TOKEN.of(added.id), sees=scope)
     posts = ctx.l10n.text(
@@ -201,7 +201,7 @@ def token(ctx: Context) -> Reply:
         ctx.l10n.text("Copy this secret now. It will not be shown again.", Style.NOTICE),
         ctx.l10n.text("Access: {sees}. Valid until {at}.", sees=ctx.l10n.words(SEES[sees]), at=ends_at),
         posts if can_post else None,
-        ctx.l10n.text("API reference: {url}", Style.MUTED, url=ctx.page("/api/v1/openapi.json")),
+        ctx.l10n.text("API reference: {url}", Style.MUTED, url=ctx.page_link("/api/v1/openapi.json")),
         ctx.button("See integrations", "tools"),
     )
 
@@ -219,7 +219,9 @@ def _read_token_name(ctx: Context) -> str:
 def _read_scope(ctx: Context) -> str:
     word = fold_text(ctx.text("sees"))
     unknown = gettext_noop("“{word}” is not one of the available options.")
-    return str(ctx.choose("sees", (*TokenScope, POSTING), word, unknown) if word else TokenScope.PUBLIC)
+    return str(
+        ctx.require_choice("sees", (*TokenScope, POSTING), word, unknown) if word else TokenScope.PUBLIC
+    )
 
 
 @name_parameter("until")
@@ -252,7 +254,7 @@ def _list_news(ctx: Context) -> list[tuple[str, str]]:
             optional=True,
             hint="If you select none, the webhook will receive all events.",
             options=_list_news,
-            several=True,
+            allows_several=True,
         ),
     ),
     title="New webhook",
@@ -260,8 +262,10 @@ def _list_news(ctx: Context) -> list[tuple[str, str]]:
 )
 def webhook(ctx: Context) -> Reply:
     address, news = _read_address(ctx), _read_news(ctx)
-    ctx.secret, secret = True, SECRET + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
-    added = ctx.tx.webhooks.add(address, news, expect(ctx.caller).seal(secret, address), ctx.member.id)
+    ctx.has_secret_reply, secret = True, SECRET + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
+    added = ctx.tx.webhooks.add(
+        address, news, expect(ctx.webhook_caller).seal(secret, address), ctx.member.id
+    )
     ctx.log("webhook-made", Key.WEBHOOK.of(added.id), host=added.host)
     return ctx.done(
         "New webhook",
@@ -276,7 +280,7 @@ def webhook(ctx: Context) -> Reply:
 @name_parameter("address")
 def _read_address(ctx: Context) -> str:
     address = ctx.text("address").strip("<>")
-    hosts = ctx.caller.hosts if ctx.caller else ()
+    hosts = ctx.webhook_caller.hosts if ctx.webhook_caller else ()
     match find_objection(address, hosts):
         case None:
             pass
@@ -301,4 +305,4 @@ def _read_address(ctx: Context) -> str:
 def _read_news(ctx: Context) -> list[News]:
     words = filter(None, re.split(r"[,;\s]+", fold_text(ctx.text("news"))))
     unknown = gettext_noop("“{word}” is not one of the available options.")
-    return [ctx.choose("news", News, word, unknown) for word in words] or list(News)
+    return [ctx.require_choice("news", News, word, unknown) for word in words] or list(News)

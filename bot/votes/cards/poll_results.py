@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from bot import views
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
@@ -75,7 +75,7 @@ def may_plan(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
         return False
     if reader is None or poll.group_id is None:
         return True
-    actor = Asker(tx, tx.people.member(reader), admitted=True)
+    actor = MemberActor(tx, tx.people.member(reader), admitted=True)
     return is_allowed(actor, Action.RUN_GROUP, Target(group_id=poll.group_id))
 
 

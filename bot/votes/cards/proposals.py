@@ -34,7 +34,7 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> R
         )
     else:
         title = l10n.words("Vote {choice}?", choice=new)
-    is_repeated = ctx.question.no is not None and ctx.question.vote == stamp_number(vote)
+    is_repeated = ctx.last_question.no is not None and ctx.last_question.vote == stamp_number(vote)
     typed = f"{l10n.name('verb', 'vote')} {vote.id} {new.lower()}"
     is_kept = bool(reason) and takes_reasons(vote.rule) and len(reason) <= LONGEST_ARGUMENT
     args = (stamp_number(vote), choice)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from bot import views
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.people.people import Member
 from bot.domain.votes.drafts import split_link
@@ -133,7 +133,7 @@ def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool
     group = tx.groups.get(poll.group_id)
     if reader is None:
         return group.state in ACTIVE_STATES
-    return group in list_askable_groups(tx, Asker(tx, reader, admitted=True))
+    return group in list_askable_groups(tx, MemberActor(tx, reader, admitted=True))
 
 
 def _build_menu(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.commands.access import Asker
+from bot.commands.access import MemberActor
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.policy import Action, Actor, Target, is_allowed
@@ -43,7 +43,7 @@ class NewerVersionPublished(VoteNotice):
         newer = find_newer_version(tx, vote) if vote else None
         if vote is None or newer is None or newer.version != self.version:
             return None
-        reader = Asker(tx, ctx.reader, admitted=True)
+        reader = MemberActor(tx, ctx.reader, admitted=True)
         if not (needs_version_choice(tx, vote) and may_choose(tx, reader, vote)):
             return None
         return ctx.l10n.card(

@@ -8,9 +8,9 @@ from dataclasses import replace
 
 from bot.commands.command import Effect
 from bot.commands.context import Context
-from bot.commands.params import VOTE
+from bot.commands.params import VOTE_PARAM
 from bot.commands.registry import Router
-from bot.commands.rich_text import shape_words
+from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action
@@ -45,7 +45,7 @@ _BALLOT = re.compile(rf"{cards.BALLOT}(\d{{1,9}})")
     effect=Effect.READS,
     summary="Fill in your ballot for one vote, or for all your pending votes",
     example="fill 12",
-    params=(replace(VOTE, optional=True),),
+    params=(replace(VOTE_PARAM, optional=True),),
     is_part_of_ballot=True,
 )
 def fill(ctx: Context) -> Reply:
@@ -145,7 +145,7 @@ def _read_ballots(ctx: Context) -> dict[int, tuple[str, str]]:
     """Choice and reason by vote number, in order."""
     fields = ctx.request.args.fields
     choices = {
-        int(match[1]): (text, shape_words(ctx, fields.get(f"{cards.REASON}{match[1]}", "")))
+        int(match[1]): (text, convert_to_markdown(ctx, fields.get(f"{cards.REASON}{match[1]}", "")))
         for name, text in fields.items()
         if (match := _BALLOT.fullmatch(name)) and text.strip()
     }

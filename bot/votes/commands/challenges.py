@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
@@ -60,7 +60,7 @@ def challenge(ctx: Context) -> Reply:
     readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     notifying.ask_judges(ctx.tx, vote)
     notifying.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), readers, unit.id)
-    announce(ctx.tx, vote, ctx.after)
+    announce(ctx.tx, vote, ctx.after_vote)
     wake_routine(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
@@ -132,7 +132,7 @@ def _require_challenge_to_judge(ctx: Context) -> None:
     example="ruling 12 rejected Everybody who had signed up could vote.",
     params=(
         _RESULT,
-        Param("decision", Takes.WORD, "Decision", options=offer_names("ruling", _RULINGS)),
+        Param("decision", Takes.WORD, "Decision", options=build_translated_options("ruling", _RULINGS)),
         REASON,
     ),
     title="Decide on a challenge",
@@ -146,11 +146,11 @@ def ruling(ctx: Context) -> Reply:
     waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     _confirm_ruling(ctx, vote, reason, is_upheld=upheld)
     if upheld:
-        void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason, history.StepKind.UPHELD)
+        void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, reason, history.StepKind.UPHELD)
     else:
         ctx.tx.vote_history.add_step(vote.id, history.StepKind.DISMISSED, ctx.member.id, reason=reason)
-        ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote(reason))
-        announce(ctx.tx, vote, ctx.after)
+        ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote_for_log(reason))
+        announce(ctx.tx, vote, ctx.after_vote)
     _tell_ruled(ctx, vote, [s.member_id for s in waiting])
     return show_outcome(ctx, vote)
 
@@ -170,7 +170,7 @@ def _confirm_ruling(ctx: Context, vote: Vote, reason: str, *, is_upheld: bool) -
 
 
 def _is_upheld(ctx: Context) -> bool:
-    if decision := ctx.find_spelled("ruling", _RULINGS, ctx.text("decision")):
+    if decision := ctx.find_choice("ruling", _RULINGS, ctx.text("decision")):
         return decision == "upheld"
     raise Refusal(
         "“{word}” is not a valid decision on a challenge.",
@@ -214,7 +214,7 @@ def certify(ctx: Context) -> Reply:
         ctx.l10n.text("A final result can no longer be challenged or changed."),
         yes=ctx.l10n.words("Make result final"),
     )
-    make_final(ctx.tx, vote, ctx.seals, ctx.after, ctx.member.id)
+    make_final(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
     return show_outcome(ctx, vote)
 
 

@@ -118,7 +118,7 @@ def close(ctx: Context) -> Reply:
         ),
         yes=ctx.l10n.words("Close voting"),
     )
-    closed = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, reason))
+    closed = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, reason))
     return Reply(channel_message.render_result(ctx.tx, closed, ctx.l10n, ctx.url))
 
 
@@ -200,7 +200,7 @@ def void(ctx: Context) -> Reply:
     has_ballots = bool(ctx.tx.ballots.current_ballots(vote.id))
     is_shown_draft = vote.state is VoteState.DRAFT and is_visible(ctx, vote)
     lost_files = warn_of_lost_files(ctx.tx, vote, ctx.l10n) if is_shown_draft else []
-    void_vote(ctx.tx, vote, ctx.after, ctx.member.id, reason)
+    void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, reason)
     ctx.confirm(
         ctx.l10n.words("Cancel vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n) if vote.opened_at else None,

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Effect, Saved, Takes
+from bot.commands.command import Effect, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import EVERYTHING, GROUP, VOTE
+from bot.commands.params import EVERYTHING_PARAM, GROUP_PARAM, VOTE_PARAM
 from bot.commands.registry import Router
-from bot.commands.values import read_move
+from bot.commands.values import read_new_time
 from bot.domain.expecting import expect
 from bot.domain.instants import is_by, shift, write_moment
 from bot.domain.keys import Key, join_key
@@ -63,7 +63,7 @@ CHANGING = (*DRAFTING, *OPENING)
     effect=Effect.READS,
     summary="See your draft votes",
     example="drafts",
-    params=(replace(VOTE, optional=True), EVERYTHING),
+    params=(replace(VOTE_PARAM, optional=True), EVERYTHING_PARAM),
 )
 def drafts(ctx: Context) -> Reply:
     if ctx.text("vote"):
@@ -92,14 +92,14 @@ def _require_lead(ctx: Context) -> None:
     summary="Suggest a question to a group’s lead for a formal vote",
     example="suggest {group} “Adopt the common vocabulary?”",
     params=(
-        GROUP,
+        GROUP_PARAM,
         motions.QUESTION,
         motions.OPTIONS,
         motions.SECRET,
         # Only a button or a form gives these. In a typed line, their keywords are words of the question.
-        replace(motions.CLOSES, after=""),
-        replace(motions.RULES, after="", typed_only=True),
-        replace(motions.SEATS, after="", typed_only=True),
+        replace(motions.CLOSES, keyword=""),
+        replace(motions.RULES, keyword="", typed_only=True),
+        replace(motions.SEATS, keyword="", typed_only=True),
     ),
     title="Suggest a vote",
     hidden=True,
@@ -153,10 +153,10 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
     return vote.mover_id != ctx.member.id and ctx.member.id in drafters
 
 
-def _read_draft(ctx: Context) -> Saved:
+def _read_draft(ctx: Context) -> StoredValues:
     vote = _find_draft(ctx)
     _refuse_rerun(ctx, vote)
-    return Saved(new_votes.list_draft_values(ctx.tx, vote, ctx.member.zone))
+    return StoredValues(new_votes.list_draft_values(ctx.tx, vote, ctx.member.zone))
 
 
 def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -184,7 +184,7 @@ def _require_changeable(ctx: Context) -> None:
         motions.SEATS,
         motions.CLOSES,
         TWO_THIRDS,
-        *(replace(param, moves=param.takes is Takes.MOMENT) for param in PARAMS),
+        *(replace(param, is_new_time=param.takes is Takes.MOMENT) for param in PARAMS),
     ),
     title="Edit draft",
     submit="Save draft",
@@ -195,8 +195,8 @@ def _require_changeable(ctx: Context) -> None:
 def redraft(ctx: Context) -> Reply:
     """Changes a draft. Missing values stay as they are; without any, the form is shown."""
     vote = find_vote(ctx)
-    if len(ctx.words) < 2 or (ctx.request.args.fields and not ctx.text("question")):
-        return Reply(open_form(ctx, ctx.words))
+    if len(ctx.raw_values) < 2 or (ctx.request.args.fields and not ctx.text("question")):
+        return Reply(open_form(ctx, ctx.raw_values))
     group = ctx.tx.groups.get(vote.group_id)
     changed = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
     profile = motions.find_profile(changed, group)
@@ -248,7 +248,7 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
         kept["secret"] = ""
     values = {**kept, **{name: ctx.text(name) for name in ctx.values}}
     if "closes" in ctx.values:
-        values["closes"] = read_move(ctx, "closes", vote.closes_at, zone)
+        values["closes"] = read_new_time(ctx, "closes", vote.closes_at, zone)
     if is_by(values.get("closes", "")):
         values["closes"] = write_moment(shift(values["closes"], vote.closes_at, ctx.now, zone), zone)
     return values
@@ -332,7 +332,7 @@ def discard(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Discard draft"),
         erases=True,
     )
-    void_vote(ctx.tx, vote, ctx.after, ctx.member.id, "")
+    void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, "")
     return ctx.show(
         ctx.l10n.words("Draft discarded"),
         ctx.l10n.paragraph(*questions.say_question(vote.rule, ctx.l10n)),

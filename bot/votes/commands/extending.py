@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.commands.values import read_move
+from bot.commands.values import read_new_time
 from bot.domain.instants import find_end_of_day, put_off, write_moment
 from bot.domain.keys import Key, join_key
 from bot.domain.refusal import Refusal, name_parameter
@@ -25,11 +25,11 @@ from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener, offer_vo
 router = Router()
 
 
-def _read_close(ctx: Context) -> Saved:
+def _read_close(ctx: Context) -> StoredValues:
     vote = find_vote(ctx)
     authorise_vote(ctx, MAY_OPEN, vote)
     _refuse_stopped(ctx, vote)
-    return Saved({"until": write_moment(vote.closes_at, ctx.member.zone)})
+    return StoredValues({"until": write_moment(vote.closes_at, ctx.member.zone)})
 
 
 def _require_running(ctx: Context) -> None:
@@ -47,9 +47,9 @@ def _require_running(ctx: Context) -> None:
             "until",
             Takes.MOMENT,
             "Extra time or new deadline",
-            moves=True,
+            is_new_time=True,
         ),
-        Param("reason", Takes.TEXT, "Reason", after="because", hint=REASON.hint),
+        Param("reason", Takes.TEXT, "Reason", keyword="because", hint=REASON.hint),
     ),
     title="Extend a vote",
     submit="Extend vote",
@@ -60,7 +60,7 @@ def extend(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     zone = ctx.member.zone
-    closes_at = put_off(read_move(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
+    closes_at = put_off(read_new_time(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
     _refuse_close(ctx, vote, closes_at)
     readers = facts.list_asked(ctx.tx, vote) - {ctx.member.id}
     _postpone_close(ctx, vote, closes_at, reason, readers)

@@ -45,8 +45,8 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
     params=(
         replace(QUESTION, optional=True),
         OPTIONS,
-        Param("asked", Takes.WORD, "Type of vote", optional=True, after="as"),
-        Param("link", Takes.WORD, "Link", optional=True, after="link"),
+        Param("asked", Takes.WORD, "Type of vote", optional=True, keyword="as"),
+        Param("link", Takes.WORD, "Link", optional=True, keyword="link"),
     ),
     writes_if=lambda ctx: bool(ctx.text("asked")),
     title="Put to a vote",
@@ -75,7 +75,7 @@ def put_vote(ctx: Context) -> Reply:
 
 def _read_message(ctx: Context) -> str:
     """The message on one line, with names instead of mentions."""
-    named = replace_ids(replace_mentions(ctx, ctx.words.get("question", "")))
+    named = replace_ids(replace_mentions(ctx, ctx.raw_values.get("question", "")))
     return " ".join(_UNNAMED.sub("…", named).split())
 
 

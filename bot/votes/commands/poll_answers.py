@@ -224,7 +224,7 @@ def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
     example="answers 3",
     params=(
         replace(POLL, options=_list_visible),
-        Param("own", Takes.FLAG, "Show only my answer", optional=True, after="own", key=True),
+        Param("own", Takes.FLAG, "Show only my answer", optional=True, keyword="own", key=True),
     ),
     title="Poll",
     effect=Effect.READS,

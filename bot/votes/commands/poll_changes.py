@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
@@ -57,7 +57,7 @@ REMOVALS = Param(
     optional=True,
     hint="The answers for these options will be deleted.",
     options=_list_additions,
-    several=True,
+    allows_several=True,
 )
 NEW_CLOSE = replace(CLOSES, hint="")
 
@@ -87,12 +87,14 @@ def _write_options(ctx: Context, poll: QuickPoll) -> tuple[str, ...]:
     return tuple(dates.get(number, option) for number, option in poll.by_number.items())
 
 
-def _read_saved(ctx: Context) -> Saved:
+def _read_saved(ctx: Context) -> StoredValues:
     poll = find_editable_poll(ctx)
     options = "\n".join(_write_options(ctx, poll))
     closes = write_moment(poll.closes_at, ctx.member.zone)
-    additions = ADDITIONS.after if poll.allows_additions else ""
-    return Saved({"question": poll.question, "options": options, "closes": closes, "additions": additions})
+    additions = ADDITIONS.keyword if poll.allows_additions else ""
+    return StoredValues(
+        {"question": poll.question, "options": options, "closes": closes, "additions": additions}
+    )
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -113,7 +115,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             options,
             ctx.muted("These options have already been sent by email, so you can only add new ones."),
         )
-    params = (EDITED, *inputs, NEW_CLOSE, replace(ADDITIONS, rare=False))
+    params = (EDITED, *inputs, NEW_CLOSE, replace(ADDITIONS, is_rare=False))
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
 
@@ -134,7 +136,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def edit_poll(ctx: Context) -> Reply:
     before = find_editable_poll(ctx)
     if ctx.values.keys() == {"poll"}:
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     question, options = read_question(ctx)
     poll = replace(before, question=question or before.question)
     poll = _replace_options(ctx, poll, options)

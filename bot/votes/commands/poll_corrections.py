@@ -50,7 +50,7 @@ def _prepare_correction(ctx: Context, poll: QuickPoll) -> tuple[PollCorrected, s
     outdated = {reader for reader, at in mail_times.items() if at <= edit_times[-1]}
     asked = list_polled_ids(tx, tx.groups.get(expect(poll.group_id)))
     untold = (outdated & asked) - _list_told(ctx, correction)
-    return correction, list_reached(tx, PollCorrected, list_recipients(tx, untold), mails=ctx.mails)
+    return correction, list_reached(tx, PollCorrected, list_recipients(tx, untold), mails=ctx.can_send_email)
 
 
 def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
@@ -81,7 +81,9 @@ def correct_poll(ctx: Context) -> Reply:
     correction, readers = _prepare_correction(ctx, poll)
     if not readers:
         return ctx.show(ctx.l10n.words("There is no one left to notify about the correction"), show)
-    reach = find_reach(ctx.tx, PollCorrected, readers, None, deadline=poll.closes_at, mails=ctx.mails)
+    reach = find_reach(
+        ctx.tx, PollCorrected, readers, None, deadline=poll.closes_at, mails=ctx.can_send_email
+    )
     key = Key.POLL.of(poll.id, "corrected", correction.edits)
     correction.send(ctx.tx, readers, key=key, deadline=poll.closes_at)
     times = render_reach(reach, ctx.l10n, ctx.member.zone)

@@ -7,9 +7,9 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.commands.command import Param, Takes
-from bot.commands.context import AGAIN, Context
+from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import GROUP
+from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.counting.motion import NO, YES
@@ -71,8 +71,8 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
         flags = (earlier.several, earlier.most_choices, earlier.anonymous, earlier.allows_additions)
         has_flags = flags == (several, most_choices, anonymous, allows_additions)
-        is_alike = has_flags and abs(closes_at - earlier.closes_at) <= AGAIN
-        if is_alike and ctx.may_repeat(earlier.via) and content == (question, checked, group_id, here):
+        is_alike = has_flags and abs(closes_at - earlier.closes_at) <= DUPLICATE_WINDOW
+        if is_alike and ctx.can_be_duplicate(earlier.via) and content == (question, checked, group_id, here):
             return show_posted_poll(ctx, earlier)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
@@ -86,7 +86,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
         allows_additions=allows_additions,
         dates=bool(dates),
         group_id=group_id,
-        via=ctx.via,
+        via=ctx.token_name,
     )
     _keep_wording(ctx, poll, options)
     return post_poll(ctx, poll)
@@ -95,14 +95,14 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
 def _keep_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
     """Makes the button of a preview send the same poll. `options` are as they were typed."""
     if is_group_asked_about(ctx, ctx.text("question")):
-        ctx.exact["group"] = ctx.words["group"]  # it is also the first word of the question
+        ctx.pinned_values["group"] = ctx.raw_values["group"]  # it is also the first word of the question
     else:
-        ctx.exact |= {"question": poll.question, "options": "\n".join(options)}
+        ctx.pinned_values |= {"question": poll.question, "options": "\n".join(options)}
 
 
 def list_just_asked(ctx: Context) -> list[QuickPoll]:
     """The sender's open polls that a repeated request may have made."""
-    asked = ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - AGAIN)
+    asked = ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - DUPLICATE_WINDOW)
     return [poll for poll in asked if poll.is_open(ctx.now)]
 
 
@@ -146,16 +146,25 @@ def read_close(ctx: Context, options: Sequence[str]) -> datetime:
 
 
 def _is_led_by_reader(ctx: Context, group: Group) -> bool:
-    return group.kind is not GroupKind.PLENARY and ctx.may_run(group.id)
+    return group.kind is not GroupKind.PLENARY and ctx.may_run_group(group.id)
 
 
-SEVERAL = Param("several", Takes.FLAG, "Allow multiple answers", optional=True, after="--several", rare=True)
-LIMIT = Param("limit", Takes.WORD, "Maximum answers per person", optional=True, after="--limit", rare=True)
+SEVERAL = Param(
+    "several", Takes.FLAG, "Allow multiple answers", optional=True, keyword="--several", is_rare=True
+)
+LIMIT = Param(
+    "limit", Takes.WORD, "Maximum answers per person", optional=True, keyword="--limit", is_rare=True
+)
 ANONYMOUS = Param(
-    "anonymous", Takes.FLAG, "Hide voters’ names", optional=True, after="--anonymous", rare=True
+    "anonymous", Takes.FLAG, "Hide voters’ names", optional=True, keyword="--anonymous", is_rare=True
 )
 ADDITIONS = Param(
-    "additions", Takes.FLAG, "Allow anyone to add options", optional=True, after="--add-options", rare=True
+    "additions",
+    Takes.FLAG,
+    "Allow anyone to add options",
+    optional=True,
+    keyword="--add-options",
+    is_rare=True,
 )
 SETTINGS = (SEVERAL, LIMIT, ANONYMOUS, ADDITIONS)
 
@@ -169,7 +178,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     options = replace(OPTIONS, optional=not values.get("question"))
     flags = (flag for flag in SETTINGS if values.get(flag.name))
     command = replace(
-        ctx.command, params=(GROUP, QUESTION, options, CLOSES, *flags), submit=gettext_noop("Preview")
+        ctx.command, params=(GROUP_PARAM, QUESTION, options, CLOSES, *flags), submit=gettext_noop("Preview")
     )
     return build_form(ctx, command, values)
 
@@ -194,7 +203,7 @@ def _require_askable_group(ctx: Context) -> None:
     summary="Start an informal, non-binding poll in this conversation",
     example="poll Where do we meet? Monday, Tuesday, Friday",
     params=(
-        replace(GROUP, optional=True),
+        replace(GROUP_PARAM, optional=True),
         replace(QUESTION, optional=True),
         OPTIONS,
         CLOSES,
@@ -218,7 +227,7 @@ def poll(ctx: Context) -> Reply:
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
     elif group is not None or ctx.request.conversation.personal:
         return _choose_group(ctx, group)
-    typed = {**ctx.words, "group": group.slug if group else ""}
+    typed = {**ctx.raw_values, "group": group.slug if group else ""}
     if not ctx.text("question"):
         return Reply(open_form(ctx, typed))
     question, options = read_question(ctx)
@@ -279,7 +288,7 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.SEE,
     summary="Send a poll to the members of a group",
     example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
-    params=(GROUP, QUESTION, OPTIONS, CLOSES, *SETTINGS),
+    params=(GROUP_PARAM, QUESTION, OPTIONS, CLOSES, *SETTINGS),
     title="New poll",
     hidden=True,
     submit="Start poll",
@@ -292,7 +301,7 @@ def ask_group(ctx: Context) -> Reply:
     question, options = read_question(ctx)
     for draft in list_drafts(ctx.tx, ctx.actor):
         if draft.rule.straw and draft.group_id == group.id and question in dict(draft.rule.question).values():
-            void_vote(ctx.tx, draft, ctx.after, ctx.member.id, "")  # the poll takes its place
+            void_vote(ctx.tx, draft, ctx.after_vote, ctx.member.id, "")  # the poll takes its place
     return ask_people(ctx, question, options or name_yes_no(ctx), group)
 
 
@@ -340,7 +349,7 @@ def _choose_group(ctx: Context, group: Group | None) -> Reply:
     if not groups:
         raise build_alone_refusal()
     question, options = read_question(ctx)
-    fields = {**ctx.words, "question": question, "options": "\n".join(options)}
+    fields = {**ctx.raw_values, "question": question, "options": "\n".join(options)}
     if group:
         check_may_ask(ctx, group)
         fields["group"] = group.slug

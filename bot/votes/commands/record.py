@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import VOTE
+from bot.commands.params import VOTE_PARAM
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -45,7 +45,9 @@ def receipt(ctx: Context) -> Reply:
     return ctx.done(
         "Your vote has been recorded",
         *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.l10n),
-        ctx.l10n.text("Verify it yourself: {page}", page=ctx.page(f"/receipts/{write_receipt(entry.nonce)}")),
+        ctx.l10n.text(
+            "Verify it yourself: {page}", page=ctx.page_link(f"/receipts/{write_receipt(entry.nonce)}")
+        ),
     )
 
 
@@ -55,7 +57,7 @@ def receipt(ctx: Context) -> Reply:
     effect=Effect.READS,
     summary="Download the voting record to verify results yourself",
     example="export 12",
-    params=(replace(VOTE, optional=True),),
+    params=(replace(VOTE_PARAM, optional=True),),
     title="Voting record",
 )
 def export(ctx: Context) -> Reply:
@@ -65,6 +67,6 @@ def export(ctx: Context) -> Reply:
         "Voting record",
         ctx.l10n.text(
             "Download the part of the voting record that you have access to, and verify it yourself: {page}",
-            page=ctx.page(page),
+            page=ctx.page_link(page),
         ),
     )

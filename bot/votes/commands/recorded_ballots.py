@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
-from bot.commands.params import ORGANISATION, read_letter
+from bot.commands.params import ORGANISATION_PARAM, read_letter_reference
 from bot.commands.registry import Router
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.expecting import expect
@@ -51,7 +51,7 @@ LETTER = Param(
     Takes.LINE,
     "Written voting instruction",
     optional=True,
-    after="letter",
+    keyword="letter",
     hint="Note where the organisation’s written voting instruction is filed",
 )
 
@@ -69,10 +69,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """In the room it lists who is present. Otherwise it requires the letter."""
     vote = find_vote(ctx) if "vote" in ctx.values else None
     if vote is None or not vote.rule.entered_in_room:
-        params = (OPEN_VOTE, ORGANISATION, CHOICE, replace(LETTER, optional=False))
+        params = (OPEN_VOTE, ORGANISATION_PARAM, CHOICE, replace(LETTER, optional=False))
         return build_form(ctx, replace(ctx.command, params=params), values)
     ctx.authorise(Action.ADMINISTER)
-    member = replace(ORGANISATION, options=lambda _: _list_members(ctx, vote))
+    member = replace(ORGANISATION_PARAM, options=lambda _: _list_members(ctx, vote))
     choice = replace(CHOICE, options=lambda _: _list_choices(ctx, vote))
     params = (OPEN_VOTE, member, choice, replace(LETTER, typed_only=True))
     form = build_form(ctx, replace(ctx.command, params=params), values)
@@ -98,7 +98,7 @@ def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
     Action.ADMINISTER,
     summary="Record a vote on behalf of an organisation that has no internet access",
     example="ballot 12 “Blue Ridge Relief” yes letter “mail of 3 May”",
-    params=(OPEN_VOTE, ORGANISATION, CHOICE, LETTER),
+    params=(OPEN_VOTE, ORGANISATION_PARAM, CHOICE, LETTER),
     title="Record a vote",
     submit="Record vote",
     never_asks=True,
@@ -109,7 +109,7 @@ def ballot(ctx: Context) -> Reply:
     """Records a unit's ballot. The voter's own ballot replaces it."""
     vote = find_vote(ctx)
     if not (vote.rule.entered_in_room or ctx.text("letter").strip()):
-        return Reply(open_form(ctx, ctx.words))
+        return Reply(open_form(ctx, ctx.raw_values))
     unit = _find_unit(ctx, vote)
     if any(not ballot.is_recorded for ballot in ctx.tx.ballots.of_unit(vote.id, unit.id)):
         raise Refusal(
@@ -122,7 +122,7 @@ def ballot(ctx: Context) -> Reply:
 
 
 def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
-    reference = read_letter(ctx)
+    reference = read_letter_reference(ctx)
     choice = _read_choice(ctx, vote)
     _store_ballot(ctx, vote, unit, choice, reference, BallotRecorded(vote.id))
     return ctx.done(
@@ -147,7 +147,7 @@ def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
 def _enter_in_room(ctx: Context, vote: Vote, unit: Unit) -> Reply:
     l10n = ctx.l10n
     check_entry(ctx, vote, unit)
-    reference = read_letter(ctx)
+    reference = read_letter_reference(ctx)
     choice = _read_choice(ctx, vote)
     current = find_counting_ballot(ctx.tx, vote, unit)
     if current is None or current.choice != choice or reference:
@@ -168,7 +168,7 @@ def _enter_in_room(ctx: Context, vote: Vote, unit: Unit) -> Reply:
 def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
     """Says whether the member gets the notice."""
     voters = [Recipient(member) for member in _list_voters(ctx, vote, unit)]
-    if list_reached(ctx.tx, BallotEntered, voters, mails=ctx.mails):
+    if list_reached(ctx.tx, BallotEntered, voters, mails=ctx.can_send_email):
         return ctx.l10n.text("{person} will be notified and can change this ballot.", person=unit.name)
     return ctx.l10n.text(
         "{person} cannot be notified. Read out the ballot you entered so that they can check it.",
@@ -185,10 +185,10 @@ def _read_choice(ctx: Context, vote: Vote) -> str:
         offers = [(label, args[1]) for label, name, args in refusal.buttons if name == "vote" and args[1:]]
         refusal.buttons = ()  # they would cast the secretary's own ballot
         for label, key in offers:
-            values = {**ctx.words, "vote": stamp_number(vote), "choice": key}
+            values = {**ctx.raw_values, "vote": stamp_number(vote), "choice": key}
             refusal.offer(label, "ballot", *Args.from_names(values).to_button())
         raise
-    ctx.exact["choice"] = choice
+    ctx.pinned_values["choice"] = choice
     return choice
 
 
@@ -201,7 +201,7 @@ def _store_ballot(
     tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
     details = {"unit": unit.id}
     if reference:
-        details["letter"] = ctx.quote(reference)
+        details["letter"] = ctx.quote_for_log(reference)
     if vote.rule.secrecy is Secrecy.OPEN:
         details["choice"] = choice
     tx.log.append("ballot-recorded", Key.VOTE.of(vote.id), details, ctx.member.id, recorded.nonce)

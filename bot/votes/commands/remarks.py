@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 
-from bot.commands.command import Effect, Param, Saved, Takes
+from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
@@ -32,7 +32,7 @@ router = Router()
 LATEST = 10
 """Maximum number of remarks in a chat message. The web page shows all."""
 
-TEXT = Param("text", Takes.TEXT, "Text", optional=True, shaped=True, limit=LONGEST[RemarkKind.COMMENT])
+TEXT = Param("text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=LONGEST[RemarkKind.COMMENT])
 DISCUSSED = choose_vote(*LIVE_STATES, VoteState.CLOSED)
 
 
@@ -52,7 +52,7 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
                 "Unlike an objection, a comment does not delay the minutes."
             )
         )
-    return Reply(replace(open_form(ctx, ctx.words), intro=tuple(intro)))
+    return Reply(replace(open_form(ctx, ctx.raw_values), intro=tuple(intro)))
 
 
 def _require_open_discussion(ctx: Context) -> None:
@@ -139,7 +139,7 @@ def comments(ctx: Context) -> Reply:
     vote = find_visible_vote(ctx)
     discussion = cards.render_discussion(ctx.tx, vote, ctx.l10n, ctx.actor, LATEST if ctx.has_pages else None)
     none = ctx.l10n.text("No one has commented yet.")
-    everything = ctx.muted("Read the full discussion: {url}", url=ctx.page(f"/votes/{vote.id}"))
+    everything = ctx.muted("Read the full discussion: {url}", url=ctx.page_link(f"/votes/{vote.id}"))
     body = (
         questions.quote_question(vote, ctx.l10n),
         *(part for line in discussion for part in line),
@@ -168,7 +168,7 @@ def _find_ballot(ctx: Context, vote: Vote) -> Ballot:
     return ballot
 
 
-def _read_reason(ctx: Context) -> Saved:
+def _read_reason(ctx: Context) -> StoredValues:
     """A reason that is not shown, or was given for another choice, counts again if it is sent untouched.
 
     Only its author gets back one that was withdrawn or hidden.
@@ -177,14 +177,14 @@ def _read_reason(ctx: Context) -> Saved:
     ballot = _find_ballot(ctx, vote)
     before = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
     if before is None or not (before.stands or before.member_id == ctx.member.id):
-        return Saved({"text": ""})
+        return StoredValues({"text": ""})
     is_current = before.stands and expect(before.given).choice == ballot.choice
     return describe_saved(ctx, before, is_draft=not is_current)
 
 
-def describe_saved(ctx: Context, remark: Remark, *, is_draft: bool) -> Saved:
+def describe_saved(ctx: Context, remark: Remark, *, is_draft: bool) -> StoredValues:
     author = ctx.tx.people.member(remark.member_id)
-    return Saved({"text": remark.markdown}, author.name, remark.edited_at or remark.at, is_draft)
+    return StoredValues({"text": remark.markdown}, author.name, remark.edited_at or remark.at, is_draft)
 
 
 def _require_own_ballot(ctx: Context) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import offer_names
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
 from bot.domain.policy import Action, Target
@@ -41,7 +41,7 @@ def _require_tie(ctx: Context) -> None:
     example="tiebreak 12 yes",
     params=(
         _CLOSED,
-        Param("choice", Takes.WORD, "Decision", options=offer_names("choice", (YES, NO))),
+        Param("choice", Takes.WORD, "Decision", options=build_translated_options("choice", (YES, NO))),
     ),
     title="Break a tie",
     submit="Break the tie",
@@ -50,7 +50,7 @@ def _require_tie(ctx: Context) -> None:
 def tiebreak(ctx: Context) -> Reply:
     """The chair's decision on a tie. It does not count as a ballot."""
     vote = find_vote(ctx)
-    choice = ctx.find_spelled("choice", (YES, NO), ctx.text("choice"))
+    choice = ctx.find_choice("choice", (YES, NO), ctx.text("choice"))
     if choice is None:
         raise Refusal(
             "“{choice}” is not a valid casting vote.",
@@ -67,7 +67,7 @@ def tiebreak(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Break the tie"),
         erases=True,  # a typed “yes” could be meant as the decision
     )
-    break_tie(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, passed=choice == YES)
+    break_tie(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, passed=choice == YES)
     return show_outcome(ctx, vote)
 
 
@@ -113,5 +113,5 @@ def lot(ctx: Context) -> Reply:
         ctx.l10n.text("You entered the number {number}. You cannot undo this.", number=str(number)),
         yes=ctx.l10n.words("Run random draw"),
     )
-    draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after, ctx.member.id, number)
+    draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, number)
     return show_outcome(ctx, vote)

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.commands.command import Param, Saved, Takes
+from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import find_language, list_languages
+from bot.commands.params import find_language, list_language_options
 from bot.commands.registry import Router
 from bot.domain.community import Names
 from bot.domain.keys import Key
@@ -33,10 +33,10 @@ router = Router()
 def _list_other_languages(ctx: Context) -> list[tuple[str, str]]:
     """The community's languages, without the draft's own once the draft is known."""
     original = _find_translatable(ctx).rule.question[0][0] if ctx.text("vote") else ""
-    return [(code, name) for code, name in list_languages(ctx) if code != original]
+    return [(code, name) for code, name in list_language_options(ctx) if code != original]
 
 
-def _read_translation(ctx: Context) -> Saved:
+def _read_translation(ctx: Context) -> StoredValues:
     vote = _find_translatable(ctx)
     language = _read_language(ctx, vote)
     values = {"question": dict(vote.rule.question).get(language, "")}
@@ -44,7 +44,7 @@ def _read_translation(ctx: Context) -> Saved:
         values["options"] = "\n".join(
             dict(option.names).get(language, "") for option in vote.rule.options
         ).strip()
-    return Saved(values)
+    return StoredValues(values)
 
 
 def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:

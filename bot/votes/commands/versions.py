@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
-from bot.commands.params import VOTE
+from bot.commands.params import VOTE_PARAM
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
@@ -39,7 +39,7 @@ def _list_switchable(ctx: Context) -> list[tuple[str, str]]:
 
 
 PARAMS = (
-    replace(VOTE, options=_list_switchable, comes_from="agenda"),
+    replace(VOTE_PARAM, options=_list_switchable, comes_from="agenda"),
     Param("newest", Takes.NUMBER, "Latest version", optional=True, typed_only=True),
 )
 
@@ -108,7 +108,7 @@ def switch_version(ctx: Context) -> Reply:
     """The vote keeps its number, its background and its place on the agenda."""
     vote = find_vote(ctx)
     newer = expect(find_newer_version(ctx.tx, vote))
-    ctx.exact["newest"] = str(newer.version)
+    ctx.pinned_values["newest"] = str(newer.version)
     rule = switch_rule(ctx.tx, vote.rule, newer, ctx.localizers)
     ctx.tx.votes.switch_subject(vote.id, rule)
     switch_item_title(ctx.tx, vote, newer, ctx.localizers)
@@ -137,7 +137,7 @@ def keep_version(ctx: Context) -> Reply:
     """Ends the question until another version appears."""
     vote = find_vote(ctx)
     newer = expect(find_newer_version(ctx.tx, vote))
-    ctx.exact["newest"] = str(newer.version)
+    ctx.pinned_values["newest"] = str(newer.version)
     ctx.tx.votes.keep_subject(vote.id, newer.version)
     ctx.log("version-kept", Key.VOTE.of(vote.id), over=newer.version)
     return ctx.show(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.commands.context import Context
-from bot.commands.fitting import FREE
+from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
 from bot.domain.typed_words import cache_names
@@ -53,9 +53,11 @@ def read_ballot(line: Line) -> Understood | None:
 def _begins_a_text(line: Line) -> bool:
     """Whether it begins like a command with a text for others: “decide “We approve 12””."""
     attempt = line.attempt
-    if attempt is None or attempt.command.casts or line.texts[0] in line.vocabulary.words("vote"):
+    if attempt is None or attempt.command.casts_ballot or line.texts[0] in line.vocabulary.words("vote"):
         return False
-    return bool(attempt.args.tokens) and any(p.takes in FREE and not p.after for p in attempt.command.params)
+    return bool(attempt.args.tokens) and any(
+        p.takes in FREE_TEXT_TYPES and not p.keyword for p in attempt.command.params
+    )
 
 
 def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood | None:
@@ -177,7 +179,7 @@ def _read_unnumbered(line: Line) -> Understood | None:
 
 def find_asked_vote(ctx: Context) -> Vote | None:
     """The open vote that the conversation has just asked about."""
-    asked = ctx.question.vote
+    asked = ctx.last_question.vote
     vote = find_open_vote(ctx.tx, parse_vote_number(asked)) if asked else None
     return vote if vote and asked == stamp_number(vote) else None
 

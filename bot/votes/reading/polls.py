@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.commands.context import Context
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import LONGEST_OPTIONS
 from bot.reading.commands import read_command
@@ -31,9 +31,9 @@ def preview_doubtful_poll(meaning: Understood, line: Line) -> Understood:
         return meaning
     if not meaning.is_certain or meaning.ends_proposal or meaning.args.pressed:
         return meaning
-    if meaning.args.fields or EDIT in meaning.args.named:
+    if meaning.args.fields or OPEN_FORM_FIELD in meaning.args.named:
         return meaning
-    values, _ = line.fitter.place(line.ctx.commands[meaning.command], meaning.args)
+    values, _ = line.fitter.assign_words(line.ctx.commands[meaning.command], meaning.args)
     if "question" not in values:
         return meaning
     if options := values.get("options"):
@@ -71,7 +71,7 @@ def read_poll(args: Args, line: Line) -> Intent | None:
     settings, places = _find_settings(args, line)
     flags = set(list_unknown_flags(command, args, line.fitter.registry.keywords)) - places
     rest = args.select((at for at in range(len(args.tokens)) if at not in places and at not in flags), {})
-    values, leftover = line.fitter.place(command, rest)
+    values, leftover = line.fitter.assign_words(command, rest)
 
     quoted = {word for at, word in enumerate(rest.tokens) if rest.is_quoted(at)}
     options = values.get("options", "").splitlines()
@@ -79,7 +79,7 @@ def read_poll(args: Args, line: Line) -> Intent | None:
         if not (settings or flags):
             return None
         is_set_off = not flags and _are_set_off(args, places, settings)
-        whole, _ = line.fitter.place(command, args)  # “secret Santa” may be no setting
+        whole, _ = line.fitter.assign_words(command, args)  # “secret Santa” may be no setting
         return _open_form((values if is_set_off else whole) | settings, line)
 
     strays = [option for option in options if option not in quoted]
@@ -88,7 +88,7 @@ def read_poll(args: Args, line: Line) -> Intent | None:
         question, *options = (option for option in options if option in quoted)
         return _open_form(values | settings | {"question": question, "options": "\n".join(options)}, line)
     if _is_in_question(args, places, values, quoted):
-        question = line.fitter.place(command, args)[0].get("question", "")
+        question = line.fitter.assign_words(command, args)[0].get("question", "")
         return _open_form(values | settings | {"question": question}, line)
     if is_doubtful:
         kept = "\n".join(option for option in options if option in quoted)

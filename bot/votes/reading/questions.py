@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from bot.commands.command import Takes
-from bot.commands.proposals import EDIT
+from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.typed_words import split_texts
 from bot.reading.forms import list_unknown_flags, read_as_form, read_choices
 from bot.reading.intents import Intent
@@ -33,13 +33,15 @@ def read_new_question(line: Line) -> Intent | None:
 
 def read_motion(args: Args, line: Line) -> Intent:
     """The form of a new vote, with the group, the question and the settings in `args`."""
-    count = line.fitter.names[Takes.GROUP].measure(args.tokens) if args.tokens[0].islower() else 0
+    count = line.fitter.names[Takes.GROUP].count_name_words(args.tokens) if args.tokens[0].islower() else 0
     values = _read_values(args.raw_text(range(count, len(args.tokens))), line)
     group = " ".join(args.tokens[:count]) or values.get("group") or _find_everybody(line)
     if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
         choices = read_choices(line.ctx.commands["motion"], args, line)
         return read_as_form("motion", {**values, "group": group, **choices}, line.text)
-    return Intent("motion", Args.from_names({**values, "group": group, EDIT: "yes"}), line.is_addressed)
+    return Intent(
+        "motion", Args.from_names({**values, "group": group, OPEN_FORM_FIELD: "yes"}), line.is_addressed
+    )
 
 
 def _read_values(text: str, line: Line) -> dict[str, str]:
@@ -48,7 +50,7 @@ def _read_values(text: str, line: Line) -> dict[str, str]:
         return dict(wish.args.named)
     # Some group has to come first, because the name of another may begin the question.
     args = Args.from_text(f"{line.ctx.tx.groups.plenary.slug} {text}")
-    return {**line.fitter.place(line.ctx.commands["motion"], args)[0], "group": ""}
+    return {**line.fitter.assign_words(line.ctx.commands["motion"], args)[0], "group": ""}
 
 
 def _is_vote(word: str, line: Line) -> bool:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 import pytest
 
 from adapters.text.catalogues import load_localizers
-from bot.commands.seen_values import SEEN, compare_with_seen, write_seen
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD, compare_with_seen, format_seen_digests
 from bot.domain.spelling import hash_text
 from bot.requests import Args, Reply, Request
 from bot.views import Button, Choice, Form, Line, Paragraph, Several
@@ -161,7 +161,7 @@ def test_a_value_that_only_the_platform_rewrites_is_not_touched(filler: Filler) 
         replace(FORM.inputs[7], values=("goma", "rome")),
         replace(FORM.inputs[6], value="daily", optional=True),
     )
-    form = replace(FORM, inputs=inputs, args=((SEEN, write_seen(stored)),))
+    form = replace(FORM, inputs=inputs, args=((SEEN_DIGESTS_FIELD, format_seen_digests(stored)),))
 
     assert not compare_with_seen(filler.sends(form, {}).args.fields, stored).touched
     assert compare_with_seen(filler.sends(form, {"text": "three"}).args.fields, stored).touched == {"text"}

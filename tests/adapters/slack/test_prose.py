@@ -15,7 +15,7 @@ from adapters.slack.rich_text import read_input, write_input
 from adapters.slack.spans import Place
 from adapters.text.catalogues import load_localizers
 from adapters.text.prose import read_markdown
-from bot.commands.seen_values import SEEN
+from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.prose import write_markdown
 from bot.views import Card, Form, Paragraph
 from tests.standins.slack import mentions, text_of
@@ -172,7 +172,7 @@ def test_a_pipe_stays_in_its_cell_in_an_input() -> None:
 )
 def test_a_form_holds_all_of_a_stored_text_or_cannot_be_sent(text: str, is_held: bool) -> None:
     field = Paragraph("text", "Report", text, limit=20_000, shaped=True)
-    args = (("group", "training"), (SEEN, "4f2c"))
+    args = (("group", "training"), (SEEN_DIGESTS_FIELD, "4f2c"))
     modal = render_modal(Form("Report", "report", (field,), "Send", "en", args), HERE, "")
 
     assert view_problems(modal, "modal") == []

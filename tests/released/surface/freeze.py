@@ -101,11 +101,11 @@ def write(surface: ModuleType, folder: Path, data: Path) -> None:
 
 async def examples(_: Any, dispatcher: Any, __: Any) -> list[str]:
     """Each command as in its help text, in every language."""
-    from bot.commands.params import write_example
+    from bot.commands.params import format_example
 
     community = await dispatcher.store.read(lambda tx: tx.community)
     return [
-        write_example(dispatcher.speeches(language), command, community)
+        format_example(dispatcher.speeches(language), command, community)
         for command in dispatcher.registry.commands.values()
         for language in community.languages
     ]

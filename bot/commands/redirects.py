@@ -1,0 +1,88 @@
+"""Redirects a command to another one if its arguments match a pattern.
+
+For example, `item` proposes an agenda item. But “item 3 accept” does not propose one called “3 accept”; it
+runs `item-step`. A subject adds such rules to its router, and `Registry.resolve` applies them.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from bot.commands.command import Command
+from bot.commands.parsing import assign_words
+from bot.domain.spelling import fold_text
+from bot.phrases import Localizer
+from bot.requests import Args
+
+
+@dataclass(frozen=True, slots=True)
+class OneOf:
+    """A pattern that matches any of the `keys` in any language. `context` is their gettext `msgctxt`."""
+
+    context: str
+    keys: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Redirect:
+    """A rule that says when the arguments of the command `typed_command` are meant for `command`.
+
+    They are if every word belongs to a parameter of `command`, and the values match the `patterns`. The
+    database is not read, so the name of a group or meeting can only follow a keyword.
+    """
+
+    typed_command: str
+    command: str
+    patterns: Mapping[str, str | OneOf]
+    """By parameter name, a regular expression for the whole value, or the words that it can be."""
+    field: str = ""
+    """The input of the form of `typed_command` that contains these words.
+
+    Without it, a form is never redirected.
+    """
+    if_field: str = ""
+    """A form is redirected only if it has this field."""
+    unless_field: str = ""
+    """A form that has this field is not redirected."""
+
+
+def match_redirect(
+    redirect: Redirect,
+    command: Command,
+    args: Args,
+    keywords: Mapping[str, str],
+    localizers: Sequence[Localizer],
+) -> Args | None:
+    """Returns the arguments for `command`, or None if the rule does not apply.
+
+    The returned arguments still match the rule if they are sent again.
+    """
+    args_to_match = _extract_args(redirect, args)
+    if not args_to_match.tokens:
+        return None
+    values, leftover_words = assign_words(command, args_to_match, keywords, {})
+    patterns = redirect.patterns.items()
+    if leftover_words or not all(
+        _matches_pattern(values.get(name, ""), pattern, localizers) for name, pattern in patterns
+    ):
+        return None
+    return Args.from_form({**args.fields, **values}) if args.fields else args
+
+
+def _extract_args(redirect: Redirect, args: Args) -> Args:
+    """Returns the tokens to match: the typed ones, or those of a form's input. Empty for any other form."""
+    fields = args.fields
+    if not fields:
+        return args
+    if redirect.unless_field in fields or (redirect.if_field and redirect.if_field not in fields):
+        return Args()
+    return Args.from_button(*fields.get(redirect.field, "").split()) if redirect.field else Args()
+
+
+def _matches_pattern(value: str, pattern: str | OneOf, localizers: Sequence[Localizer]) -> bool:
+    if isinstance(pattern, str):
+        return re.fullmatch(pattern, value) is not None
+    names = (name for l10n in localizers for key in pattern.keys for name in l10n.names(pattern.context, key))
+    return fold_text(value) in map(fold_text, (*pattern.keys, *names))
