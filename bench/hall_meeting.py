@@ -25,7 +25,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
 from bot.requests import ConversationKey
-from bot.service.after_vote import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE_HOOKS
 from bot.votes.closing import close_vote
 from store.schema.meetings import meetings
 
@@ -64,7 +64,7 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
     store = opened(url)
     try:
         seals = KeyFolder(folder / "keys")
-        await store.run(lambda tx: close_vote(tx, counted.id, seals, AFTER_VOTE, FIRST))
+        await store.run(lambda tx: close_vote(tx, counted.id, seals, AFTER_VOTE_HOOKS, FIRST))
         await store.run(lambda tx: _sign_up(tx, range(FIRST, FIRST + others)))
         await store.run(lambda tx: _add_texts(tx, size))
         engine = create_engine(url)

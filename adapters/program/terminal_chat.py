@@ -71,7 +71,7 @@ async def chat(folder: Path, screen: Screen, *, greets: bool) -> bool:
         stage = Stage(store, dispatcher, clock, messenger)
         sender = Sender(RetryingStore(store), stage.messengers, stage.seconds)
         jobs = ScheduledJobs(
-            store, seals, sender, localizers, list_occurrences, URL, changed=lambda: None,
+            store, seals, sender, localizers, list_occurrences, URL, on_change=lambda: None,
             without_pages=without_pages, find_refused=ButtonCheck(registry, seals, localizers).find_refused,
         )  # fmt: skip
 

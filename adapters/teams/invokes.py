@@ -16,7 +16,7 @@ from adapters.teams.payloads import Arrival, Json, as_object
 from adapters.teams.render import CONTENT_TYPE, summarise_view
 from adapters.teams.replies import Place, name_step
 from bot.requests import Reply
-from bot.service.handler.error_replies import ask_to_wait
+from bot.service.handler.error_replies import build_wait_reply
 from bot.service.handler.service import NotForUs
 from bot.views import Card, View
 
@@ -45,7 +45,7 @@ async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:
     pressing = asyncio.create_task(press())
     if await handlers.is_late(pressing) and not arrival.is_refresh:
         handlers.finish_later(arrival, find_step(arrival, data), pressing, press)
-        return _write_toast(ask_to_wait(handlers.get_l10n(arrival)).view)
+        return _write_toast(build_wait_reply(handlers.get_l10n(arrival)).view)
     try:
         reply = await pressing
     except NotForUs:

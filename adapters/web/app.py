@@ -63,7 +63,7 @@ from adapters.web.slow_lane import SlowLane
 from bot.phrases import Localizers
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
-from bot.service.messages.button_check import FindRefused
+from bot.service.messages.button_check import FindRefusedButtons
 
 PAGES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
@@ -96,7 +96,7 @@ class WebApp:
         mails: bool = False,
         installs: Installing | None = None,
         signer: Signer | None = None,
-        find_refused: FindRefused,
+        find_refused: FindRefusedButtons,
         storage: DatabaseFiles | None = None,
         stores_files: bool = False,
     ) -> None:

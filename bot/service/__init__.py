@@ -1,1 +1,1 @@
-"""The bot at work: answers requests, does what is due, delivers messages and finds problems."""
+"""The running bot: handles requests, runs background jobs, delivers messages and diagnoses problems."""

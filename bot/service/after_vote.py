@@ -1,4 +1,7 @@
-"""What happens in elections, groups and meetings when a vote ends."""
+"""Collects the hooks that elections, groups and meetings run when a vote ends.
+
+The code in `bot.votes` that closes a vote receives `AFTER_VOTE_HOOKS` as an argument, and calls them.
+"""
 
 from __future__ import annotations
 
@@ -13,19 +16,21 @@ from bot.ports import Transaction
 from bot.ports.votes import Seals
 
 
-def _follow_end(tx: Transaction, vote: Vote) -> None:
+def _on_vote_ended(tx: Transaction, vote: Vote) -> None:
+    """Ends the group if it was only waiting for this vote, and plans the routine steps of meetings again."""
     close_if_over(tx, vote.group_id)
     wake_routine(tx)
 
 
-def _follow_final(tx: Transaction, vote: Vote, _: Seals) -> None:
+def _on_result_final(tx: Transaction, vote: Vote, _: Seals) -> None:
+    """Asks the secretariat for the next step, if a meeting's minutes have waited for this result."""
     ask_next_step(tx, vote)
 
 
-AFTER_VOTE = AfterVote(
+AFTER_VOTE_HOOKS = AfterVote(
     strike_withdrawn=strike_withdrawn,
     keep_outcome=keep_winners,
-    on_ended=_follow_end,
+    on_ended=_on_vote_ended,
     on_no_result=handle_no_result,
-    on_final=(apply_result, _follow_final),
+    on_final=(apply_result, _on_result_final),
 )

@@ -1,4 +1,4 @@
-"""Lists all commands."""
+"""Builds the registry of all commands from the `router` of each command module."""
 
 from __future__ import annotations
 
@@ -138,8 +138,11 @@ from bot.votes.commands import (
 
 
 def all_commands(localizers: Iterable[Localizer]) -> Registry:
-    """All commands with their names in these languages. Two commands with the same name are an error."""
-    subjects = (
+    """Returns all commands, with their names in the languages of `localizers`.
+
+    Two commands with the same name are an error.
+    """
+    modules = (
         start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
         channels, meetings, sessions, attendance, item_proposals, agenda_items, decisions, actions, search,
@@ -165,4 +168,4 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         routine,
         agenda_form, item_form,
     )  # fmt: skip
-    return Registry((*(subject.router for subject in subjects), groups.for_people), localizers)
+    return Registry((*(module.router for module in modules), groups.for_people), localizers)

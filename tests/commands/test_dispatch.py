@@ -83,7 +83,7 @@ def test_a_refusal_undoes_what_was_written_before(office: Office) -> None:
 def test_a_store_that_does_not_answer_a_question_is_busy(
     office: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.service.handler.service.STORE_SECONDS", 0)
+    monkeypatch.setattr("bot.service.handler.service.STORE_TIMEOUT_SECONDS", 0)
     monkeypatch.setattr(office.store, "read", lambda _: asyncio.Event().wait())
     with pytest.raises(Overloaded):
         office.says("Ana", "votes")

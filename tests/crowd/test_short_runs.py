@@ -69,14 +69,14 @@ def test_a_text_that_waits_for_confirmation_is_not_lost(monkeypatch: pytest.Monk
 
 
 def break_command(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    complete_reply = runner.complete_reply
+    complete_reply = runner.carry_input_into_reply
 
     def fail(ctx: Context, reply: Reply) -> Reply:
         if ctx.command.name == name:
             raise ZeroDivisionError
         return complete_reply(ctx, reply)
 
-    monkeypatch.setattr(runner, "complete_reply", fail)
+    monkeypatch.setattr(runner, "carry_input_into_reply", fail)
 
 
 @pytest.mark.lab

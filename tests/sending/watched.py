@@ -24,7 +24,7 @@ class Watched(Coming):
         super().__init__(folder)
         self.edits: list[str] = []
         self.drawn: list[Rendering] = []
-        edit, redraw = self.platform.edit, Redrawer._redraw
+        edit, redraw = self.platform.edit, Redrawer._try_render
 
         async def note_edit(address: Address, reference: str, card: Card) -> None:
             self.edits.append(reference)
@@ -35,7 +35,7 @@ class Watched(Coming):
             return redraw(redrawer, tx, drawing)
 
         monkeypatch.setattr(self.platform, "edit", note_edit)
-        monkeypatch.setattr(Redrawer, "_redraw", note_drawing)
+        monkeypatch.setattr(Redrawer, "_try_render", note_drawing)
         self.person("lea", "A", roles=("lead",))
         self.person("Mo Diallo", "B")
         self.does("Mo Diallo", "join training")

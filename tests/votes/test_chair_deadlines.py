@@ -11,7 +11,7 @@ from bot.domain.profiles import Kind
 from bot.domain.votes.rule import draft_rule
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
-from bot.service.after_vote import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE_HOOKS
 from bot.votes.closing import break_tie, draw_lot
 from tests.rigs.office import Office, find_group
 
@@ -45,11 +45,11 @@ def test_a_chair_breaks_a_tie_before_the_instant_and_not_from_then_on(
     vote, chair = _tied(office, Kind.MOTION)
     office.now += LAST - early
 
-    settled = office.do(lambda tx: break_tie(tx, vote, office.seals, AFTER_VOTE, chair, passed=True))
+    settled = office.do(lambda tx: break_tie(tx, vote, office.seals, AFTER_VOTE_HOOKS, chair, passed=True))
 
     assert (settled is not None) == decided
     if not decided:
-        silent = office.do(lambda tx: break_tie(tx, vote, office.seals, AFTER_VOTE, None, passed=False))
+        silent = office.do(lambda tx: break_tie(tx, vote, office.seals, AFTER_VOTE_HOOKS, None, passed=False))
         assert silent
         assert silent.result is Result.NOT_PASSED
 
@@ -61,8 +61,8 @@ def test_a_chair_enters_a_number_before_the_instant_and_not_from_then_on(
     vote, chair = _tied(office, Kind.IRV)
     office.now += LAST - early
 
-    settled = office.do(lambda tx: draw_lot(tx, vote, office.seals, AFTER_VOTE, chair, 42))
+    settled = office.do(lambda tx: draw_lot(tx, vote, office.seals, AFTER_VOTE_HOOKS, chair, 42))
 
     assert (settled is not None) == decided
     if not decided:
-        assert office.do(lambda tx: draw_lot(tx, vote, office.seals, AFTER_VOTE, None, None))
+        assert office.do(lambda tx: draw_lot(tx, vote, office.seals, AFTER_VOTE_HOOKS, None, None))

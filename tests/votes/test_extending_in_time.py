@@ -56,7 +56,7 @@ class Racing(Timely):
             asked = asyncio.ensure_future(extended())
             end = time.monotonic() + max(BEFORE, delay) + 0.2
             while time.monotonic() < end or not asked.done():
-                await self.jobs.fire()
+                await self.jobs.fire_timers_and_plan()
             return await asked
 
         return self._runner.run(both())

@@ -1,4 +1,7 @@
-"""Prepares the test messages of `plenary doctor --try`: one for each way to a secretary."""
+"""Prepares the test messages of `plenary doctor --try`: one for each way to reach a secretary.
+
+Each has a *Confirm receipt* button with a random code, by which `doctor` recognises the press.
+"""
 
 from __future__ import annotations
 
@@ -19,28 +22,30 @@ from bot.views import Card
 
 
 @dataclass(frozen=True, slots=True)
-class Trial:
+class ProbeMessage:
     """One test message."""
 
     address: Address
     card: Card
     code: str
-    """what its button sends"""
+    """The random code that the message's button sends."""
 
     @property
     def platform(self) -> Platform:
-        """The web stands for mail."""
+        """The platform that carries the message. `Platform.WEB` means email."""
         return self.address.conversation.platform
 
 
-def prepare_trials(tx: Transaction, secretary: Member, localizers: Localizers, url: str) -> list[Trial]:
-    """A message for each of the secretary's chats, and a mail if they have an address."""
+def prepare_probes(
+    tx: Transaction, secretary: Member, localizers: Localizers, url: str
+) -> list[ProbeMessage]:
+    """Returns a message for each of the secretary's chats, and an email if they have an email address."""
     l10n = localizers(secretary.language).fit(tx.community)
-    trials = []
+    probes = []
     for address in (*_list_chats(tx, secretary), *_list_mailboxes(tx, secretary, l10n)):
         code = secrets.token_hex(4)
-        trials.append(Trial(address, render_trial(code, l10n, url), code))
-    return trials
+        probes.append(ProbeMessage(address, render_trial(code, l10n, url), code))
+    return probes
 
 
 def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
@@ -53,12 +58,13 @@ def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
 
 
 def _list_mailboxes(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[Address]:
-    to = tx.mailboxes.get(member.id).address or member.mail
-    if is_address(to):
-        why = l10n.text(
+    """Yields the member's email address with the footer for a test message, if they have a valid one."""
+    email = tx.mailboxes.get(member.id).address or member.mail
+    if is_address(email):
+        reason = l10n.text(
             "You are receiving this message because you are a member of the secretariat and "
             "someone is testing Plenary."
         )
-        reasons = (why, say_replies_unread(l10n))
+        reasons = (reason, say_replies_unread(l10n))
         envelope = Envelope(choose_name(tx.community.names, l10n.language), reasons, is_private=True)
-        yield replace(build_mail_address(to, member), envelope=envelope)
+        yield replace(build_mail_address(email, member), envelope=envelope)

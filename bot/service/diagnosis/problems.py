@@ -1,4 +1,7 @@
-"""Problems that an operator should know about and can fix. Like the whole command line, it is in English."""
+"""Finds problems that an operator should know about and can fix, for `plenary doctor`.
+
+Like the whole command line, the texts are in English and are not translated.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +24,11 @@ from bot.ports.outgoing import IN_DOUBT, Queue
 from bot.ports.votes import Seals
 from bot.votes.restoring import COPY_FOUND
 
-LATE = timedelta(minutes=15)
-"""When everything works, nothing waits for so long."""
-RECENT = timedelta(days=7)
-"""How long to report a failure that cannot be repeated."""
-MOST_VOTES = 1000
+MAX_NORMAL_WAIT = timedelta(minutes=15)
+"""When everything works, no timer or message waits this long."""
+REPORTING_PERIOD = timedelta(days=7)
+"""How long a failure that cannot be retried stays in the report."""
+MAX_VOTES_CHECKED = 1000
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,8 +37,9 @@ class Problem:
 
     code: str
     about: str
-    """what it is about: "vote:12", a conversation, a connection or a folder"""
+    """What it is about: "vote:12", a conversation, a connection or a folder."""
     what: str
+    """A sentence that describes the problem."""
     remedy: str
 
 
@@ -51,16 +55,18 @@ Finding = Problem | Success
 
 @dataclass(frozen=True, slots=True)
 class Diagnosis:
+    """The result of all checks."""
+
     checked_at: datetime
     epoch: int | None
-    """the epoch of the database; None if it could not be read"""
+    """1, plus 1 for each restored backup; None if the database could not be read."""
     problems: tuple[Problem, ...]
     notes: tuple[Problem, ...] = ()
-    """worth knowing, but the installation is healthy with them"""
+    """Findings that are worth knowing, but do not make the installation unhealthy."""
     successes: tuple[Success, ...] = ()
 
     def as_json(self) -> str:
-        """The result for programs. `version` grows when a field changes its meaning or disappears."""
+        """Returns the result for programs. `version` grows when a field changes its meaning or disappears."""
         return json.dumps(
             {
                 "version": 1,
@@ -76,13 +82,13 @@ class Diagnosis:
         )
 
     def as_text(self) -> str:
-        """One line per problem."""
+        """Returns one line per problem and note."""
         lines = [f"{problem.what} {problem.remedy}" for problem in self.problems]
         notes = [f"{note.what} {note.remedy}".rstrip() for note in self.notes]
         return "\n".join((*(lines or ["Everything works." if notes else "All is well."]), *notes))
 
     def as_checklist(self) -> str:
-        """One line per check, with its remedy below it."""
+        """Returns one line per check, with its remedy below it."""
         lines = [f"✓ {success.what}" for success in self.successes]
         for mark, problems in (("✗", self.problems), ("–", self.notes)):
             lines += [f"{mark} {problem.what}\n  {problem.remedy}".rstrip() for problem in problems]
@@ -90,34 +96,44 @@ class Diagnosis:
 
 
 def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:
-    """The problems that the database shows. Keys are checked only if `seals` are given."""
-    keyless = _find_lost_keys(tx, seals) if seals else ()
-    stored = (
+    """Returns the problems that the database shows.
+
+    The keys of secret votes are checked only with `seals`.
+    """
+    key_problems = _find_lost_keys(tx, seals) if seals else ()
+    database_problems = (
         _find_undeliverable(tx),
         _find_late(tx),
         _find_refused_timers(tx),
-        _find_copies(tx),
+        _find_database_rollbacks(tx),
         _find_suspended_votes(tx),
         _find_tool_problems(tx),
         _find_outdated_mandates(tx),
     )
-    return [*chain(*stored), *keyless]
+    return [*chain(*database_problems), *key_problems]
 
 
 def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
-    """One problem per message, or only one for a person whom no message reaches."""
+    """Yields one problem per message that was given up on, or only one for a member whom no message
+    reaches.
+    """
     prompts = tx.deliveries.list_parked()
-    waiting = Counter(prompt.member_id for prompt in prompts if prompt.member_id is not None)
-    lost = {member.id: why for member, why in select_unreached(tx, map(tx.people.member, sorted(waiting)))}
-    for number, why in lost.items():
-        cause = WHY[why].format(person=tx.people.member(number).name)
+    parked_counts = Counter(prompt.member_id for prompt in prompts if prompt.member_id is not None)
+    unreachable = {
+        member.id: why for member, why in select_unreached(tx, map(tx.people.member, sorted(parked_counts)))
+    }
+    for member_id, why in unreachable.items():
+        cause = WHY[why].format(person=tx.people.member(member_id).name)
         yield Problem(
             "undeliverable",
-            Key.MEMBER.of(number),
-            f"{cause} Messages not sent: {waiting[number]}.",
+            Key.MEMBER.of(member_id),
+            f"{cause} Messages not sent: {parked_counts[member_id]}.",
             "The secretariat to-do list shows how to fix this.",
         )
-    for parked in (*tx.slots.list_parked(), *(prompt for prompt in prompts if prompt.member_id not in lost)):
+    for parked in (
+        *tx.slots.list_parked(),
+        *(prompt for prompt in prompts if prompt.member_id not in unreachable),
+    ):
         yield Problem(
             "undeliverable",
             parked.what,
@@ -129,8 +145,9 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_late(tx: Transaction) -> Iterator[Problem]:
+    """Yields a problem for overdue timers, and one for each connection whose messages are overdue."""
     wait = tx.backlog.waiting_times(tx.now)["timer"]
-    if wait > LATE:
+    if wait > MAX_NORMAL_WAIT:
         yield Problem(
             "late",
             "timer",
@@ -138,10 +155,11 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             "Start Plenary. If it is already running, look for “duty failed” and “timer failed” in its log.",
         )
     for queue in tx.senders.queues():
-        # A failure stays noted until the next success, also if nothing is sent for weeks.
+        # A failure stays recorded until the next success, even if nothing is sent for weeks. So it counts
+        # only while attempts are being made.
         failing_since = queue.trouble_since if _is_being_tried(queue, tx.now) else None
         wait = tx.now - min(queue.since, failing_since or queue.since)
-        if wait > LATE:
+        if wait > MAX_NORMAL_WAIT:
             name = join_key(queue.connection[0].value, queue.connection[1]) if queue.connection else "anybody"
             why, remedy = _explain_wait(queue, tx.now)
             what = (
@@ -156,11 +174,11 @@ def _is_paused(queue: Queue, now: datetime) -> bool:
 
 
 def _is_being_tried(queue: Queue, now: datetime) -> bool:
-    return _is_paused(queue, now) or (queue.tried_at is not None and now - queue.tried_at <= LATE)
+    return _is_paused(queue, now) or (queue.tried_at is not None and now - queue.tried_at <= MAX_NORMAL_WAIT)
 
 
 def _explain_wait(queue: Queue, now: datetime) -> tuple[str, str]:
-    """Why the messages of a connection wait, and what the operator can do."""
+    """Returns why the messages of a connection are waiting, and what the operator can do."""
     if not _is_being_tried(queue, now):
         return (
             "no attempt has been made to send them",
@@ -190,7 +208,7 @@ def _count_minutes(wait: timedelta) -> int:
 
 
 def _find_refused_timers(tx: Transaction) -> Iterator[Problem]:
-    for event in tx.log.list_since(tx.now - RECENT, "timer-refused"):
+    for event in tx.log.list_since(tx.now - REPORTING_PERIOD, "timer-refused"):
         yield Problem(
             "timer-refused",
             event.subject.removeprefix("timer:"),
@@ -199,8 +217,9 @@ def _find_refused_timers(tx: Transaction) -> Iterator[Problem]:
         )
 
 
-def _find_copies(tx: Transaction) -> Iterator[Problem]:
-    for event in tx.log.list_since(tx.now - RECENT, COPY_FOUND):
+def _find_database_rollbacks(tx: Transaction) -> Iterator[Problem]:
+    """Yields a problem for each recent discovery that the database was replaced with an older copy."""
+    for event in tx.log.list_since(tx.now - REPORTING_PERIOD, COPY_FOUND):
         since, until = (datetime.fromisoformat(event.payload[name]) for name in ("since", "until"))
         yield Problem(
             "copy",
@@ -212,7 +231,7 @@ def _find_copies(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
-    for vote in tx.votes.list_in_state(states=(VoteState.SUSPENDED,), limit=MOST_VOTES):
+    for vote in tx.votes.list_in_state(states=(VoteState.SUSPENDED,), limit=MAX_VOTES_CHECKED):
         yield Problem(
             "suspended",
             Key.VOTE.of(vote.id),
@@ -223,13 +242,14 @@ def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
+    """Yields the webhooks that are failing, and the API tokens that need to be replaced."""
     for webhook in (hook for hook in tx.webhooks.all() if hook.trouble_since):
-        tried = "Plenary will retry" if webhook.next_at else "Plenary has stopped retrying"
+        retry_state = "Plenary will retry" if webhook.next_at else "Plenary has stopped retrying"
         yield Problem(
             "webhook",
             Key.WEBHOOK.of(webhook.id),
             f"{webhook.host} has received nothing since {webhook.trouble_since:%Y-%m-%d %H:%M} UTC "
-            f"({webhook.trouble}); {tried}.",
+            f"({webhook.trouble}); {retry_state}.",
             "Ask the person who runs that tool. Then press “Try again” on the secretariat to-do list.",
         )
     for token in (token for token in tx.tokens.list_since(tx.now - SHOWN) if token.needs_successor(tx.now)):
@@ -254,9 +274,9 @@ def _find_outdated_mandates(tx: Transaction) -> Iterator[Problem]:
 
 
 def _find_lost_keys(tx: Transaction, seals: Seals) -> Iterator[Problem]:
-    held = seals.list_votes()
-    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MOST_VOTES):
-        if vote.rule.secrecy is Secrecy.SEALED and vote.id not in held:
+    votes_with_keys = seals.list_votes()
+    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MAX_VOTES_CHECKED):
+        if vote.rule.secrecy is Secrecy.SEALED and vote.id not in votes_with_keys:
             yield Problem(
                 "key-lost",
                 Key.VOTE.of(vote.id),

@@ -1,7 +1,12 @@
-"""Decides whether Plenary asks before it acts, and builds that question.
+"""Decides whether Plenary asks for confirmation before it acts, and builds that question.
 
 It asks if a handler calls `Context.confirm`, if it has guessed a command that changes something, and if many
 people would get a message. It asks once more if the question is no longer true when its button is pressed.
+
+A `Proposal` is such a question. The command has already run and is rolled back, so the question's button must
+run it again. It carries all arguments, and a few extra values: `AGREEMENT_FIELD` (what the sender agreed to),
+`QUESTION_ID_FIELD` (an idempotency key against double clicks) and `QUESTION_DIGEST_FIELD` (a digest of the
+question).
 """
 
 from __future__ import annotations
@@ -41,17 +46,18 @@ from bot.notifications.notification import MessageEdit
 from bot.notifications.reach import render_reach
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
 from bot.requests import Args, Reply
-from bot.service.handler.special_cases import SHOWS_OWN_TIME_ZONES
+from bot.service.handler.special_cases import COMMANDS_SHOWING_TIME_ZONES
 from bot.views import Button, Element, Form, Paragraph, Several, Style
 
-MANY = 5
-"""From this many people on, a command that sends them a message asks first."""
-LONGEST_CARRIED = 500
-"""Characters of the longest text that a form carries without showing it."""
+MANY_RECIPIENTS = 5
+"""A command that sends a message to at least this many people asks first."""
+MAX_HIDDEN_VALUE_LENGTH = 500
+"""The longest text, in characters, that a form carries in a hidden field. A longer one gets an input."""
 
 
 def find_confirmation(ctx: Context) -> Proposal | None:
     """Returns the question to ask before the handler's changes may be committed; None if there is none."""
+    # The preview of a draft asks for the confirmation, or has already done so.
     if ctx.skips_confirmation:
         return None
     if ctx.has_confirmed or AGREEMENT_FIELD in ctx.request.args.by_name:
@@ -59,40 +65,48 @@ def find_confirmation(ctx: Context) -> Proposal | None:
     proposal = ctx.proposals[-1] if ctx.proposals else None
     is_guess = ctx.request.is_guess and not ctx.command.only_shows
     asks_if_many = not (ctx.command.never_asks or ctx.agrees_to_recipients)
-    if is_guess or (asks_if_many and _count_readers(ctx, proposal) >= MANY):
-        return proposal or _propose_values(ctx)
+    if is_guess or (asks_if_many and _count_recipients(ctx, proposal) >= MANY_RECIPIENTS):
+        return proposal or _build_default_proposal(ctx)
     return None
 
 
 def _find_changed_question(ctx: Context) -> Proposal | None:
-    """The question as it is now, if the reader has agreed to one that said something else."""
-    shown = ctx.request.args.by_name.get(QUESTION_DIGEST_FIELD)
-    if not (shown and ctx.proposals) or shown in map(hash_proposal, ctx.proposals):
+    """Returns the current question if the sender has agreed to one that said something else, or None.
+
+    If the handler has made several proposals, it takes the last warning, or otherwise the last proposal.
+    """
+    shown_digest = ctx.request.args.by_name.get(QUESTION_DIGEST_FIELD)
+    if not (shown_digest and ctx.proposals) or shown_digest in map(hash_proposal, ctx.proposals):
         return None
-    proposal = max(reversed(ctx.proposals), key=lambda one: one.is_warning)
+    proposal = max(reversed(ctx.proposals), key=lambda candidate: candidate.is_warning)
     notice = ctx.l10n.text(
         "The details have changed since you were asked to confirm. Check them again.", Style.NOTICE
     )
     return replace(proposal, body=(notice, *proposal.body))
 
 
-def _list_messages(ctx: Context) -> list[Prompt]:
-    """The messages that the handler has planned and that would arrive, without edits of old ones."""
-    new = [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != MessageEdit.name]
-    return select_arriving(ctx, new)
+def _list_queued_messages(ctx: Context) -> list[Prompt]:
+    """Returns the new messages that the handler has queued and that would reach their recipients."""
+    prompts = [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != MessageEdit.name]
+    return select_arriving(ctx, prompts)
 
 
-def _count_readers(ctx: Context, proposal: Proposal | None) -> int:
-    """How many people get a message. Secretaries do not count, because reading it is their job."""
+def _count_recipients(ctx: Context, proposal: Proposal | None) -> int:
+    """Returns how many people other than the sender would get a message.
+
+    It takes the proposal's `reach` if there is one. Otherwise it counts the queued messages, and discounts
+    secretaries, because reading them is their job.
+    """
     if proposal and proposal.reach:
         return len(proposal.reach.arrivals.keys() - {ctx.member.id})
-    readers = {prompt.member_id for prompt in _list_messages(ctx)} - {None, ctx.member.id}
-    if len(readers) >= MANY:
+    readers = {prompt.member_id for prompt in _list_queued_messages(ctx)} - {None, ctx.member.id}
+    if len(readers) >= MANY_RECIPIENTS:
         readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}
     return len(readers)
 
 
-def _propose_values(ctx: Context) -> Proposal:
+def _build_default_proposal(ctx: Context) -> Proposal:
+    """Returns a question that lists the command's values, for a handler that has not written its own."""
     title = ctx.l10n.words("{act}?", act=format_form_title(ctx.command, ctx.l10n))
     return Proposal(
         title, tuple(describe_values(ctx, ctx.values)), format_submit_label(ctx.command, ctx.l10n)
@@ -100,57 +114,70 @@ def _propose_values(ctx: Context) -> Proposal:
 
 
 def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
-    """The question. Its button sends all values again; if they are too long for one, it is a form."""
-    values = _write_values(ctx)
-    agreed = {
+    """Returns the reply that asks the question. Its button sends all values again.
+
+    The reply is a form if the proposal has inputs, or if the values are too long for a button.
+    """
+    values = _serialise_values(ctx)
+    agreement = {
         AGREEMENT_FIELD: WARNING_ACCEPTED if proposal.is_warning else PROPOSAL_ACCEPTED,
         QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
         **build_left_out_field(ctx),
     }
     texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
-    others = [part for part in proposal.body if isinstance(part, Button)]
-    body = (*texts, *_describe_places(ctx), *_describe_readers(ctx, proposal))
-    size = sum(map(len, values.values())) + len(agreed.get(LEFT_OUT_FIELD, ""))
+    other_buttons = [part for part in proposal.body if isinstance(part, Button)]
+    body = (*texts, *_render_foreign_times(ctx), *_render_recipients(ctx, proposal))
+    size = sum(map(len, values.values())) + len(agreement.get(LEFT_OUT_FIELD, ""))
     if proposal.inputs or size > LONGEST_ARGUMENT:
-        return Reply(_build_question_form(ctx, proposal, {**values, **agreed}, body), is_question=True)
+        return Reply(_build_question_form(ctx, proposal, {**values, **agreement}, body), is_question=True)
+    # The button carries a digest of the question, so that `_find_changed_question` notices if it no longer
+    # holds when the button is pressed.
     if proposal in ctx.proposals or (
         proposal.is_warning and QUESTION_DIGEST_FIELD not in ctx.request.args.by_name
     ):
-        agreed[QUESTION_DIGEST_FIELD] = hash_proposal(proposal)
+        agreement[QUESTION_DIGEST_FIELD] = hash_proposal(proposal)
     style = Style.DANGER if proposal.erases else Style.PRIMARY
-    yes = Button(proposal.yes, ctx.command.name, _pack(ctx, {**values, **agreed}).to_button(), style)
-    variant = _offer_variant(ctx, proposal, {**values, **agreed}) if proposal.variant else None
-    edit = _offer_form(ctx, values) if _can_edit(ctx, proposal) else None
-    return Reply(ctx.l10n.card(proposal.title, *body, yes, variant, edit, *others), is_question=True)
+    confirm_button = Button(
+        proposal.yes, ctx.command.name, _build_args(ctx, {**values, **agreement}).to_button(), style
+    )
+    variant_button = _variant_button(ctx, proposal, {**values, **agreement}) if proposal.variant else None
+    edit_button = _edit_button(ctx, values) if _can_edit(ctx, proposal) else None
+    return Reply(
+        ctx.l10n.card(proposal.title, *body, confirm_button, variant_button, edit_button, *other_buttons),
+        is_question=True,
+    )
 
 
-def _offer_variant(ctx: Context, proposal: Proposal, values: Mapping[str, str]) -> Button:
-    args = _pack(ctx, {**values, VARIANT_FIELD: WARNING_ACCEPTED})
+def _variant_button(ctx: Context, proposal: Proposal, values: Mapping[str, str]) -> Button:
+    """Returns the button for the proposal's second way to say yes."""
+    args = _build_args(ctx, {**values, VARIANT_FIELD: WARNING_ACCEPTED})
     return Button(proposal.variant, ctx.command.name, args.to_button())
 
 
-def _describe_places(ctx: Context) -> Iterator[Element]:
-    """Repeats each time that was typed for another time zone: “You wrote Fri, 15:00 (Nairobi time)”."""
-    if ctx.command.name in SHOWS_OWN_TIME_ZONES:
+def _render_foreign_times(ctx: Context) -> Iterator[Element]:
+    """Repeats each time that was typed for another time zone, such as “Fri, 15:00 (Nairobi time)”."""
+    if ctx.command.name in COMMANDS_SHOWING_TIME_ZONES:
         return
     l10n = ctx.l10n
-    own = ctx.member.zone
-    times = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
-    for param in times:
-        words = split_period(ctx.raw_values.get(param.name, "")).start
-        for meant in find_dates(words, ctx.now, own, l10n.vocabulary, l10n.zones_of)[:1]:
-            local, _, zone = meant.rpartition(" ")
-            if ":" in local and zone != own:
-                at = datetime.fromisoformat(local)
+    own_zone = ctx.member.zone
+    time_params = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
+    for param in time_params:
+        start_text = split_period(ctx.raw_values.get(param.name, "")).start
+        for parsed in find_dates(start_text, ctx.now, own_zone, l10n.vocabulary, l10n.zones_of)[:1]:
+            # The result is an ISO date, perhaps with a time, followed by the name of its time zone.
+            local_time, _, zone = parsed.rpartition(" ")
+            if ":" in local_time and zone != own_zone:
+                at = datetime.fromisoformat(local_time)
                 time = f"{l10n.weekday(at.date())}, {l10n.hour(at, zone)}"
                 yield l10n.text("You entered {time}.", Style.MUTED, time=time)
 
 
-def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
+def _render_recipients(ctx: Context, proposal: Proposal) -> Iterator[Element]:
+    """Yields the lines that say who would get a message. A warning names them; otherwise it counts them."""
     if proposal.reach:
         yield from filter(None, [render_reach(proposal.reach, ctx.l10n, ctx.member.zone)])
         return
-    messages = preview_messages(ctx, _list_messages(ctx))
+    messages = preview_messages(ctx, _list_queued_messages(ctx))
     if proposal.is_warning and messages:
         yield from name_readers(ctx, messages)
     elif count := len({reader for message in messages for reader in message.readers}):
@@ -162,14 +189,18 @@ def _describe_readers(ctx: Context, proposal: Proposal) -> Iterator[Element]:
         )
 
 
-def _write_values(ctx: Context) -> dict[str, str]:
-    """Everything that the request has said, in words that mean the same when the button is pressed."""
+def _serialise_values(ctx: Context) -> dict[str, str]:
+    """Returns all arguments of the request as texts that still mean the same when the button is pressed.
+
+    For example, a member becomes “#12”, and `ctx.pinned_values` has fixed values for words such as
+    “tomorrow”.
+    """
     sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in CONFIRMATION_FIELDS}
-    values = {name: _write_value(value) for name, value in ctx.values.items()}
+    values = {name: _serialise_value(value) for name, value in ctx.values.items()}
     return {**sent, **values, **write_file_ids(list_offered_ids(ctx)), **ctx.pinned_values}
 
 
-def _write_value(value: ArgumentValue) -> str:
+def _serialise_value(value: ArgumentValue) -> str:
     match value:
         case str():
             return value
@@ -181,32 +212,50 @@ def _write_value(value: ArgumentValue) -> str:
             return value.name
 
 
-def _pack(ctx: Context, values: Mapping[str, str]) -> Args:
+def _build_args(ctx: Context, values: Mapping[str, str]) -> Args:
+    """Returns `values` as the fields of a form if the request came from one, and otherwise as named
+    values.
+    """
     return Args.from_form(values) if ctx.request.args.fields else Args.from_names(values)
 
 
 def _can_edit(ctx: Context, proposal: Proposal) -> bool:
-    """Whether a form would offer more than the choice of the thing that the question is about."""
-    written = [param for param in ctx.command.params if param.takes not in CHOICE_TYPES and not param.key]
-    return any(param.name in ctx.values for param in written) and not proposal.erases
+    """Whether to offer *Edit*, which needs a value that the sender has written rather than picked.
+
+    A proposal that erases something never offers it.
+    """
+    written_params = [
+        param for param in ctx.command.params if param.takes not in CHOICE_TYPES and not param.key
+    ]
+    return any(param.name in ctx.values for param in written_params) and not proposal.erases
 
 
-def _offer_form(ctx: Context, values: Mapping[str, str]) -> Button:
+def _edit_button(ctx: Context, values: Mapping[str, str]) -> Button:
     return ctx.button(
-        "Edit", ctx.command.name, *_pack(ctx, {**values, OPEN_FORM_FIELD: "yes"}).to_button(), form=True
+        "Edit", ctx.command.name, *_build_args(ctx, {**values, OPEN_FORM_FIELD: "yes"}).to_button(), form=True
     )
 
 
 def _build_question_form(
     ctx: Context, proposal: Proposal, values: Mapping[str, str], intro: tuple[Element, ...]
 ) -> Form:
-    long = [param for param in ctx.command.params if len(values.get(param.name, "")) > LONGEST_CARRIED]
-    texts = [
-        Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.is_rich_text)
-        for p in long
+    """Returns the question as a form, with an input for each long text and the other values hidden.
+
+    A form has only one submit button, so the proposal's `variant` becomes a checkbox.
+    """
+    long_params = [
+        param for param in ctx.command.params if len(values.get(param.name, "")) > MAX_HIDDEN_VALUE_LENGTH
     ]
-    box = Several(VARIANT_FIELD, proposal.variant, ((WARNING_ACCEPTED, proposal.variant),), optional=True)
-    inputs = (*proposal.inputs, *texts, *([box] if proposal.variant else []))
-    shown = {field.name for field in inputs}
-    hidden = tuple(pair for pair in _pack(ctx, values).to_fields().items() if pair[0] not in shown)
+    text_inputs = [
+        Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.is_rich_text)
+        for p in long_params
+    ]
+    checkbox = Several(
+        VARIANT_FIELD, proposal.variant, ((WARNING_ACCEPTED, proposal.variant),), optional=True
+    )
+    inputs = (*proposal.inputs, *text_inputs, *([checkbox] if proposal.variant else []))
+    input_names = {field.name for field in inputs}
+    hidden = tuple(
+        pair for pair in _build_args(ctx, values).to_fields().items() if pair[0] not in input_names
+    )
     return Form(proposal.title, ctx.command.name, inputs, proposal.yes, ctx.language, hidden, intro)

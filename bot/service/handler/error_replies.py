@@ -1,4 +1,4 @@
-"""Answers that explain why something was not done, or may not have been done."""
+"""Builds the replies that explain why a request was not carried out, or may not have been."""
 
 from __future__ import annotations
 
@@ -14,64 +14,71 @@ from bot.domain.refusal import Refusal, phrase
 from bot.phrases import Localizer
 from bot.ports import CommitUnknown
 from bot.requests import Reply, Request
-from bot.service.handler.special_cases import offer_help
+from bot.service.handler.special_cases import add_help_button
 from bot.views import Actions, Button, Card, Element, Spans, Style, Text, View
 
 log = logging.getLogger("plenary.dispatch")
 
-LONGEST_TITLE = 90
-LONGEST_QUOTE = 60
+MAX_TITLE_LENGTH = 90
+MAX_QUOTE_LENGTH = 60
 
 
-def answer_refusal(refusal: Refusal, l10n: Localizer) -> Reply:
-    """The title is the reason, unless it contains something that a title cannot show, such as an instant."""
-    cause, more = l10n.split_phrase(refusal.phrase)
+def build_refusal_reply(refusal: Refusal, l10n: Localizer) -> Reply:
+    """Returns the card for a refusal, with its reason, its remedy and its buttons.
+
+    The reason begins in the title, unless it is too long or contains more than plain text, such as a time.
+    """
+    cause, details = l10n.split_phrase(refusal.phrase)
     title = "".join(span for span in cause if isinstance(span, str))
-    if len(title) > LONGEST_TITLE or not all(isinstance(span, str) for span in cause):
+    if len(title) > MAX_TITLE_LENGTH or not all(isinstance(span, str) for span in cause):
         title = l10n.words("That did not work")
-        more = l10n.phrase(refusal.phrase)
-    body: list[Text | Actions] = [l10n.paragraph(*more, style=Style.NOTICE)] if more else []
+        details = l10n.phrase(refusal.phrase)
+    body: list[Text | Actions] = [l10n.paragraph(*details, style=Style.NOTICE)] if details else []
     if refusal.remedy:
         body.append(l10n.paragraph(*l10n.phrase(refusal.remedy)))
-    if buttons := list_offers(refusal, l10n):
+    if buttons := list_refusal_buttons(refusal, l10n):
         body.append(Actions(buttons))
     return Reply(l10n.card(title, *body), refused=True, about=refusal.about)
 
 
-def list_offers(refusal: Refusal, l10n: Localizer) -> tuple[Button, ...]:
+def list_refusal_buttons(refusal: Refusal, l10n: Localizer) -> tuple[Button, ...]:
     return tuple(
         Button("".join(str(span) for span in l10n.phrase(label)), command, args)
         for label, command, args in refusal.buttons
     )
 
 
-def drop_refused(view: View, refusals: Mapping[Button, Reply], l10n: Localizer) -> View:
-    """The view without these buttons. If a card's first one is among them, it says why."""
+def drop_buttons_with_note(view: View, refusals: Mapping[Button, Reply], l10n: Localizer) -> View:
+    """Returns the view without the buttons in `refusals`, which maps each to the refusal that it would get.
+
+    If a card loses its first button, a note says why.
+    """
     if not refusals:
         return view
     if not isinstance(view, Card):
         return replace(view, others=tuple(button for button in view.others if button not in refusals))
-    first = view.buttons[0]
-    rest = view.drop_buttons(refusals)
-    if first not in refusals:
-        return rest
-    reason = _read_reason(refusals[first].view, l10n)
-    return rest.add_notes(l10n.text("{label}: {text}", Style.MUTED, label=first.label, text=reason))
+    first_button = view.buttons[0]
+    card = view.drop_buttons(refusals)
+    if first_button not in refusals:
+        return card
+    reason = _extract_reason(refusals[first_button].view, l10n)
+    return card.add_notes(l10n.text("{label}: {text}", Style.MUTED, label=first_button.label, text=reason))
 
 
-def _read_reason(refusal: View, l10n: Localizer) -> Spans:
-    """The words with which `answer_refusal` or a refused form begins."""
+def _extract_reason(refusal: View, l10n: Localizer) -> Spans:
+    """Returns the reason from a refusal's card or from a refused form."""
     if isinstance(refusal, Card) and refusal.title != l10n.words("That did not work"):
         return (refusal.title,)
     parts = refusal.body if isinstance(refusal, Card) else refusal.intro
     return next((part.spans for part in parts if isinstance(part, Text)), (refusal.title,))
 
 
-def answer_unknown(request: Request, similar: Iterable[Command], l10n: Localizer) -> Reply:
-    refusal = Refusal("“{word}” was not recognised.", word=l10n.excerpt(request.command, LONGEST_QUOTE))
+def build_unknown_command_reply(request: Request, similar: Iterable[Command], l10n: Localizer) -> Reply:
+    """Returns the refusal of an unknown command, with a button for each of the `similar` ones."""
+    refusal = Refusal("“{word}” was not recognised.", word=l10n.excerpt(request.command, MAX_QUOTE_LENGTH))
     for command in similar:
         refusal.offer(phrase("{name}", name=l10n.name("verb", command.name)), command.name)
-    return answer_refusal(offer_secretariat(offer_help(refusal), request.args.line), l10n)
+    return build_refusal_reply(offer_secretariat(add_help_button(refusal), request.args.line), l10n)
 
 
 def report_error(error: Exception, request: Request, l10n: Localizer) -> Reply:
@@ -79,51 +86,54 @@ def report_error(error: Exception, request: Request, l10n: Localizer) -> Reply:
     command = "" if request.unasked else request.command[:40]  # never log what people say to each other
     if isinstance(error, CommitUnknown):
         log.warning("outcome unknown: %s", error, extra={"command": command})
-        return _answer_unsure(request, l10n)
+        return _build_unknown_outcome_reply(request, l10n)
     reference = secrets.token_hex(4)
     log.error("request failed", exc_info=error, extra={"reference": reference, "command": command})
-    return _answer_failure(request, reference, l10n)
+    return _build_failure_reply(request, reference, l10n)
 
 
-def _answer_unsure(request: Request, l10n: Localizer) -> Reply:
+def _build_unknown_outcome_reply(request: Request, l10n: Localizer) -> Reply:
     body: tuple[Element, ...] = (
         l10n.text("The database did not respond in time."),
         l10n.text(
             "Check again in a minute. If your change is missing, try again. A vote is never counted twice."
         ),
-        *_offer_retry(request, l10n),
+        *_render_retry_button(request, l10n),
     )
     return Reply(l10n.card(l10n.words("Your change may not have been saved"), *body), refused=True)
 
 
-def _answer_failure(request: Request, reference: str, l10n: Localizer) -> Reply:
-    """The answer after an unexpected error: only the reference of the log entry."""
+def _build_failure_reply(request: Request, reference: str, l10n: Localizer) -> Reply:
+    """Returns the reply after an unexpected error. It reveals only the reference of the log entry."""
     body: tuple[Element, ...] = (
         l10n.text(
             "Nothing was changed. If this happens again, give the operator this reference: {reference}.",
             reference=reference,
         ),
-        *_offer_retry(request, l10n),
+        *_render_retry_button(request, l10n),
     )
     return Reply(l10n.card(l10n.words("Something went wrong"), *body), refused=True)
 
 
-def ask_to_wait(l10n: Localizer) -> Reply:
-    """The first answer if the store needs longer than the platform waits. The real one follows."""
+def build_wait_reply(l10n: Localizer) -> Reply:
+    """Returns an interim reply, for when the store needs longer than the platform waits for one."""
     body = l10n.text("A confirmation will appear here. If nothing appears within a minute, try again.")
     return Reply(l10n.card(l10n.words("Saving, one moment…"), body))
 
 
-def answer_busy(request: Request, l10n: Localizer) -> Reply:
+def build_busy_reply(request: Request, l10n: Localizer) -> Reply:
     body: tuple[Element, ...] = (
         l10n.text("Plenary is handling too many requests right now. Nothing was changed."),
-        *_offer_retry(request, l10n),
+        *_render_retry_button(request, l10n),
     )
     return Reply(l10n.card(l10n.words("Your change could not be saved"), *body), refused=True)
 
 
-def _offer_retry(request: Request, l10n: Localizer) -> tuple[Actions, ...]:
-    """The same button again, because this answer may replace the message that had it."""
+def _render_retry_button(request: Request, l10n: Localizer) -> tuple[Actions, ...]:
+    """Returns a *Try again* button that repeats the press, or nothing if no button was pressed.
+
+    It is needed because this reply may replace the message that had the original button.
+    """
     if not (request.args.pressed or QUESTION_ID_FIELD in request.args.by_name):
         return ()
     return (Actions((Button(l10n.words("Try again"), request.command, request.args.to_button()),)),)

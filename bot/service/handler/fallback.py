@@ -1,4 +1,4 @@
-"""The plain error that replaces a reply which cannot be rendered.
+"""Builds the plain error that replaces a reply which cannot be rendered.
 
 It has no Markdown, no links and no buttons, because the code for any of them may be what has failed.
 """

@@ -1,7 +1,7 @@
-"""The steps before and after a command whose message has files.
+"""Handles the files attached to a chat message, before and after its command runs.
 
-Before it, the files get their rows. They are only downloaded after it: the text is then stored, and the
-command has checked the sender's rights.
+Before the command, `register_files` stores a row for each file. `download_files` fetches the content only
+afterwards: the text is then stored, and the command has checked the sender's rights.
 """
 
 from __future__ import annotations
@@ -21,15 +21,15 @@ from bot.files.cards import join_names, render_outcome
 from bot.groups.output_files import offer_replacement
 from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
-from bot.service.messages.live_answers import add_slot
-from bot.service.parser.captions import list_awaiting_files
+from bot.service.messages.live_answers import add_answer_slot
+from bot.service.parser.captions import list_pending_file_ids
 from bot.views import Actions, Button, Card, Form, Text
 
 
 async def register_files(service: Service, request: Request, command: Command) -> Request:
-    """Returns the request with the ids of its files in place of their links, if the command keeps files.
+    """Returns the request with the ids of its files in place of their links, if the command takes files.
 
-    A typed message also takes along the files that were sent just before it without words.
+    A typed message in a private chat also gets the files that were sent just before it without any text.
     """
     if not (command.takes_files and service.stores_files(request)):
         return request
@@ -38,12 +38,13 @@ async def register_files(service: Service, request: Request, command: Command) -
     if not (is_typed and request.conversation.personal):
         return registered
     question = await service.read_or_register(
-        lambda tx: service.last_questions.recall(service.build_context(tx, request))
+        lambda tx: service.last_questions.load_for_request(service.build_context(tx, request))
     )
-    return replace(registered, file_ids=(*registered.file_ids, *list_awaiting_files(question)))
+    return replace(registered, file_ids=(*registered.file_ids, *list_pending_file_ids(question)))
 
 
 async def _register_own_files(service: Service, request: Request, command: Command) -> Request:
+    """Registers the files that are attached to this message itself."""
     written = request.written
     if written is None or not written.downloads:
         return request
@@ -53,13 +54,16 @@ async def _register_own_files(service: Service, request: Request, command: Comma
     )
     if not file_ids:
         return request
-    registered = {download.file for download in downloads}
-    links = tuple(file for file in written.files if file not in registered)
+    registered_files = {download.file for download in downloads}
+    links = tuple(file for file in written.files if file not in registered_files)
     return replace(request, written=replace(written, files=links), file_ids=file_ids)
 
 
 def _add_rows(ctx: Context, downloads: Sequence[Download]) -> tuple[int, ...]:
-    """An edit or a retry repeats the files of its message, and finds their rows."""
+    """Stores a row for each new file, and returns the ids of all of them.
+
+    An edit or a retry repeats the files of its message, and gets their existing rows.
+    """
     owner = _find_owner(ctx)
     if owner is None:
         return ()
@@ -73,7 +77,10 @@ def _add_rows(ctx: Context, downloads: Sequence[Download]) -> tuple[int, ...]:
 
 
 def _find_owner(ctx: Context) -> Member | None:
-    """The author of the message. None if they or the sender may not post."""
+    """Returns the author of the message; None if they have no account, or the sender may not post.
+
+    The author can differ from the sender if the request comes from a message's menu.
+    """
     if not (ctx.is_allowed(Action.TAKE_PART) or ctx.is_allowed(Action.DECIDE)):
         return None
     if ctx.request.author is None:
@@ -83,8 +90,12 @@ def _find_owner(ctx: Context) -> Member | None:
 
 
 def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, has_room: bool) -> StoredFile:
-    here = ctx.request.conversation
-    conversation = ctx.tx.conversations.get(here)
+    """Stores a file's row, with either its pending download or the reason why it is refused.
+
+    `origin` identifies the chat message. `has_room` is False if that already has as many files as it may.
+    """
+    conversation_key = ctx.request.conversation
+    conversation = ctx.tx.conversations.get(conversation_key)
     name = "" if download.file.text == download.file.url else clean_name(download.file.text)
     file = ctx.tx.files.add(
         owner.id,
@@ -95,15 +106,18 @@ def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, ha
         origin=origin,
         external=download.id,
     )
+    # The name and size may already rule the file out. Otherwise the message may have too many files.
     if problem := predict_problem(name, download.size) or (None if has_room else FileProblem.TOO_MANY):
         ctx.tx.files.refuse(file.id, problem)
     else:
-        ctx.tx.file_downloads.add(file.id, (here.platform, here.tenant), download.source)
+        ctx.tx.file_downloads.add(
+            file.id, (conversation_key.platform, conversation_key.tenant), download.source
+        )
     return expect(ctx.tx.files.get(file.id))
 
 
-def pass_files_on(service: Service, request: Request, alternative: Button) -> Button:
-    """The button for another meaning of a message, with the message's files if its command keeps them."""
+def add_files_to_alternative(service: Service, request: Request, alternative: Button) -> Button:
+    """Adds the message's file ids to a button for another meaning of it, if that command takes files."""
     values = Args.from_button(*alternative.args).by_name
     command = service.registry.commands.get(alternative.command)
     if not (request.file_ids and values and command and command.takes_files):
@@ -113,15 +127,17 @@ def pass_files_on(service: Service, request: Request, alternative: Button) -> Bu
 
 
 async def download_files(service: Service, request: Request, reply: Reply) -> Reply:
-    """Waits for the files that a reply is about, and adds the note that says what has become of each."""
+    """Waits for the downloads of a reply's files, and adds notes that say what has become of each."""
     if not reply.file_ids:
         return reply
     if service.downloader:
-        if _is_unfinished(reply) and _list_expiring(request):
+        if _is_unfinished(reply) and _list_expiring_file_ids(request):
             await service.write(lambda tx: _allow_early_downloads(service.build_context(tx, request)))
         files = await service.read(lambda tx: tx.files.list_by_ids(reply.file_ids))
         await service.downloader.fetch(file.id for file in files if file.is_waiting)
-    return await service.read_or_register(lambda tx: _add_note(service.build_context(tx, request), reply))
+    return await service.read_or_register(
+        lambda tx: _add_file_notes(service.build_context(tx, request), reply)
+    )
 
 
 def _is_unfinished(reply: Reply) -> bool:
@@ -129,42 +145,50 @@ def _is_unfinished(reply: Reply) -> bool:
     return isinstance(reply.view, Form) or reply.is_question or reply.view.is_step
 
 
-def _list_expiring(request: Request) -> list[int]:
+def _list_expiring_file_ids(request: Request) -> list[int]:
+    """Returns the ids of the message's files whose download URLs work only for a short time."""
     downloads = request.written.downloads if request.written and request.file_ids else ()
     pairs = zip(request.file_ids, downloads, strict=False)  # earlier messages' files come last
     return [file_id for file_id, download in pairs if download.expires]
 
 
 def _allow_early_downloads(ctx: Context) -> None:
-    """Authors have agreed by sending these files to Plenary. Their URLs would not outlast the preview."""
-    for file in ctx.tx.files.list_by_ids(_list_expiring(ctx.request)):
+    """Queues the downloads of the sender's own expiring files, although they are not posted yet.
+
+    Their URLs would not outlast the preview. The author has agreed by sending the files to Plenary.
+    """
+    for file in ctx.tx.files.list_by_ids(_list_expiring_file_ids(ctx.request)):
         if file.member_id == ctx.member.id:
             allow_download(ctx.tx, file.id)
 
 
-def _add_note(ctx: Context, reply: Reply) -> Reply:
-    notes = _write_notes(ctx, reply)
+def _add_file_notes(ctx: Context, reply: Reply) -> Reply:
+    notes = _render_file_notes(ctx, reply)
     view = reply.view
     if isinstance(view, Card):
-        noted = replace(reply, view=_add_upload_button(ctx, view, reply.file_ids).add_notes(*notes))
-        return add_slot(ctx, noted) if reply.quotes else noted
+        annotated_reply = replace(reply, view=_add_upload_button(ctx, view, reply.file_ids).add_notes(*notes))
+        # A reply that quotes a text has a digest for redrawing, which is calculated again here.
+        return add_answer_slot(ctx, annotated_reply) if reply.quotes else annotated_reply
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
 
 
 def _add_upload_button(ctx: Context, card: Card, file_ids: Sequence[int]) -> Card:
-    """The handler could not know that the download would leave a version without its file."""
-    offered = offer_replacement(ctx, ctx.tx.files.list_by_ids(file_ids))
-    missing = tuple(button for button in offered if button not in card.buttons)
-    if not missing:
+    """Adds *Add a file* for each version of an output that is left without its file.
+
+    The handler cannot add it, because it does not know that the download will fail.
+    """
+    buttons = offer_replacement(ctx, ctx.tx.files.list_by_ids(file_ids))
+    new_buttons = tuple(button for button in buttons if button not in card.buttons)
+    if not new_buttons:
         return card
     match card.body:
         case (*above, Actions() as last):
-            return replace(card, body=(*above, replace(last, buttons=(*missing, *last.buttons))))
+            return replace(card, body=(*above, replace(last, buttons=(*new_buttons, *last.buttons))))
         case _:
-            return replace(card, body=(*card.body, Actions(missing)))
+            return replace(card, body=(*card.body, Actions(new_buttons)))
 
 
-def _write_notes(ctx: Context, reply: Reply) -> list[Text]:
+def _render_file_notes(ctx: Context, reply: Reply) -> list[Text]:
     files = ctx.tx.files.list_by_ids(reply.file_ids)
     if _is_unfinished(reply):
         return render_outcome(files, ctx.l10n, is_posted=False)

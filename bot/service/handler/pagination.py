@@ -1,4 +1,10 @@
-"""Shows a card that is too long for one message in parts, each with a button to the next."""
+"""Shows a card that is too long for one message in parts, each with a button to the next.
+
+Sizes are estimated as a *weight*: roughly the number of characters, with a surcharge for markup. Minimum
+weights for elements and rows also keep a part within Slack's limits on their number. `split_body` first
+splits each element that is too heavy, and then packs neighbouring pieces into parts. Nothing is stored:
+*Continue reading* runs the command again, with a cursor.
+"""
 
 from __future__ import annotations
 
@@ -33,36 +39,41 @@ from bot.views import (
     plain,
 )
 
-ROOM = 8000
-"""The weight of a part: its characters, and `MARKUP` for each span. Slack takes about 10,000."""
-HEAVIEST = 4000
-"""The weight of one element. It keeps a text below Slack's 1,000 spans."""
-MARKUP = 5
-LIGHTEST_ELEMENT = 200
-"""An element counts at least this much, so that a part has at most 40. Slack takes 50."""
-LIGHTEST_ROW = 50
-"""The same for a row, so that a table has at most 80. Slack takes 100."""
-BUTTONS_A_ROW = 8
-PLACE = "read-from"
-"""Among the values of a button: how many parts were read, and a digest of them."""
+MAX_PART_WEIGHT = 8000
+"""The greatest weight of a part. Slack accepts about 10,000 characters."""
+MAX_ELEMENT_WEIGHT = 4000
+"""A heavier element is split. This keeps a text below Slack's limit of 1,000 spans."""
+MARKUP_WEIGHT = 5
+"""The weight that each span has in addition to its characters."""
+MIN_ELEMENT_WEIGHT = 200
+"""An element weighs at least this much, so that a part has at most 40. Slack accepts 50."""
+MIN_ROW_WEIGHT = 50
+"""A row weighs at least this much, so that a table has at most 80. Slack accepts 100."""
+BUTTONS_PER_ROW = 8
+CURSOR_FIELD = "read-from"
+"""The button's argument with the cursor: the number of parts read and their digest, as in "2-9f3a01bc"."""
 
-_PASSAGE = re.compile(r".{1,1500}(?:\s+|$)|.{1500}", re.DOTALL)
+# Matches up to 1,500 characters that end at whitespace or at the end, or else exactly 1,500.
+_TEXT_CHUNK = re.compile(r".{1,1500}(?:\s+|$)|.{1500}", re.DOTALL)
 
 Item = TypeVar("Item")
 Part = tuple[Element, ...]
 
 
-def show_in_parts(ctx: Context, reply: Reply) -> Reply:
-    """The part that the request asks for. The command must only read, because each part runs it again."""
+def paginate_reply(ctx: Context, reply: Reply) -> Reply:
+    """Returns the reply with only the part that the request's cursor asks for, by default the first.
+
+    The command must only read, because each part runs it again.
+    """
     card = reply.view
     if not isinstance(card, Card) or reply.refused or reply.public:
         return reply
     parts = split_body(card.body)
-    place = ctx.request.args.by_name.get(PLACE, "")
-    read = read_number(place.partition("-")[0])
+    cursor = ctx.request.args.by_name.get(CURSOR_FIELD, "")
+    parts_read = read_number(cursor.partition("-")[0])
     notes: list[Text] = []
-    if place and (read >= len(parts) or place != _write_place(parts[:read])):
-        read = 0
+    if cursor and (parts_read >= len(parts) or cursor != _format_cursor(parts[:parts_read])):
+        parts_read = 0
         notes.append(
             ctx.l10n.text(
                 "The content changed while you were reading, so you are back at the beginning.", Style.NOTICE
@@ -70,29 +81,35 @@ def show_in_parts(ctx: Context, reply: Reply) -> Reply:
         )
     if len(parts) <= 1:
         return replace(reply, view=replace(card, body=(*notes, *card.body)))
-    notes.append(ctx.muted("Part {number} of {count}", number=read + 1, count=len(parts)))
-    body: list[Element] = [*notes, *parts[read]]
-    if read + 1 < len(parts):
-        args = Args.from_names({**ctx.raw_values, PLACE: _write_place(parts[: read + 1])}).to_button()
+    notes.append(ctx.muted("Part {number} of {count}", number=parts_read + 1, count=len(parts)))
+    body: list[Element] = [*notes, *parts[parts_read]]
+    if parts_read + 1 < len(parts):
+        args = Args.from_names(
+            {**ctx.raw_values, CURSOR_FIELD: _format_cursor(parts[: parts_read + 1])}
+        ).to_button()
         body.append(Actions((ctx.button("Continue reading", ctx.command.name, *args, style=Style.PRIMARY),)))
     return replace(reply, view=replace(card, body=tuple(body)))
 
 
-def _write_place(read: Sequence[Part]) -> str:
-    """If these parts change, the next one begins elsewhere, and the reader would miss something."""
-    return f"{len(read)}-{hash_text(repr(read))[:8]}"
+def _format_cursor(parts_read: Sequence[Part]) -> str:
+    """Returns the cursor after these parts.
+
+    It includes their digest: if they change, the next part begins elsewhere, and the reader would miss
+    something.
+    """
+    return f"{len(parts_read)}-{hash_text(repr(parts_read))[:8]}"
 
 
 def split_body(body: Iterable[Element]) -> list[Part]:
-    """The parts, each of which fits a message. Headings and buttons stay with their text."""
-    passages: list[Part] = []
+    """Splits a card's body into parts that each fit a message. Headings and buttons stay with their text."""
+    blocks: list[Part] = []
     for piece in (piece for element in body for piece in _split_element(element)):
-        is_attached = bool(passages) and (isinstance(piece, Actions) or _is_heading(passages[-1][-1]))
-        if is_attached and _weigh_part((*passages[-1], piece)) <= ROOM:
-            passages[-1] += (piece,)
+        is_attached = bool(blocks) and (isinstance(piece, Actions) or _is_heading(blocks[-1][-1]))
+        if is_attached and _weigh_part((*blocks[-1], piece)) <= MAX_PART_WEIGHT:
+            blocks[-1] += (piece,)
         else:
-            passages.append((piece,))
-    return [sum(several, ()) for several in _pack(passages, _weigh_part, ROOM)]
+            blocks.append((piece,))
+    return [sum(group, ()) for group in _pack_by_weight(blocks, _weigh_part, MAX_PART_WEIGHT)]
 
 
 def _is_heading(element: Element) -> bool:
@@ -101,40 +118,40 @@ def _is_heading(element: Element) -> bool:
     return isinstance(element, Text) and element.style in (Style.HEADING, Style.SUBHEADING)
 
 
-def _pack(
-    items: Iterable[Item], weigh: Callable[[Item], int], room: int = HEAVIEST
+def _pack_by_weight(
+    items: Iterable[Item], weigh: Callable[[Item], int], max_weight: int = MAX_ELEMENT_WEIGHT
 ) -> list[tuple[Item, ...]]:
-    """Groups of neighbours that fit into `room` together."""
+    """Splits `items`, in order, into groups of at most `max_weight`. A heavier item gets its own group."""
     groups: list[list[Item]] = []
-    left = 0
+    remaining = 0
     for item in items:
         weight = weigh(item)
-        if not groups or weight > left:
+        if not groups or weight > remaining:
             groups.append([])
-            left = room
+            remaining = max_weight
         groups[-1].append(item)
-        left -= weight
+        remaining -= weight
     return [tuple(group) for group in groups]
 
 
 def _split_element(element: Element) -> Iterable[Element]:
     match element:
-        case _ if _weigh_element(element) <= HEAVIEST:
+        case _ if _weigh_element(element) <= MAX_ELEMENT_WEIGHT:
             return (element,)
         case Text(spans=spans):
-            short = (piece for span in spans for piece in _split_span(span))
-            return (replace(element, spans=some) for some in _pack(short, _weigh_span))
+            short_spans = (piece for span in spans for piece in _split_span(span))
+            return (replace(element, spans=chunk) for chunk in _pack_by_weight(short_spans, _weigh_span))
         case Prose(lines=lines):
-            pieces = (some for passage in split_tables(lines) for some in _split_passage(passage))
-            return (replace(element, lines=some) for some in pieces)
+            pieces = (chunk for passage in split_tables(lines) for chunk in _split_passage(passage))
+            return (replace(element, lines=chunk) for chunk in pieces)
         case Fields(pairs=pairs):
             return _split_rows(element, [((label,), value) for label, value in pairs], ())
         case Table(header=header, rows=rows):
             return _split_rows(element, rows, header)
         case Chart(bars=bars):
-            return (replace(element, bars=some) for some in _pack(bars, _weigh_bar))
+            return (replace(element, bars=chunk) for chunk in _pack_by_weight(bars, _weigh_bar))
         case OptionRows(rows=options):
-            return (replace(element, rows=some) for some in _pack(options, _weigh_option))
+            return (replace(element, rows=chunk) for chunk in _pack_by_weight(options, _weigh_option))
         case Actions() | Divider():
             return (element,)
         case _:
@@ -144,53 +161,62 @@ def _split_element(element: Element) -> Iterable[Element]:
 def _split_rows(
     element: Fields | Table, rows: Iterable[tuple[Spans, ...]], header: tuple[str, ...]
 ) -> Iterator[Element]:
-    """Each piece of a table repeats its header. A row that is too long by itself becomes paragraphs."""
-    for some in _pack(rows, _weigh_row):
-        if _weigh_row(some[0]) > HEAVIEST:
-            yield from _split_element(Text(join_facts(*some[0]), element.language))
+    """Splits a table or a list of fields between its rows.
+
+    Each piece of a table repeats the header. A row that is too long by itself becomes paragraphs.
+    """
+    for chunk in _pack_by_weight(rows, _weigh_row):
+        if _weigh_row(chunk[0]) > MAX_ELEMENT_WEIGHT:
+            yield from _split_element(Text(join_facts(*chunk[0]), element.language))
         elif isinstance(element, Table):
-            yield Table(header, some, element.language)
+            yield Table(header, chunk, element.language)
         else:
-            yield Fields(tuple((plain(label), value) for label, value in some), element.language)
+            yield Fields(tuple((plain(label), value) for label, value in chunk), element.language)
 
 
 def _split_span(span: Span) -> Iterable[Span]:
     if isinstance(span, Strong):
-        return map(Strong, _PASSAGE.findall(span.text))
-    return _PASSAGE.findall(span) if isinstance(span, str) else (span,)
+        return map(Strong, _TEXT_CHUNK.findall(span.text))
+    return _TEXT_CHUNK.findall(span) if isinstance(span, str) else (span,)
 
 
 def _split_passage(lines: Lines) -> Iterator[Lines]:
-    """Each piece of a member's table repeats its header. A row that is too long by itself becomes text."""
+    """Splits a passage of a member's text, which is either one table or the lines between tables.
+
+    Each piece of a table repeats the header. A row that is too long by itself becomes text.
+    """
     header = lines[0]
-    room = HEAVIEST - _weigh_line(header)
-    if not header.is_row or len(lines) == 1 or room < HEAVIEST // 2:
+    max_rows_weight = MAX_ELEMENT_WEIGHT - _weigh_line(header)
+    if not header.is_row or len(lines) == 1 or max_rows_weight < MAX_ELEMENT_WEIGHT // 2:
         yield from _split_text(lines)
         return
-    for rows in _pack(lines[1:], _weigh_line, room):
-        yield from [(header, *rows)] if _weigh_line(rows[0]) <= room else _split_text((header, *rows))
+    for rows in _pack_by_weight(lines[1:], _weigh_line, max_rows_weight):
+        yield from (
+            [(header, *rows)] if _weigh_line(rows[0]) <= max_rows_weight else _split_text((header, *rows))
+        )
 
 
 def _split_text(lines: Lines) -> list[Lines]:
-    """A heading goes with the lines below it."""
-    texts = (replace(line, runs=line.inline, is_row=False) if line.is_row else line for line in lines)
-    pieces = _pack((piece for line in texts for piece in _split_line(line)), _weigh_line)
-    ends = ((some[:-1], some[-1:]) if some[-1].is_heading else (some,) for some in pieces)
-    return [some for several in ends for some in several if some]
+    """Splits lines as plain text, even if they are table rows. A heading goes with the lines below it."""
+    text_lines = (replace(line, runs=line.inline, is_row=False) if line.is_row else line for line in lines)
+    pieces = _pack_by_weight((piece for line in text_lines for piece in _split_line(line)), _weigh_line)
+    # Detach a heading at the end of a piece. `split_body` then joins it to the piece that follows.
+    split_pieces = ((chunk[:-1], chunk[-1:]) if chunk[-1].is_heading else (chunk,) for chunk in pieces)
+    return [chunk for chunks in split_pieces for chunk in chunks if chunk]
 
 
 def _split_line(line: ProseLine) -> Iterator[ProseLine]:
-    if _weigh_line(line) <= HEAVIEST:
+    if _weigh_line(line) <= MAX_ELEMENT_WEIGHT:
         yield line
         return
-    runs = (replace(run, text=words) for run in line.runs for words in _PASSAGE.findall(run.text))
-    first, *others = _pack(runs, _weigh_run)
+    runs = (replace(run, text=chunk) for run in line.runs for chunk in _TEXT_CHUNK.findall(run.text))
+    first, *others = _pack_by_weight(runs, _weigh_run)
     yield replace(line, runs=first)
     yield from map(ProseLine, others)
 
 
 def _weigh_part(part: Part) -> int:
-    return sum(max(_weigh_element(element), LIGHTEST_ELEMENT) for element in part)
+    return sum(max(_weigh_element(element), MIN_ELEMENT_WEIGHT) for element in part)
 
 
 def _weigh_element(element: Element) -> int:
@@ -209,8 +235,8 @@ def _weigh_element(element: Element) -> int:
             return sum(map(_weigh_option, options))
         case Actions(buttons=buttons):
             words = (word for button in buttons for word in (button.label, button.command, *button.args))
-            rows_of_buttons = math.ceil(len(buttons) / BUTTONS_A_ROW) + bool(element.above)
-            return max(sum(map(_weigh_span, words)), rows_of_buttons * LIGHTEST_ELEMENT)
+            rows_of_buttons = math.ceil(len(buttons) / BUTTONS_PER_ROW) + bool(element.above)
+            return max(sum(map(_weigh_span, words)), rows_of_buttons * MIN_ELEMENT_WEIGHT)
         case Divider():
             return 0
         case _:
@@ -218,27 +244,30 @@ def _weigh_element(element: Element) -> int:
 
 
 def _weigh_span(span: Span) -> int:
-    return len(plain((span,))) + MARKUP + (len(span.url) if isinstance(span, Link) else 0)
+    return len(plain((span,))) + MARKUP_WEIGHT + (len(span.url) if isinstance(span, Link) else 0)
 
 
 def _weigh_row(row: tuple[Spans, ...]) -> int:
-    return max(sum(MARKUP + sum(map(_weigh_span, cell)) for cell in row), LIGHTEST_ROW)
+    return max(sum(MARKUP_WEIGHT + sum(map(_weigh_span, cell)) for cell in row), MIN_ROW_WEIGHT)
 
 
 def _weigh_bar(bar: tuple[str, int]) -> int:
-    return len(bar[0]) + LIGHTEST_ROW
+    return len(bar[0]) + MIN_ROW_WEIGHT
 
 
 def _weigh_option(row: OptionRow) -> int:
-    """Its label and its bar each take as much room as an element."""
-    return sum(map(_weigh_span, row.to_line(""))) + 2 * LIGHTEST_ELEMENT
+    """Returns the weight of a poll's option. Its label and its bar each count as an element."""
+    return sum(map(_weigh_span, row.to_line(""))) + 2 * MIN_ELEMENT_WEIGHT
 
 
 def _weigh_line(line: ProseLine) -> int:
-    """A line also has a gap, a break and a marker, and each cell of a row has markup of its own."""
-    weight = 3 * MARKUP + len(line.marker) + 1 + sum(map(_weigh_run, line.runs))
-    return max(weight + 2 * MARKUP * len(line.cells), LIGHTEST_ROW) if line.is_row else weight
+    """Returns the weight of a line of a member's text.
+
+    Apart from its text, a line has a gap, a break and a marker, and each cell of a row has its own markup.
+    """
+    weight = 3 * MARKUP_WEIGHT + len(line.marker) + 1 + sum(map(_weigh_run, line.runs))
+    return max(weight + 2 * MARKUP_WEIGHT * len(line.cells), MIN_ROW_WEIGHT) if line.is_row else weight
 
 
 def _weigh_run(run: Run) -> int:
-    return len(run.text) + MARKUP + len(run.url)
+    return len(run.text) + MARKUP_WEIGHT + len(run.url)

@@ -1,7 +1,14 @@
 """Decides whether a reply replaces the message whose button was pressed, or appears next to it.
 
 Usually the message stays. A *step* is replaced: a private preview or question such as “Post this?”, whose
-buttons are of no use once one of them has worked. The adapters only read the flags that are set here.
+buttons are of no use once one of them has worked. The adapters only read the fields of `Reply` that are set
+here:
+
+- `settles`: the reply permanently replaces the private message that the request came from.
+- `keeps`: that message stays, and the reply is a new message or dialog.
+- `lasts`: the reply must still be there after a reload, so it cannot be ephemeral.
+- `closes`: the button that a typed answer has pressed, so that its message loses its buttons.
+- `opens`: the button that opens a form, for a typed message.
 """
 
 from __future__ import annotations
@@ -27,7 +34,7 @@ def place_reply(reply: Reply, request: Request, command: Command | None, line: s
 
 
 def _place_after_typing(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
-    """The reply is a new message. After a typed “yes”, the question before it also loses its buttons."""
+    """Makes the reply a new message. After a typed “yes”, the question before it also loses its buttons."""
     if request.from_step and (reply.replaces or _completes_step(reply, request, command)):
         reply = replace(reply, closes=(request.command, *request.args.to_button()))
     reply = _adapt_to_text(reply, request, line)
@@ -35,7 +42,7 @@ def _place_after_typing(reply: Reply, request: Request, command: Command | None,
 
 
 def _place_after_press(reply: Reply, request: Request, command: Command | None) -> Reply:
-    """For a button or a submitted form."""
+    """Sets the flags for the reply to a button or a submitted form."""
     if reply.public and reply.replaces:  # the command has decided, as for the new numbers of a poll
         return reply
     reply = _mark_step(reply)
@@ -49,7 +56,7 @@ def _place_after_press(reply: Reply, request: Request, command: Command | None) 
 
 
 def _mark_step(reply: Reply) -> Reply:
-    """A private question or refusal with buttons is always a step. A preview declares that itself."""
+    """Marks a private question or refusal with buttons as a step. A preview marks itself."""
     is_private = not (reply.public or reply.posted)
     if is_private and reply.view.buttons and (reply.is_question or reply.refused):
         return reply.as_step()
@@ -70,7 +77,9 @@ def _replaces_step(reply: Reply, request: Request, command: Command | None) -> b
 
 
 def _completes_step(reply: Reply, request: Request, command: Command | None) -> bool:
-    """True after *Post it* or *Discard*. False after *Edit* or *Details*, when the step is still needed."""
+    """Whether the step has served its purpose: True after *Post* or *Discard*, False after *Edit* or
+    *Details*.
+    """
     if isinstance(reply.view, Form) or reply.refused:
         return False
     if _is_confirmation(request):
@@ -81,11 +90,15 @@ def _completes_step(reply: Reply, request: Request, command: Command | None) -> 
 
 
 def _is_confirmation(request: Request) -> bool:
+    """Whether the request is the sender's “yes” to a confirmation."""
     return AGREEMENT_FIELD in request.args.by_name and OPEN_FORM_FIELD not in request.args.by_name
 
 
 def _must_survive_reload(reply: Reply, request: Request, command: Command | None) -> bool:
-    """Slack forgets ephemeral messages. In a private chat, questions and receipts are normal messages."""
+    """Whether the reply is a question or a receipt in a private chat.
+
+    These are sent as normal messages, because Slack loses ephemeral ones on a reload.
+    """
     if not request.conversation.personal or reply.refused or isinstance(reply.view, Form):
         return False
     is_receipt = command is not None and not (command.reads or command.only_shows)
@@ -93,7 +106,7 @@ def _must_survive_reload(reply: Reply, request: Request, command: Command | None
 
 
 def _adapt_to_text(reply: Reply, request: Request, line: str) -> Reply:
-    """A typed message cannot open a form, and there is no pressed message for its reply to replace."""
+    """Adapts the reply to a typed message, which cannot open a form and has no pressed message to replace."""
     if isinstance(reply.view, Form):
         return replace(reply, opens=reply.opens or _build_opener(request, line))
     if request.is_edit:  # the reply may replace our answer to the earlier version
@@ -109,8 +122,8 @@ def _build_opener(request: Request, line: str) -> tuple[str, ...]:
     if (
         request.is_guess and args.by_name
     ):  # without `OPEN_FORM_FIELD`, the press would run the guessed command
-        only_open = Args.from_form({**args.to_fields(), OPEN_FORM_FIELD: "yes"})
-        return (request.command, *only_open.to_button())
+        open_args = Args.from_form({**args.to_fields(), OPEN_FORM_FIELD: "yes"})
+        return (request.command, *open_args.to_button())
     if args.pressed or args.by_name:
         return (request.command, *args.to_button())
     return (TYPED_LINE_COMMAND, line)

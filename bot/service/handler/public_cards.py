@@ -1,4 +1,4 @@
-"""Answers the refresh of a card for somebody who has no view of their own."""
+"""Answers a platform's request to refresh a channel card, for a reader who gets no personal view of it."""
 
 from __future__ import annotations
 
@@ -6,16 +6,20 @@ from bot.ports import Transaction
 from bot.requests import Reply, Request
 from bot.service.handler.service import NotForUs, Service
 from bot.service.messages.live_cards import render_posted
-from bot.service.messages.page_links import remove_from_card
+from bot.service.messages.page_links import remove_page_links_from_card
 
 
 def show_public_card(tx: Transaction, service: Service, request: Request) -> Reply:
-    """What we have posted in that very message, so it needs no right. Raises `NotForUs` for any other."""
+    """Returns the current public card of the message that is being refreshed.
+
+    It checks no rights, because Plenary has posted this card in that very message. Raises `NotForUs` if
+    Plenary has no record of the message.
+    """
     channel = tx.conversations.get(request.conversation)
     key = tx.slots.find_key(request.conversation, request.pressed)
     if channel is None or not key:
         raise NotForUs
     card = render_posted(tx, key, channel.languages, service.speeches, service.url)
     if not service.has_pages(request):
-        card = remove_from_card(card, service.url, service.speeches(card.language))
+        card = remove_page_links_from_card(card, service.url, service.speeches(card.language))
     return Reply(card, public=True, replaces=True)

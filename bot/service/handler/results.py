@@ -15,9 +15,9 @@ class Invocation:
 
     command: Command
     request: Request
-    """with the arguments for this command. If `is_guess` is set, a change needs confirmation"""
+    """The request, with the arguments for this command. If `is_guess` is set, a change needs confirmation."""
     alternatives: tuple[Button, ...] = ()
-    """one button for each other thing that the sender's text may mean"""
+    """One button for each other thing that the sender's text may mean."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,7 +27,7 @@ class Outcome:
     reply: Reply
     request: Request
     command: Command | None = None
-    """None if no command was found"""
+    """None if no command was found."""
     alternatives: tuple[Button, ...] = ()
     is_executed: bool = False
-    """True if the reply comes from the command, even as a refusal. False after an unexpected error"""
+    """True if the reply comes from the command, even as a refusal. False after an unexpected error."""

@@ -13,86 +13,97 @@ from bot.commands.context import Context
 from bot.commands.registry import Registry
 from bot.domain.text_limits import LONGEST_VALUE, ROOM, build_length_refusal, cut_text
 from bot.requests import Args, Reply, Request, split_command
-from bot.service.handler.error_replies import answer_refusal
-from bot.service.handler.unsaved_texts import list_texts, quote_texts
+from bot.service.handler.error_replies import build_refusal_reply
+from bot.service.handler.unsaved_texts import list_quotable_texts, quote_texts
 
-_LINE = ""
-"""Stands for a whole typed line, or for all arguments of a button."""
-_LONGEST_OPENING = 500
-"""Characters of each value that are read to find the command."""
+_WHOLE_LINE = ""
+"""The value name that means a whole typed line, or all arguments of a button."""
+_MAX_PREFIX_LENGTH = 500
+"""How many characters of each value are read to find the command."""
 
 
 @dataclass(frozen=True, slots=True)
-class Excess:
-    """A value that is too long."""
+class OversizedValue:
+    """A value in a request that is too long."""
 
     command: Command | None
+    """None if the request names no known command."""
     name: str
+    """The name of the field or parameter; "" for a whole line."""
     length: int
 
 
-def find_excess(registry: Registry, request: Request) -> Excess | None:
+def find_oversized_value(registry: Registry, request: Request) -> OversizedValue | None:
     args = request.args
-    values = {**args.by_name, _LINE: args.line or args.source}
-    long = {name: len(text) for name, text in values.items() if len(text) > LONGEST_VALUE}
-    if not long:
+    values = {**args.by_name, _WHOLE_LINE: args.line or args.source}
+    lengths = {name: len(text) for name, text in values.items() if len(text) > LONGEST_VALUE}
+    if not lengths:
         return None
     command = _find_command(registry, request)
-    for name, length in long.items():
+    for name, length in lengths.items():
         if length > _find_limit(command, name):
-            return Excess(command, name, length)
+            return OversizedValue(command, name, length)
     return None
 
 
 def _find_command(registry: Registry, request: Request) -> Command | None:
+    """Finds the request's command from only the beginning of each value."""
     args = request.args
     if args.line:
-        return registry.resolve(*split_command(args.line[:_LONGEST_OPENING]))[0]
+        return registry.resolve(*split_command(args.line[:_MAX_PREFIX_LENGTH]))[0]
     if args.pressed:
-        openings = Args.from_button(*(token[:_LONGEST_OPENING] for token in args.tokens))
+        prefixes = Args.from_button(*(token[:_MAX_PREFIX_LENGTH] for token in args.tokens))
     else:
-        fields = {name: text[:_LONGEST_OPENING] for name, text in args.fields.items()}
-        named = {name: text[:_LONGEST_OPENING] for name, text in args.named.items()}
-        openings = Args(fields=fields, named=named)
-    return registry.resolve(request.command, openings)[0]
+        fields = {name: text[:_MAX_PREFIX_LENGTH] for name, text in args.fields.items()}
+        named = {name: text[:_MAX_PREFIX_LENGTH] for name, text in args.named.items()}
+        prefixes = Args(fields=fields, named=named)
+    return registry.resolve(request.command, prefixes)[0]
 
 
 def _list_params(command: Command | None, name: str) -> tuple[Param, ...]:
-    """The parameter with this name. A line, or a field that is no parameter, may be for any of them."""
+    """Returns the parameter with this name, or all of them for a line or a field that is no parameter."""
     params = command.params if command else ()
     return tuple(param for param in params if param.name == name) or params
 
 
 def _find_limit(command: Command | None, name: str) -> int:
-    usual = LONGEST_VALUE + ROOM if name == _LINE else LONGEST_VALUE
-    return max([usual, *(param.limit + ROOM for param in _list_params(command, name))])
+    """Returns the greatest length for the value `name`, with a margin for spaces and the command's name."""
+    default_limit = LONGEST_VALUE + ROOM if name == _WHOLE_LINE else LONGEST_VALUE
+    return max([default_limit, *(param.limit + ROOM for param in _list_params(command, name))])
 
 
-def answer_excess(ctx: Context, excess: Excess) -> Reply:
-    """Names the text's own limit if it has one, so that its writer need not shorten it twice."""
-    params = _list_params(excess.command, excess.name)
-    texts = (param for param in params if param.is_rich_text or param.takes is Takes.TEXT)
-    text = max(texts, key=lambda param: param.limit, default=None)
-    if text and text.explain_length:
-        refusal = text.explain_length(ctx, excess.length)
+def build_oversized_reply(ctx: Context, oversized: OversizedValue) -> Reply:
+    """Returns the refusal of a value that is too long.
+
+    It names the parameter's own limit if there is one, so that the writer need not shorten the text twice.
+    """
+    params = _list_params(oversized.command, oversized.name)
+    # Of the free-text parameters that the value may be for, take the one with the highest limit.
+    text_params = (param for param in params if param.is_rich_text or param.takes is Takes.TEXT)
+    text_param = max(text_params, key=lambda param: param.limit, default=None)
+    if text_param and text_param.explain_length:
+        refusal = text_param.explain_length(ctx, oversized.length)
     else:
-        refusal = build_length_refusal(excess.length, text.limit if text else LONGEST_VALUE)
-    refusal.about = excess.name
-    reply = answer_refusal(refusal, ctx.l10n)
+        refusal = build_length_refusal(oversized.length, text_param.limit if text_param else LONGEST_VALUE)
+    refusal.about = oversized.name
+    reply = build_refusal_reply(refusal, ctx.l10n)
     # `present` quotes a line or a form, but not these values.
-    return quote_texts(reply, list_texts(excess.command, ctx.request.args.named), ctx.l10n)
+    return quote_texts(reply, list_quotable_texts(oversized.command, ctx.request.args.named), ctx.l10n)
 
 
-def cut_excess(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
-    """The values of a form, with only the beginning of each that is refused for its size."""
+def truncate_oversized_values(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
+    """Returns the values of a form, with only the beginning of each one that is too long."""
     return {
         name: cut_text(text) if len(text) > _find_limit(command, name) else text
         for name, text in values.items()
     }
 
 
-def cut_overheard(request: Request) -> Request:
-    """A message between people is never refused. Only its beginning can become a comment or a reply."""
+def truncate_overheard(request: Request) -> Request:
+    """Truncates a very long message that was not addressed to the bot.
+
+    Such a message is never refused. Only its beginning can become a comment or a reply.
+    """
     if not request.unasked or len(request.args.line) <= LONGEST_VALUE:
         return request
     command, args = split_command(request.args.line[:LONGEST_VALUE])

@@ -1,4 +1,4 @@
-"""Everything that the command handler knows about single commands. Its other files name none."""
+"""Holds everything that the command handler knows about particular commands. Its other files name none."""
 
 from __future__ import annotations
 
@@ -19,30 +19,33 @@ from bot.votes.cards.ballots import render_ballot_options
 from bot.votes.cards.questions import say_question
 from bot.votes.lookup import may_see
 
-START_PAGE = "home"
-"""Runs if a request names no command."""
-OPEN_PAGE = "web"
-"""Answers with a private link to a web page."""
-KEEPS_QUESTION_OPEN = frozenset({"thanks"})
+HOME_COMMAND = "home"
+"""Shows the start page. It runs if a request names no command."""
+OPEN_PAGE_COMMAND = "web"
+"""Replies with a private link to a web page."""
+COMMANDS_KEEPING_QUESTION = frozenset({"thanks"})
 """After these commands, a typed “yes” still answers the question before them."""
-DRY_RUNS_ALL_BUTTONS = frozenset({"help"})
-"""Each button in their replies is checked, even if it only reads."""
-ALWAYS_OFFERED = frozenset({"result"})
-"""A refusal keeps their buttons without a check: the result for a late voter is ready within a second."""
-SHOWS_OWN_TIME_ZONES = frozenset({"call"})
-"""Their confirmations already repeat a time that was typed for another time zone."""
+COMMANDS_CHECKING_ALL_BUTTONS = frozenset({"help"})
+"""Each button in the replies of these commands gets a dry run, even if it only reads."""
+ALWAYS_OFFERED_COMMANDS = frozenset({"result"})
+"""A refusal keeps buttons for these commands without a dry run.
+
+The result that a late voter is offered will be ready within a second.
+"""
+COMMANDS_SHOWING_TIME_ZONES = frozenset({"call"})
+"""The confirmations of these commands already repeat a time that was typed for another time zone."""
 SECRET_PARAMS = ("choice", "code")
 """The values of these parameters are never quoted in a reply."""
-_USED_BY_CHAIR = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
-"""During a meeting, their replies lead on to the next agenda item."""
+_CHAIR_COMMANDS = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
+"""During a meeting, the replies of these commands also offer the chair's next steps on the agenda."""
 
 
-def offer_help(refusal: Refusal) -> Refusal:
+def add_help_button(refusal: Refusal) -> Refusal:
     return refusal.offer("Help", "help")
 
 
-def offer_other_version(ctx: Context) -> Button:
-    """The button with which somebody gives up their own edit after a conflict."""
+def keep_other_version_button(ctx: Context) -> Button:
+    """Returns the button with which the sender gives up their own edit after a conflict."""
     return ctx.button("Keep the other version", "never mind")
 
 
@@ -51,13 +54,17 @@ def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
 
     `open` and `close` cannot do this themselves, because `bot.votes` may not import `bot.meetings`.
     """
-    if ctx.command.name in _USED_BY_CHAIR and not (reply.is_question or carries_question(ctx.request.args)):
+    if ctx.command.name in _CHAIR_COMMANDS and not (reply.is_question or carries_question(ctx.request.args)):
         return lead_on(ctx, reply)
     return reply
 
 
 def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
-    """Somebody without any rights cannot use suggestions. The refusal of `contact` tells them why."""
+    """Returns the command `contact` in place of suggestions, if the sender has no rights at all.
+
+    They could not use the suggestions, and the refusal of `contact` tells them why. Returns None if they have
+    rights, or if `contact` is not among the suggestions.
+    """
     contact = next((button for button in suggestions.view.buttons if button.command == "contact"), None)
     if contact is None or ctx.is_allowed(Action.BASICS):
         return None
@@ -70,8 +77,11 @@ def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:
     return is_about_vote or any(button.command == "vote" for button in reply.view.buttons)
 
 
-def describe_vote(ctx: Context, words: Mapping[str, str]) -> tuple[Element, ...]:
-    """The question and the options, to show above a form that is about a vote."""
+def render_vote_intro(ctx: Context, words: Mapping[str, str]) -> tuple[Element, ...]:
+    """Returns a vote's question and options, to show above a form that is about it.
+
+    Returns nothing if `words` names no vote that the sender may see.
+    """
     vote = ctx.tx.votes.get(stamps.parse_vote_number(words.get("vote", "")))
     if vote is None or not may_see(ctx.tx, ctx.actor, vote):
         return ()

@@ -1,7 +1,7 @@
-"""Runs the request of an API token: it posts in the name of the token's owner, or changes nothing.
+"""Runs a request with an API token: it posts in the name of the token's owner, or changes nothing.
 
-Nobody can answer a question here, so each question and form is a refusal. The post, its idempotency key and
-its place in the daily limit are stored in one transaction, which holds a lock on the token.
+Nobody can answer a question here, so each question and form becomes a refusal. The post, its idempotency key
+and its count towards the daily limit are stored in one transaction, which holds a lock on the token.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from bot.views import Card, Spans, Text, join_sentences
 
 
 async def post_with_token(service: Service, request: Request) -> Reply:
-    """Returns a reply with `created`, or a refused one whose body is the reason.
+    """Returns a reply whose `created` is the key of the new post, or a refused one whose body is the reason.
 
     Raises `TokenEnded`, `KeyReused` or `DailyLimitReached`.
     """
@@ -31,39 +31,42 @@ async def post_with_token(service: Service, request: Request) -> Reply:
 
 
 def _post(service: Service, tx: Transaction, request: Request) -> Reply:
-    use = expect(request.token)
-    token = tx.tokens.lock(use.token_id)
+    token_use = expect(request.token)
+    token = tx.tokens.lock(token_use.token_id)
     ctx = service.build_context(tx, request, service.registry.commands[request.command])
     if token is None or not token.posts_for(ctx.member):
         raise TokenEnded
 
-    recent = tx.tokens.list_recent_posts(token.id)
-    if earlier := find_replay(recent, use):
-        return Reply(ctx.l10n.card(token.name), created=earlier.subject)
-    check_daily_limit(recent, tx.now)
+    recent_posts = tx.tokens.list_recent_posts(token.id)
+    if earlier_post := find_replay(recent_posts, token_use):
+        return Reply(ctx.l10n.card(token.name), created=earlier_post.subject)
+    check_daily_limit(recent_posts, tx.now)
 
     tx.conversations.add_if_new(request.conversation)
     reply = _run_without_questions(ctx, service)
-    tx.tokens.add_post(token.id, TokenPost(use.key, use.digest, reply.created, tx.now))
+    tx.tokens.add_post(token.id, TokenPost(token_use.key, token_use.digest, reply.created, tx.now))
     tx.tokens.mark_used(token.id)
     return reply
 
 
 def _run_without_questions(ctx: Context, service: Service) -> Reply:
+    """Runs the command. Raises `Rollback` with the reason unless it has created a post."""
     l10n = ctx.l10n
     try:
         reply = run_command(ctx, service.registry.keywords)
     except Refusal as refusal:
         remedy = l10n.phrase(refusal.remedy) if refusal.remedy else ()
         reason = join_sentences(l10n.phrase(refusal.phrase), remedy)
-        raise _refuse(ctx, reason, refusal.about) from None
+        raise _build_rollback(ctx, reason, refusal.about) from None
     except MustAsk as question:
-        raise _refuse(ctx, _explain_question(ctx, question.proposal.title)) from None
+        raise _build_rollback(ctx, _explain_question(ctx, question.proposal.title)) from None
     if reply.created:
         return reply
     parts = reply.view.body if isinstance(reply.view, Card) else reply.view.intro
     details = (part.spans for part in parts if isinstance(part, Text))
-    raise _refuse(ctx, join_sentences(_explain_question(ctx, reply.view.title), *details), reply.about)
+    raise _build_rollback(
+        ctx, join_sentences(_explain_question(ctx, reply.view.title), *details), reply.about
+    )
 
 
 def _explain_question(ctx: Context, question: str) -> Spans:
@@ -74,6 +77,6 @@ def _explain_question(ctx: Context, question: str) -> Spans:
     )
 
 
-def _refuse(ctx: Context, reason: Spans, about: str = "") -> Rollback:
+def _build_rollback(ctx: Context, reason: Spans, about: str = "") -> Rollback:
     card = ctx.l10n.card(ctx.l10n.words("That did not work"), ctx.l10n.paragraph(*reason))
     return Rollback(Reply(card, refused=True, about=about))

@@ -1,4 +1,10 @@
-"""Shows writers a text that Plenary has not stored, unless the answer already shows or carries it."""
+"""Quotes a text that Plenary has not stored back to its writer, so that they need not type it again.
+
+A refusal, for example, ends with “You wrote: …”, unless it already shows the text or carries it in a button
+or an input. Secrets are never quoted: a ballot's choice, a code or a token.
+
+A *free* parameter accepts any words, and a `shaped` one keeps its formatting as Markdown.
+"""
 
 from __future__ import annotations
 
@@ -19,20 +25,21 @@ from bot.requests import Reply, Request
 from bot.service.handler.special_cases import SECRET_PARAMS, may_be_ballot
 from bot.views import Card, Prose, Text
 
-_SHORTEST_SENTENCE = 4
-_SHORTEST_TEXT = 2
+_MIN_SENTENCE_WORDS = 4
+_MIN_TEXT_WORDS = 2
 _WORD = re.compile(r"[^\W_]+")
 _SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4,5}(?:[-–—][A-Z\d]{4,5})+\b")
-"""A token, a code or a receipt."""
+"""Matches a token ("plenary_…", "whsec_…"), or a code or receipt in groups such as "AB12-CD34"."""
 
 
-def quote_values(ctx: Context, reply: Reply) -> Reply:
-    """The answer of a command that has stored nothing, with the texts of its line or form."""
+def quote_unsaved_values(ctx: Context, reply: Reply) -> Reply:
+    """Adds the texts of the typed line or the form to the reply of a command that has stored nothing."""
     request = ctx.request
     command = ctx.command
     is_only_looking = request.is_link or (command.reads and not request.form)
     if is_only_looking or (request.is_guess and reply.refused):  # see `quote_request`
         return reply
+    # The request was refused before its form could open.
     if ctx.needs_form and reply.refused and isinstance(reply.view, Card):
         reply = quote_texts(reply, _list_form_texts(ctx), ctx.l10n)
     if request.args.line or (request.args.named and request.clicked_at is None):
@@ -40,104 +47,110 @@ def quote_values(ctx: Context, reply: Reply) -> Reply:
     if (
         reply.refused and AGREEMENT_FIELD in request.args.by_name
     ):  # the button of a question carries its texts
-        return quote_texts(reply, list_texts(command, request.args.by_name), ctx.l10n)
+        return quote_texts(reply, list_quotable_texts(command, request.args.by_name), ctx.l10n)
     if request.form or not (ctx.in_chat or reply.refused):  # a page shows its refused form again
-        return quote_texts(reply, list_texts(command, request.args.fields), ctx.l10n)
+        return quote_texts(reply, list_quotable_texts(command, request.args.fields), ctx.l10n)
     return reply
 
 
 def quote_request(reply: Reply, request: Request, command: Command | None, l10n: Localizer) -> Reply:
-    """The answer with a whole line or form, because no command has said which of its words are a text."""
+    """Adds the whole line or form to the reply, for when no command has said which words are a text."""
     if request.form:
-        return quote_texts(reply, list_texts(command, request.args.by_name), l10n)
-    line = _find_line(request, reply, command, l10n)
-    return quote_texts(reply, [_write_plain(line)], l10n) if line else reply
+        return quote_texts(reply, list_quotable_texts(command, request.args.by_name), l10n)
+    line = _find_quotable_line(request, reply, command, l10n)
+    return quote_texts(reply, [_plain_to_markdown(line)], l10n) if line else reply
 
 
 def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None, l10n: Localizer) -> Reply:
-    """Adds the sender's line or form as plain text, for `build_fallback`."""
+    """Keeps the sender's line or form as plain text in `unsaved_texts`, in case the reply cannot be
+    rendered.
+    """
     if reply.is_saved:
         return reply
     texts = [*_select_texts(command, request.args.by_name).values()]
-    if line := _find_line(request, reply, command, l10n):
+    if line := _find_quotable_line(request, reply, command, l10n):
         texts.append(line)
     return replace(reply, unsaved_texts=tuple(map(_make_readable, texts)))
 
 
-def _find_line(request: Request, reply: Reply, command: Command | None, l10n: Localizer) -> str:
-    """The typed line; "" if it is too short to be worth showing, or may contain a secret."""
+def _find_quotable_line(request: Request, reply: Reply, command: Command | None, l10n: Localizer) -> str:
+    """Returns the typed line; "" if it is too short to be worth showing, or may contain a secret."""
     line = cut_line(request.args.line)
-    takes_text = command is not None and any(map(_is_free, command.params))
-    has_text = takes_text and (_count_words(line) > _SHORTEST_TEXT or "://" in line)
-    is_sentence = len(line.split()) >= _SHORTEST_SENTENCE
+    takes_text = command is not None and any(map(_is_free_text, command.params))
+    has_text = takes_text and (_count_words(line) > _MIN_TEXT_WORDS or "://" in line)
+    is_sentence = len(line.split()) >= _MIN_SENTENCE_WORDS
     if not (has_text or is_sentence) or _may_have_secret(line, reply, command, l10n):
         return ""
     return line
 
 
-def list_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:
-    """The Markdown of each value that is a text."""
-    shaped = {param.name for param in command.params if param.is_rich_text} if command else set()
+def list_quotable_texts(command: Command | None, values: Mapping[str, str]) -> Iterator[str]:
+    """Yields each value that is worth quoting, as Markdown."""
+    markdown_names = {param.name for param in command.params if param.is_rich_text} if command else set()
     for name, text in _select_texts(command, values).items():
-        yield text if name in shaped else _write_plain(text)
+        yield text if name in markdown_names else _plain_to_markdown(text)
 
 
 def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
-    """The values that have several words or a link, and are neither a choice nor a code, cut if long."""
+    """Returns the values that have several words or a link, and are neither a choice nor a code.
+
+    Long ones are truncated.
+    """
     params = {param.name: param for param in command.params} if command else {}
     texts = {}
-    for name, whole in values.items():
-        value = cut_text(whole)
+    for name, full_value in values.items():
+        value = cut_text(full_value)
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE_TEXT_TYPES)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
         is_link = bool(param and param.is_rich_text) and "://" in value
-        is_text = _count_words(value) >= _SHORTEST_TEXT or is_link
+        is_text = _count_words(value) >= _MIN_TEXT_WORDS or is_link
         if is_text and not is_choice and name not in (*SECRET_PARAMS, LEFT_OUT_FIELD):
             texts[name] = value
     return texts
 
 
 def quote_texts(reply: Reply, texts: Iterable[str], l10n: Localizer) -> Reply:
-    """The reply with each of these Markdown texts that it lacks, if only their writer reads it."""
+    """Adds each of these Markdown texts that the reply lacks, unless other people can read the reply."""
     quotes = [l10n.prose(_SECRET.sub("…", text)) for text in texts]
     if not quotes or reply.public or reply.posted:
         return reply
     view = reply.view
-    kept = set(_list_words(view))
-    lost = [quote for quote in quotes if not kept.issuperset(_list_words(quote.lines))]
-    if not lost:
+    # A text counts as present if each of its words is somewhere in the view.
+    view_words = set(_list_words(view))
+    missing_quotes = [quote for quote in quotes if not view_words.issuperset(_list_words(quote.lines))]
+    if not missing_quotes:
         return reply
-    notes: tuple[Text | Prose, ...] = (l10n.text("You wrote:"), *lost)
+    notes: tuple[Text | Prose, ...] = (l10n.text("You wrote:"), *missing_quotes)
     if isinstance(view, Card):
         return replace(reply, view=view.add_notes(*notes))
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
 
 
 def _count_words(text: str) -> int:
-    """Numbers do not count."""
+    """Counts the words that contain a letter, so numbers do not count."""
     return sum(any(map(str.isalpha, word)) for word in text.split())
 
 
 def _list_typed_texts(ctx: Context) -> Iterator[str]:
-    """The free texts of a typed command, and the words for which it has no place."""
-    free = [param for param in ctx.command.params if _is_free(param)]
-    values = {param.name: ctx.raw_values.get(param.name, "") for param in free}
-    if free and not ctx.raw_values:  # it was refused before its words got their places
+    """Yields the free texts of a typed command, and the words that fit no parameter."""
+    free_params = [param for param in ctx.command.params if _is_free_text(param)]
+    values = {param.name: ctx.raw_values.get(param.name, "") for param in free_params}
+    if free_params and not ctx.raw_values:  # it was refused before its words were assigned to parameters
         values[""] = ctx.request.args.source
-    return list_texts(ctx.command, {"": ctx.leftover_text, **values})
+    return list_quotable_texts(ctx.command, {"": ctx.leftover_text, **values})
 
 
 def _list_form_texts(ctx: Context) -> Iterator[str]:
-    """The texts and links with which a form would have opened, however short they are."""
+    """Yields the texts and links with which a form would have opened, however short they are."""
     if _is_ballot(ctx.command):
         return
     for param in ctx.command.params:
-        is_written = _is_free(param) or param.takes is Takes.LINK
+        is_written = _is_free_text(param) or param.takes is Takes.LINK
         if is_written and not param.key and (text := cut_text(ctx.raw_values.get(param.name, ""))):
-            yield text if param.is_rich_text else _write_plain(text)
+            yield text if param.is_rich_text else _plain_to_markdown(text)
     if ctx.leftover_text:
-        yield _write_plain(cut_text(ctx.leftover_text))
+        yield _plain_to_markdown(cut_text(ctx.leftover_text))
 
 
 def _may_have_secret(line: str, reply: Reply, command: Command | None, l10n: Localizer) -> bool:
@@ -147,7 +160,7 @@ def _may_have_secret(line: str, reply: Reply, command: Command | None, l10n: Loc
     return may_be_ballot(line, reply, l10n)
 
 
-def _is_free(param: Param) -> bool:
+def _is_free_text(param: Param) -> bool:
     return param.takes in FREE_TEXT_TYPES and param.name not in SECRET_PARAMS
 
 
@@ -155,7 +168,7 @@ def _is_ballot(command: Command | None) -> bool:
     return command is not None and command.is_for_ballot
 
 
-def _write_plain(text: str) -> str:
+def _plain_to_markdown(text: str) -> str:
     return quote_plain(_make_readable(text))
 
 
@@ -165,7 +178,7 @@ def _make_readable(text: str) -> str:
 
 
 def _list_words(part: object) -> Iterator[str]:
-    """The words in a view or in a part of it, including those that its buttons and inputs send."""
+    """Yields the words in a view or in a part of it, including those that its buttons and inputs send."""
     if isinstance(part, str):
         yield from _WORD.findall(part)
     elif isinstance(part, tuple):

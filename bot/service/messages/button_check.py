@@ -1,4 +1,4 @@
-"""Finds the buttons of a private message or a page that their reader would be refused.
+"""Finds the buttons of a private message or a page that would be refused if their reader pressed them.
 
 It checks only the rights and `Command.requires`. A dry run of each handler would make redrawing too slow.
 """
@@ -20,11 +20,11 @@ from bot.phrases import Localizers, fit_localizers
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.requests import Args, ConversationKey, Request
-from bot.service.after_vote import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE_HOOKS
 from bot.views import Button
 
-FindRefused = Callable[[Transaction, Member, Iterable[Button]], set[Button]]
-"""Returns the buttons that this member would be refused."""
+FindRefusedButtons = Callable[[Transaction, Member, Iterable[Button]], set[Button]]
+"""Returns those of the buttons that would be refused if this member pressed them."""
 
 # Placeholders. Looking up the reader's account would make every message depend on the table of accounts.
 _ANY_ACCOUNT = IdentityKey(Platform.WEB, "", "")
@@ -33,6 +33,8 @@ _PRIVATE_CHAT = ConversationKey(Platform.WEB, "", "", personal=True)
 
 @dataclass(frozen=True, slots=True)
 class ButtonCheck:
+    """Provides `find_refused`, which the code that builds messages and pages receives as a callback."""
+
     registry: Registry
     seals: Seals
     localizers: Localizers
@@ -42,29 +44,33 @@ class ButtonCheck:
         return {button for button in buttons if self._is_refused(tx, reader, actor, button)}
 
     def _is_refused(self, tx: Transaction, reader: Member, actor: MemberActor, button: Button) -> bool:
-        named = self.registry.commands.get(button.command)
-        if named is None or named.is_for_ballot:  # a link needs no check, and a ballot must stay fast
+        named_command = self.registry.commands.get(button.command)
+        if (
+            named_command is None or named_command.is_for_ballot
+        ):  # a link needs no check, and a ballot must stay fast
             return False
-        meant, args = self.registry.resolve(button.command, Args.from_button(*button.args))
-        command = self.registry.commands_for(tx.community)[(meant or named).name]
+        # With its arguments, the button may lead to another command than the one that it names.
+        resolved_command, args = self.registry.resolve(button.command, Args.from_button(*button.args))
+        command = self.registry.commands_for(tx.community)[(resolved_command or named_command).name]
         if not command.is_open_to(actor):
             return True
         if not command.has_preconditions:
             return False
 
         ctx = self._build_context(tx, reader, actor, command, args)
-        names = build_name_matchers(ctx, command.params)
-        words, _ = assign_words(command, args, self.registry.keywords, names)
+        name_lengths = build_name_matchers(ctx, command.params)
+        words, _ = assign_words(command, args, self.registry.keywords, name_lengths)
         return predict_refusal(ctx, words) is not None
 
     def _build_context(
         self, tx: Transaction, reader: Member, actor: MemberActor, command: Command, args: Args
     ) -> Context:
+        """Returns a context as if the reader had pressed the button in a private chat."""
         localizers = fit_localizers(self.localizers, tx.community)
         return Context(
             tx=tx,
             seals=self.seals,
-            after_vote=AFTER_VOTE,
+            after_vote=AFTER_VOTE_HOOKS,
             request=Request("", _ANY_ACCOUNT, _PRIVATE_CHAT, command.name, args),
             command=command,
             identity=Identity(0, _ANY_ACCOUNT, reader.id),

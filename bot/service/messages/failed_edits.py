@@ -1,7 +1,8 @@
-"""What happens if a platform does not find a message, or its conversation, when Plenary edits it.
+"""Handles an edit that fails because the platform does not find the message or its conversation.
 
-The answer proves little: Teams sometimes gives it to a valid edit. So the edit is retried, and its reader
-never counts as unreachable because of it. Outages and rate limits are left to `bot.sending.sender`.
+Such a failure, called a *miss*, proves little: Teams sometimes reports it for a valid edit. So the edit is
+retried, and its reader never counts as unreachable because of it. To *park* a message is to give up on it and
+keep it for `plenary doctor` to report. Outages and rate limits are left to `bot.sending.sender`.
 """
 
 from __future__ import annotations
@@ -14,31 +15,35 @@ from bot.domain.votes.votes import VoteState
 from bot.ports import ContentRejected, Forbidden, Missing, Transaction, Undelivered
 from bot.ports.outgoing import ChannelMessage, Delivery
 
-PAUSES = (timedelta(seconds=2), timedelta(seconds=10), timedelta(minutes=10), timedelta(hours=6))
-"""The time before each retry."""
-QUICK_RETRIES = 2
-"""If people need a deleted message, it is posted again after so many retries."""
+RETRY_DELAYS = (timedelta(seconds=2), timedelta(seconds=10), timedelta(minutes=10), timedelta(hours=6))
+"""The delay before each retry, in order."""
+RETRIES_BEFORE_REPOST = 2
+"""If people still need a deleted channel message, it is posted again after this many retries."""
 
 
 def handle_private_failure(tx: Transaction, error: Undelivered, edit: Delivery) -> None:
+    """Retries the edit of a private message, and skips it in the end. Rejected content is parked at once."""
     if isinstance(error, ContentRejected):
         tx.deliveries.park(edit, str(error))
-    elif edit.misses < len(PAUSES):
-        tx.deliveries.note_miss(edit, tx.now + PAUSES[edit.misses])
+    elif edit.misses < len(RETRY_DELAYS):
+        tx.deliveries.note_miss(edit, tx.now + RETRY_DELAYS[edit.misses])
     else:
         tx.deliveries.skip(edit, str(error))
 
 
 def handle_channel_failure(tx: Transaction, error: Undelivered, slot: ChannelMessage) -> None:
-    """`doctor` reports a parked message. It need not report one that has only expired."""
+    """Retries the edit of a channel message, posts the message again, or gives up.
+
+    A deleted message that nobody needs any more is not parked, because `plenary doctor` need not report it.
+    """
     is_deleted = isinstance(error, Missing)
     is_needed = is_deleted and _is_still_needed(tx, slot.key)
     if isinstance(error, ContentRejected | Forbidden):
         tx.slots.park(slot, str(error))
-    elif is_needed and slot.misses >= QUICK_RETRIES and not slot.is_reposted:
+    elif is_needed and slot.misses >= RETRIES_BEFORE_REPOST and not slot.is_reposted:
         tx.slots.repost_once(slot)
-    elif slot.misses < len(PAUSES):
-        tx.slots.note_miss(slot, tx.now + PAUSES[slot.misses])
+    elif slot.misses < len(RETRY_DELAYS):
+        tx.slots.note_miss(slot, tx.now + RETRY_DELAYS[slot.misses])
     elif is_deleted and not is_needed:
         tx.slots.drop_edit(slot)
     else:
@@ -46,7 +51,7 @@ def handle_channel_failure(tx: Transaction, error: Undelivered, slot: ChannelMes
 
 
 def _is_still_needed(tx: Transaction, key: str) -> bool:
-    """Whether people have to act on a message. Any other would be old news if it were posted again."""
+    """Whether people have to act on the message with this key. Any other would be stale if posted again."""
     kind, number = split_key(key)
     match kind:
         case Key.VOTE if vote := tx.votes.get(int(number)):
@@ -55,8 +60,8 @@ def _is_still_needed(tx: Transaction, key: str) -> bool:
             return poll.is_open(tx.now)
         case Key.ELECTION if election := tx.elections.get(int(number)):
             return is_nominating(election, tx.now)
-        case Key.CALL if first := tx.calls.get(int(number)):
-            return any(call.is_ahead(tx.now) for call in (first, *tx.calls.list_rest(first.id)))
+        case Key.CALL if first_call := tx.calls.get(int(number)):
+            return any(call.is_ahead(tx.now) for call in (first_call, *tx.calls.list_rest(first_call.id)))
         case Key.AGENDA | "briefing" if meeting := tx.meetings.get(int(number)):
             return meeting.dropped_at is None and tx.now < meeting.starts_at
     return False

@@ -1,4 +1,8 @@
-"""Mails a message to somebody who was invited and never came, together with a fresh invitation."""
+"""Builds the email for a member who was invited but has never used Plenary.
+
+Such a member gets a short version of their due messages, together with a fresh invitation: a new link to sign
+in. The email is built on a snapshot, and `FreshInvitation.issue` then stores the link's code.
+"""
 
 from __future__ import annotations
 
@@ -23,51 +27,57 @@ from bot.views import Card
 
 @dataclass(frozen=True, slots=True)
 class FreshInvitation:
+    """An email with a new link to sign in."""
+
     member: Member
     code: str
+    """The secret in the link. It works only after `issue`."""
     card: Card
     prompt: Prompt
-    """stands for this mail among the member's invitations"""
+    """The outbox row that represents this email among the member's invitations."""
 
     def issue(self, tx: Transaction) -> None:
-        """Makes the link work. If the address was corrected in the meantime, it must not."""
+        """Stores the code so that the link works, unless the email address was corrected in the meantime."""
         if any(member.mail == self.member.mail for member in tx.people.list_by_ids([self.member.id])):
             issue_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
 
-    def track(self, outgoing: OutgoingMessage, parts: Sequence[Delivery]) -> OutgoingMessage:
-        """Makes the message also record its fate as an invitation, so that a bounce ends the mails."""
+    def track(self, outgoing: OutgoingMessage, deliveries: Sequence[Delivery]) -> OutgoingMessage:
+        """Returns the message with callbacks that also record its outcome as an invitation.
+
+        A bounce then stops further emails. `deliveries` are the messages that the email contains.
+        """
 
         def mark_sent(tx: Transaction, reference: str) -> None:
             outgoing.sent(tx, reference)
             tx.deliveries.record(self.prompt, PromptState.SENT)
-            for delivery in parts:
+            for delivery in deliveries:
                 tx.deliveries.mark_as_invitation(delivery)
 
-        def park(tx: Transaction, refused: Undelivered) -> None:
-            outgoing.park(tx, refused)
-            if isinstance(refused, Gone):
-                tx.deliveries.record(self.prompt, PromptState.PARKED, str(refused))
+        def park(tx: Transaction, error: Undelivered) -> None:
+            outgoing.park(tx, error)
+            if isinstance(error, Gone):
+                tx.deliveries.record(self.prompt, PromptState.PARKED, str(error))
 
         return replace(outgoing, sent=mark_sent, park=park)
 
 
-def write_invitation(
+def build_fresh_invitation(
     tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer, url: str
 ) -> FreshInvitation:
-    """The mail for these prompts. It changes nothing, so it can be written on a snapshot."""
+    """Returns the email for these prompts. It changes nothing, so it can run on a snapshot."""
     code, link = make_link(url)
     cards = []
-    for one in sorted(prompts, key=_rank_card):
-        ctx = RenderContext.of(tx, one, member, l10n, f"{link}&to=")
-        cards.append(load_notification(one).render_for_invited(ctx))
-    until = tx.now + INVITATION
-    card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], until, l10n)
+    for due_prompt in sorted(prompts, key=_rank_card):
+        ctx = RenderContext.of(tx, due_prompt, member, l10n, f"{link}&to=")
+        cards.append(load_notification(due_prompt).render_for_invited(ctx))
+    expires_at = tx.now + INVITATION
+    card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], expires_at, l10n)
     key = join_key(InvitationMail.name, member.id, tx.now)
-    prompt = Prompt(key, InvitationMail.name, member.id, tx.now, until, "", member.id)
+    prompt = Prompt(key, InvitationMail.name, member.id, tx.now, expires_at, "", member.id)
     return FreshInvitation(member, code, card, prompt)
 
 
 def _rank_card(prompt: Prompt) -> tuple[bool, bool]:
-    """Changes come first, and then questions."""
+    """Returns a sort key that puts changes first, and then questions."""
     kind = KINDS[prompt.kind]
     return kind.position is not Position.FIRST, not kind.is_question()

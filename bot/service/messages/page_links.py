@@ -1,6 +1,7 @@
-"""Takes the links to Plenary's pages out of cards and forms, for readers who cannot reach those pages.
+"""Removes the links to Plenary's web pages from cards and forms, for readers who cannot reach those pages.
 
-`adapters/program/page_readers.py` decides who these readers are. Members' own links stay.
+Where a command shows the same content in the chat, a button for it replaces the link. Members' own links
+stay. `adapters/program/page_readers.py` decides who these readers are.
 """
 
 from __future__ import annotations
@@ -16,43 +17,46 @@ from bot.views import Actions, Button, Card, Element, Fields, Link, Span, Spans,
 PAGE_COMMANDS = frozenset({"add-to-calendar", "calendar", "export", "web"})
 """Commands that only lead to a page or a download."""
 
-_IN_CHAT = {
+_CHAT_COMMAND_BY_PATH = {
     re.compile(r"meetings/(\d+)/briefing"): "read-briefing",
     re.compile(r"notes/(\d+)"): "read-minutes",
     re.compile(r"votes/(\d+)"): "vote",
 }
-"""The command that shows in a chat what a page shows."""
-_CLAUSE_END = re.compile(r".*(?=,|\. )", re.DOTALL)
+"""For a page's path, the command that shows the same content in a chat."""
+_BEFORE_LAST_CLAUSE = re.compile(r".*(?=,|\. )", re.DOTALL)
+"""Matches everything before the last comma, or before the last full stop that a space follows."""
 
 
-def find_in_chat(page: str, label: str = "", style: Style = Style.NORMAL) -> Button | None:
-    """A button that shows a page such as "notes/1" in the chat; None if no command does."""
-    for path, command in _IN_CHAT.items():
-        if found := path.fullmatch(page):
-            return Button(label, command, found.groups(), style)
+def find_chat_button(page: str, label: str = "", style: Style = Style.NORMAL) -> Button | None:
+    """Returns a button that shows a page such as "notes/1" in the chat; None if no command does."""
+    for pattern, command in _CHAT_COMMAND_BY_PATH.items():
+        if match := pattern.fullmatch(page):
+            return Button(label, command, match.groups(), style)
     return None
 
 
 def remove_page_links(view: View, url: str, l10n: Localizer) -> View:
-    """The view without links to the pages at `url`."""
+    """Returns the view without links to the pages at `url`."""
     if isinstance(view, Card):
-        return remove_from_card(view, url, l10n)
-    pages = _Pages(url, l10n, is_form=True)
-    others = tuple(pages.change_buttons(view.others))
-    return replace(view, intro=pages.change_body(view.intro), others=others, has_pages=False)
+        return remove_page_links_from_card(view, url, l10n)
+    remover = _PageLinkRemover(url, l10n, is_form=True)
+    others = tuple(remover.change_buttons(view.others))
+    return replace(view, intro=remover.change_body(view.intro), others=others, has_pages=False)
 
 
-def remove_from_card(card: Card, url: str, l10n: Localizer) -> Card:
-    pages = _Pages(url, l10n)
-    return replace(card, body=pages.change_body(card.body), brief=pages.change_body(card.brief))
+def remove_page_links_from_card(card: Card, url: str, l10n: Localizer) -> Card:
+    remover = _PageLinkRemover(url, l10n)
+    return replace(card, body=remover.change_body(card.body), brief=remover.change_body(card.brief))
 
 
 @dataclass(frozen=True, slots=True)
-class _Pages:
+class _PageLinkRemover:
+    """Rewrites the parts of a view without links to the pages at `url`."""
+
     url: str
     l10n: Localizer
     is_form: bool = False
-    """A link in a form becomes no button, because a press would discard what its writer has typed."""
+    """In a form, a link does not become a button, because a press would discard what was typed."""
 
     def change_body(self, body: tuple[Element, ...]) -> tuple[Element, ...]:
         buttons = (button for part in body if isinstance(part, Actions) for button in part.buttons)
@@ -60,26 +64,32 @@ class _Pages:
         return tuple(new for element in body for new in self._change_element(element, offered))
 
     def change_buttons(self, buttons: tuple[Button, ...]) -> Iterator[Button]:
+        """Yields the buttons. One that opens a page is replaced by its equivalent in the chat, or dropped."""
         for button in buttons:
             if button.page == "decisions":
                 yield replace(button, command="decisions", args=())
-            elif in_chat := find_in_chat(button.page, button.label, button.style):
-                yield in_chat
+            elif chat_button := find_chat_button(button.page, button.label, button.style):
+                yield chat_button
             elif button.command not in PAGE_COMMANDS and not self._find_page(button.url):
                 yield button
 
     def _change_element(
         self, element: Element, offered: set[tuple[str, tuple[str, ...]]]
     ) -> Iterator[Element]:
+        """Yields the replacements for an element, if any.
+
+        `offered` has the command and arguments of each button in the body, so that none is added twice.
+        """
         match element:
-            case Text(spans=(Link() as link,)) if self._is_pointer(link):
-                button = find_in_chat(self._find_page(link.url), link.text)
+            # A paragraph that is only a link becomes a button if a command shows the same, or is dropped.
+            case Text(spans=(Link() as link,)) if self._is_only_page_link(link):
+                button = find_chat_button(self._find_page(link.url), link.text)
                 if button and not self.is_form and (button.command, button.args) not in offered:
                     offered.add((button.command, button.args))
                     yield Actions((button,))
             case Text(spans=spans):
-                if (kept := self._change_spans(spans)) or not spans:
-                    yield replace(element, spans=kept, picture=None)
+                if (new_spans := self._change_spans(spans)) or not spans:
+                    yield replace(element, spans=new_spans, picture=None)
             case Fields(pairs=pairs):
                 yield replace(element, pairs=tuple((name, self._change_spans(cell)) for name, cell in pairs))
             case Table(rows=rows):
@@ -90,39 +100,45 @@ class _Pages:
                         "The full content cannot be shown because no public URL has been set up for Plenary.",
                         Style.MUTED,
                     )
-                if left := tuple(self.change_buttons(buttons)):
-                    yield replace(element, buttons=left)
+                if new_buttons := tuple(self.change_buttons(buttons)):
+                    yield replace(element, buttons=new_buttons)
             case _:
                 yield element
 
     def _change_spans(self, spans: Spans) -> Spans:
-        """A link in a sentence leaves its words. An address or a download goes with the words around it."""
-        kept: list[Span] = []
+        """Returns the spans with each link to a page as plain text.
+
+        A bare URL is dropped with its clause and all that follows. A calendar download is dropped too.
+        """
+        new_spans: list[Span] = []
         for span in spans:
             if span == f" ({urlsplit(self.url).hostname})":  # follows the title of a paper
                 continue
             if not (isinstance(span, Link) and (page := self._find_page(span.url))):
-                kept.append(span)
+                new_spans.append(span)
+            # A bare URL means nothing without its link.
             elif span.text == span.url:
-                return _drop_last_clause(kept)
+                return _drop_last_clause(new_spans)
+            # A calendar download is dropped together with the separator before it.
             elif page.startswith("calendar/"):
-                kept = kept[:-1] if kept[-1:] == [" · "] else kept
+                new_spans = new_spans[:-1] if new_spans[-1:] == [" · "] else new_spans
             else:
-                kept.append(span.text)
-        return tuple(kept)
+                new_spans.append(span.text)
+        return tuple(new_spans)
 
-    def _is_pointer(self, link: Link) -> bool:
+    def _is_only_page_link(self, link: Link) -> bool:
+        """Whether a link leads to one of the pages, and its text is not worth reading without it."""
         return bool(self._find_page(link.url)) and not link.is_quote
 
-    def _find_page(self, address: str) -> str:
-        """Plenary's page that an address names, such as "votes/12"; "" for any other address."""
+    def _find_page(self, link_url: str) -> str:
+        """Returns the path of Plenary's page at this URL, such as "votes/12"; "" for any other URL."""
         root = f"{self.url}/"
-        return address.removeprefix(root) if address.startswith(root) else ""
+        return link_url.removeprefix(root) if link_url.startswith(root) else ""
 
 
 def _drop_last_clause(spans: list[Span]) -> Spans:
-    """“Send it to me, or enter it at ” becomes “Send it to me.” Nothing is left of a single clause."""
-    for at, span in reversed(list(enumerate(spans))):
-        if isinstance(span, str) and (before := _CLAUSE_END.match(span)):
-            return (*spans[:at], f"{before[0]}.")
+    """Turns “Send it to me, or enter it at ” into “Send it to me.” A single clause leaves nothing."""
+    for index, span in reversed(list(enumerate(spans))):
+        if isinstance(span, str) and (match := _BEFORE_LAST_CLAUSE.match(span)):
+            return (*spans[:index], f"{match[0]}.")
     return ()

@@ -1,4 +1,9 @@
-"""Draws a private message again after it was sent, and says what a card shows."""
+"""Renders a private message again after it was sent, and calculates the digests that show a change.
+
+One message can combine several prompts, each with its own card, called a *part*. `Shown` records what a part
+shows. Some kinds of message report a past moment and must keep their text. For those, `Shown.words` has the
+text as JSON, and only the buttons are updated.
+"""
 
 from __future__ import annotations
 
@@ -16,32 +21,35 @@ from bot.ports import Transaction
 from bot.ports.outgoing import SentMessage, Shown
 from bot.prompts import kinds
 from bot.reply_json import from_json, to_json
-from bot.service.messages.button_check import FindRefused
+from bot.service.messages.button_check import FindRefusedButtons
 from bot.views import Actions, Card
 
-_BUTTONS = 8
-"""A digest begins with so many characters for the buttons."""
+_BUTTONS_DIGEST_LENGTH = 8
+"""How many characters at the start of a card's digest depend only on its buttons."""
 
 
 def digest_card(card: Card) -> str:
+    """Returns a hash of the card's buttons, followed by a hash of the whole card."""
     if card.own:  # its readers are in the order of their last visit, which is no reason for an edit
         card = replace(card, own=replace(card.own, readers=tuple(sorted(card.own.readers))))
-    return hash_text(repr(card.buttons))[:_BUTTONS] + hash_text(repr(card))[:16]
+    return hash_text(repr(card.buttons))[:_BUTTONS_DIGEST_LENGTH] + hash_text(repr(card))[:16]
 
 
-def has_other_buttons(digest: str, other: str) -> bool:
-    return digest[:_BUTTONS] != other[:_BUTTONS]
+def have_different_buttons(digest: str, other: str) -> bool:
+    """Whether two results of `digest_card` belong to cards with different buttons."""
+    return digest[:_BUTTONS_DIGEST_LENGTH] != other[:_BUTTONS_DIGEST_LENGTH]
 
 
-def _keeps_words(prompt: Prompt) -> bool:
+def _keeps_text(prompt: Prompt) -> bool:
     return kinds.KINDS[prompt.kind].redraw is Redraw.BUTTONS_ONLY
 
 
-def describe_part(prompt: Prompt, card: Card) -> Shown:
-    return Shown(digest_card(card), _write_words(card) if _keeps_words(prompt) else "")
+def build_shown(prompt: Prompt, card: Card) -> Shown:
+    """Returns the record of what a prompt's card shows: its digest, and its text if that must be kept."""
+    return Shown(digest_card(card), _serialise_text(card) if _keeps_text(prompt) else "")
 
 
-def render_message(
+def render_sent_message(
     tx: Transaction,
     message: SentMessage,
     reader: Member,
@@ -49,58 +57,65 @@ def render_message(
     url: str,
     *,
     mails: bool,
-    find_refused: FindRefused,
+    find_refused: FindRefusedButtons,
 ) -> tuple[Card, Mapping[Prompt, Shown]]:
-    """A private message as it should read now, and what it shows of each prompt."""
-    current: list[tuple[Prompt, Card]] = []
-    settled: dict[Hashable, Card] = {}
+    """Returns a private message as it should read now, and what each of its prompts shows."""
+    current_cards: list[tuple[Prompt, Card]] = []
+    answered_by_part: dict[Hashable, Card] = {}
     shown: dict[Prompt, Shown] = {}
     for prompt in message.prompts:
-        card, is_current = render_part(tx, prompt, reader, l10n, url, mails=mails)
+        card, is_current = render_sent_prompt(tx, prompt, reader, l10n, url, mails=mails)
         if card is None:
-            shown[prompt] = Shown(digest_card(_render_over(tx, [prompt], reader, l10n)))
+            shown[prompt] = Shown(digest_card(_render_expired(tx, [prompt], reader, l10n)))
             continue
         card = card.drop_buttons(find_refused(tx, reader, card.buttons))
-        shown[prompt] = describe_part(prompt, card)
-        if is_current or prompt.kind not in kinds.ASKING:  # news keeps its place when it is no longer new
-            current.append((prompt, card))
+        shown[prompt] = build_shown(prompt, card)
+        # A mere notice keeps its position when it is outdated.
+        if is_current or prompt.kind not in kinds.ASKING:
+            current_cards.append((prompt, card))
         else:
-            settled[kinds.identify_part(prompt)] = card
-    still_asked = {kinds.identify_part(prompt) for prompt, _ in current}
-    answered = [card for part, card in settled.items() if part not in still_asked]
-    if current or answered:
-        return kinds.join_cards(current, l10n, answered), shown
-    return _render_over(tx, message.prompts, reader, l10n), shown
+            answered_by_part[kinds.identify_part(prompt)] = card
+    open_parts = {kinds.identify_part(prompt) for prompt, _ in current_cards}
+    answered = [card for part, card in answered_by_part.items() if part not in open_parts]
+    if current_cards or answered:
+        return kinds.join_cards(current_cards, l10n, answered), shown
+    return _render_expired(tx, message.prompts, reader, l10n), shown
 
 
-def render_part(
+def render_sent_prompt(
     tx: Transaction, prompt: Prompt, reader: Member, l10n: Localizer, url: str, *, mails: bool
 ) -> tuple[Card | None, bool]:
-    """What a sent prompt shows now, if anything, and whether it would still be sent."""
+    """Returns the card that a sent prompt shows now, if any, and whether it would still be sent."""
     current = kinds.render_prompt(tx, prompt, reader, l10n, url, mails=mails)
     card = current or kinds.render_afterwards(tx, prompt, reader, l10n, url)
-    if _keeps_words(prompt) and kinds.may_read(tx, prompt, reader):
-        card = _restore_words(tx.drawings.get_words(prompt), card)
+    if _keeps_text(prompt) and kinds.may_read(tx, prompt, reader):
+        card = _restore_text(tx.drawings.get_words(prompt), card)
     return card, current is not None
 
 
-def _restore_words(words: str, card: Card | None) -> Card | None:
-    """The words with which a message was sent, above the buttons of its current card."""
-    if not words or (card and _write_words(card) == words):
+def _restore_text(text_json: str, card: Card | None) -> Card | None:
+    """Returns the text with which a message was sent, above the buttons of its current `card`."""
+    if not text_json or (card and _serialise_text(card) == text_json):
         return card
-    sent: Card = from_json(json.loads(words))
-    rows = (part for part in (card.body if card else ()) if isinstance(part, Actions))
-    return replace(sent, body=(*sent.body, *rows))
+    sent_card: Card = from_json(json.loads(text_json))
+    button_rows = (part for part in (card.body if card else ()) if isinstance(part, Actions))
+    return replace(sent_card, body=(*sent_card.body, *button_rows))
 
 
-def _write_words(card: Card) -> str:
+def _serialise_text(card: Card) -> str:
+    """Returns the card without its buttons, as JSON."""
     body = tuple(part for part in card.body if not isinstance(part, Actions))
     return json.dumps(to_json(Card(card.title, body, card.language)), ensure_ascii=False)
 
 
-def _render_over(tx: Transaction, prompts: Sequence[Prompt], reader: Member, l10n: Localizer) -> Card:
-    """A message that has nothing left to say shows only its topic."""
-    if not reader.is_in_community and not any(kinds.may_read(tx, one, reader) for one in prompts):
+def _render_expired(tx: Transaction, prompts: Sequence[Prompt], reader: Member, l10n: Localizer) -> Card:
+    """Returns the card for a message that has nothing left to say. It shows only the topics.
+
+    A former member who may read none of the prompts is not even shown those.
+    """
+    if not reader.is_in_community and not any(
+        kinds.may_read(tx, sent_prompt, reader) for sent_prompt in prompts
+    ):
         community = choose_name(tx.community.names, l10n.language)
         title = l10n.words("You are no longer a member of {community}", community=community)
         return l10n.card(title, l10n.text("This message is only visible to members."))

@@ -1,4 +1,8 @@
-"""Reads a name from another bot, by the table in `bot/home/aliases.py`. It never acts at once."""
+"""Parses aliases: the command names that people know from other bots, such as “undo” or “standup”.
+
+`bot/home/aliases.py` maps each alias to a command, and `_ALIAS_PARSERS` has those that need logic of their
+own. An alias never changes anything at once. It shows something, opens a form or asks for confirmation.
+"""
 
 from __future__ import annotations
 
@@ -22,55 +26,62 @@ from bot.reading.line import Line
 from bot.requests import Args
 from bot.service.parser.message import prepare_message
 from bot.service.parser.new_things import read_new_thing
-from bot.service.parser.pairs import collect_words, cut_words, is_own_word
+from bot.service.parser.pairs import begins_with_bot_term, index_translations, slice_words
 from bot.service.parser.sentences import read_sentence
 
-UNDONE_WITHIN = timedelta(hours=1)
-_LONGEST_ALIAS = 6
-_LONGEST_NAME = 4
-"""Both in words."""
+UNDO_WINDOW = timedelta(hours=1)
+"""“undo” only finds updates and polls that were posted within this time."""
+_MAX_ALIAS_WORDS = 6
+_MAX_GROUP_NAME_WORDS = 4
 
 
 def read_alias(line: Line) -> Understood | None:
-    """None for other lines, and if the words after the alias make it a sentence."""
+    """Parses a line that begins with an alias.
+
+    Returns None for other lines, and if the words after the alias make the line a sentence.
+    """
     ctx = line.ctx
     found = _find_alias(line)
-    if found is None or ctx.request.is_edit or _answers_question(line):
+    if found is None or ctx.request.is_edit or _is_shown_button_label(line):
         return None
     alias, rest = found
     destination = DESTINATIONS[alias]
     if rest.tokens and not (destination.takes_words and _is_typed_as_command(line)):
         return None
-    if alias in _READERS:
-        return _READERS[alias](rest, line)
+    if alias in _ALIAS_PARSERS:
+        return _ALIAS_PARSERS[alias](rest, line)
     command = ctx.commands[destination.command]
     return read_new_thing(command, rest, line) if rest.tokens else Intent(command.name, rest, command.reads)
 
 
 def _find_alias(line: Line) -> tuple[Alias, Args] | None:
-    """The longest alias with which the line begins, and the words after it."""
-    aliases = collect_words("alias", tuple(Alias), line.fitter.registry)
+    """Returns the longest alias with which the line begins, and the words after it."""
+    aliases = index_translations("alias", tuple(Alias), line.fitter.registry)
     words = Args.from_text(line.text)
     if not words.tokens or words.is_quoted(0):
         return None
-    for end in range(min(_LONGEST_ALIAS, len(words.tokens)), 0, -1):
+    for end in range(min(_MAX_ALIAS_WORDS, len(words.tokens)), 0, -1):
         if alias := aliases.get(fold_text(words.raw_text(range(end)))):
-            return Alias(alias), cut_words(words, end)
+            return Alias(alias), slice_words(words, end)
     return None
 
 
-def _answers_question(line: Line) -> bool:
-    """Whether it is the label of a button that Plenary has just shown, such as *Undo*."""
+def _is_shown_button_label(line: Line) -> bool:
+    """Whether the line is the label of a button that Plenary has just shown, such as *Undo*."""
     labels = {fold_text(button.label) for button in line.ctx.last_question.buttons}
     return not line.is_addressed and fold_text(line.text) in labels
 
 
 def _is_typed_as_command(line: Line) -> bool:
-    """In a private chat, “Standup is cancelled today” is a sentence."""
+    """Whether the line follows `/wg`, or begins in lower case while no text is awaited.
+
+    In a private chat, “Standup is cancelled today” is a sentence.
+    """
     return line.is_addressed or (line.text[:1].islower() and not line.ctx.last_question.awaits_text)
 
 
 def _read_members(rest: Args, line: Line) -> Intent | None:
+    """“members” lists the people, and “members GROUP” shows that group in full. Otherwise returns None."""
     if not rest.tokens:
         return Intent("people", rest, is_certain=True)
     is_group = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens) == len(rest.tokens)
@@ -90,8 +101,9 @@ def _read_new_webhook(rest: Args, _: Line) -> Intent:
 
 
 def _read_undo(_: Args, line: Line) -> Understood:
+    """Proposes to withdraw the sender's latest update or poll, or explains “undo” if none is recent."""
     ctx = line.ctx
-    since = ctx.now - UNDONE_WITHIN
+    since = ctx.now - UNDO_WINDOW
     updates = ctx.tx.updates.list_by_author(ctx.member.id, 1)
     polls = ctx.tx.quick_polls.list_asked(ctx.member.id, since)
     posts = [(update.posted_at, "withdraw", update.id) for update in updates if update.posted_at > since]
@@ -103,38 +115,50 @@ def _read_undo(_: Args, line: Line) -> Understood:
 
 
 def _read_standup(rest: Args, line: Line) -> Understood:
-    """A rhythm is proposed. Any other words open the form, because they need not be the question."""
+    """Turns “standup …” into an update request.
+
+    A schedule such as “every Monday”, or “stop”, is proposed for confirmation. Any other words open the form,
+    because they need not be the question to ask.
+    """
     command = line.ctx.commands[DESTINATIONS[Alias.STANDUP].command]
     if not command.is_open_to(line.ctx.actor):
         return explain_standup(line.ctx, rest.source)
-    named = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
-    values = {"group": rest.raw_text(range(named))} if named else {}
-    text = cut_words(rest, named).source
+    group_word_count = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
+    values = {"group": rest.raw_text(range(group_word_count))} if group_word_count else {}
+    text = slice_words(rest, group_word_count).source
     if split_schedule(text, line.vocabulary) or line.ctx.is_word_for("schedule", "stop", text):
         return Intent(command.name, Args.from_names({**values, "text": text}))
     return read_as_form(command.name, values, line.text if text else "")
 
 
 def _read_checkin(rest: Args, line: Line) -> Understood | None:
+    """Parses “checkin”, which can mean an update request or attendance.
+
+    It is an update request if the sender may make one, and either gives a schedule or has no call or meeting
+    coming. Returns None if it is neither.
+    """
     ctx = line.ctx
     if ctx.commands[DESTINATIONS[Alias.STANDUP].command].is_open_to(ctx.actor):
-        named = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
-        has_rhythm = split_schedule(cut_words(rest, named).source, line.vocabulary) is not None
+        group_word_count = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
+        has_schedule = split_schedule(slice_words(rest, group_word_count).source, line.vocabulary) is not None
         calls = ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member))
-        if has_rhythm or not (calls or ctx.tx.meetings.next()):
+        if has_schedule or not (calls or ctx.tx.meetings.next()):
             return _read_standup(rest, line)
     is_answer = not rest.tokens or ctx.find_choice("attendance", Attendance, rest.source)
     return Intent("attend", rest) if is_answer else None
 
 
 def _read_new_group(rest: Args, line: Line) -> Understood | None:
-    """“create Gardening” names a group, but “create a reminder” and “create poll” do not."""
-    if not rest.tokens or len(rest.tokens) > _LONGEST_NAME:
+    """Opens the form for a new group. Returns None unless the words after “create” are a name.
+
+    “create Gardening” names a group, but “create a reminder” and “create poll” do not.
+    """
+    if not rest.tokens or len(rest.tokens) > _MAX_GROUP_NAME_WORDS:
         return None
     is_quoted = rest.is_quoted(0)
     first = rest.tokens[0]
     is_common = first.islower() and (line.vocabulary.is_word(fold_text(first)) or len(rest.tokens) > 2)
-    if not is_quoted and (is_common or line.has_quotes or is_own_word(rest, line.fitter.registry)):
+    if not is_quoted and (is_common or line.has_quotes or begins_with_bot_term(rest, line.fitter.registry)):
         return None
     routes = list_usable(line.ctx, NOUNS["group"][Verb.NEW])
     if not routes:
@@ -142,13 +166,16 @@ def _read_new_group(rest: Args, line: Line) -> Understood | None:
     return read_as_form(routes[0].command, {"name": first if is_quoted else rest.source}, line.text)
 
 
-def _read_tool_step(step: str, rest: Args, _: Line) -> Intent:
-    """Without a number it shows the list, which has a button for each."""
+def _read_token_or_webhook_action(step: str, rest: Args, _: Line) -> Intent:
+    """Applies `step`, such as “stop token”, to the token or webhook with the typed number.
+
+    Without a number it shows the list, which has a button for each.
+    """
     number = read_number(rest.source)
     return Intent("tools", Args.from_text(f"{step} {number}") if number else Args())
 
 
-_READERS: Mapping[Alias, Callable[[Args, Line], Understood | None]] = {
+_ALIAS_PARSERS: Mapping[Alias, Callable[[Args, Line], Understood | None]] = {
     Alias.UNDO: _read_undo,
     Alias.MEMBERS: _read_members,
     Alias.STANDUP: _read_standup,
@@ -156,9 +183,9 @@ _READERS: Mapping[Alias, Callable[[Args, Line], Understood | None]] = {
     Alias.UNDO_VOTE: _read_undo_vote,
     Alias.NEXT_MEETING: _read_next_meeting,
     Alias.CREATE: _read_new_group,
-    Alias.DELETE_TOKEN: partial(_read_tool_step, "stop token"),
+    Alias.DELETE_TOKEN: partial(_read_token_or_webhook_action, "stop token"),
     Alias.ADD_WEBHOOK: _read_new_webhook,
-    Alias.DELETE_WEBHOOK: partial(_read_tool_step, "stop webhook"),
-    Alias.TEST_WEBHOOK: partial(_read_tool_step, "try webhook"),
+    Alias.DELETE_WEBHOOK: partial(_read_token_or_webhook_action, "stop webhook"),
+    Alias.TEST_WEBHOOK: partial(_read_token_or_webhook_action, "try webhook"),
 }
-"""Each gets the words after its alias. The other aliases lead straight to their command."""
+"""Each parser gets the words after its alias. The other aliases lead straight to their command."""

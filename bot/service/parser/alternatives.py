@@ -1,4 +1,8 @@
-"""Adds buttons for the other things that a message may mean, so that a wrong guess costs only one press."""
+"""Adds buttons for the other things that a message may mean, so that a wrong guess costs only one press.
+
+While a message is parsed, these buttons are collected in `Intent.alternatives`. `add_alternatives` later puts
+them on the reply.
+"""
 
 from __future__ import annotations
 
@@ -20,28 +24,29 @@ from bot.requests import PROPOSE_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
 from bot.views import Actions, Button, Form, Style
 
-POSTING = ("update", "preview-update")
+POSTING_COMMANDS = ("update", "preview-update")
 """The commands that post a text as an update."""
 
 
 def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], localizers: Localizers) -> Reply:
-    """Adds those of the buttons that the reply does not have yet."""
+    """Adds those of the buttons that the reply does not have yet. A form gets none."""
     card = reply.view
     if isinstance(card, Form):
         return reply
-    new = tuple(button for button in alternatives if not any(map(button.is_like, card.buttons)))
-    if not new:
+    new_buttons = tuple(button for button in alternatives if not any(map(button.is_like, card.buttons)))
+    if not new_buttons:
         return reply
+    # If a question ends with a row of buttons, the alternatives join that row.
     if reply.is_question and isinstance(row := card.body[-1], Actions) and not row.menu:
-        body = (*card.body[:-1], Actions((*row.buttons, *new)))
+        body = (*card.body[:-1], Actions((*row.buttons, *new_buttons)))
     else:
         question = localizers(card.language).text("Did you mean something else?", Style.MUTED)
-        body = (*card.body, question, Actions(new))
+        body = (*card.body, question, Actions(new_buttons))
     return replace(reply, view=replace(card, body=body))
 
 
 def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood:
-    """If the guess is wrong, the sender can still post their text as an update, or search for it."""
+    """Adds buttons to post the text as an update or to search for it, in case the guess is wrong."""
     ctx = message.ctx
     guess = message.guess
     if ctx.request.unasked or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
@@ -53,32 +58,39 @@ def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood
         return replace(meaning, others=(*meaning.others, *guess.offer_as_news()))
 
     answers_question = message.line.is_question and command.answers_questions and not command.searches
-    if command.name in POSTING or (answers_question and not guess.has_topic):
+    if command.name in POSTING_COMMANDS or (answers_question and not guess.has_topic):
         return meaning
-    others = meaning.others or guess.offer_instead_of(command)
-    search = guess.offer_search() if command.reads and not command.searches else ()
-    return replace(meaning, others=(*others, *guess.offer_as_news(), *search))
+    alternatives = meaning.others or guess.offer_instead_of(command)
+    search_buttons = guess.offer_search() if command.reads and not command.searches else ()
+    return replace(meaning, others=(*alternatives, *guess.offer_as_news(), *search_buttons))
 
 
 def may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
-    """No button may carry such a text, because the buttons of the last reply are stored."""
+    """Whether `meaning` casts or offers a ballot while a secret vote is open.
+
+    No button may then carry the typed text, because the buttons of the last reply are stored.
+    """
     if isinstance(meaning, Intent):
-        names = {meaning.command}
+        command_names = {meaning.command}
     else:
-        names = {button.command for button in meaning.view.buttons}
-    if not any(ctx.commands[name].casts_ballot for name in names & ctx.commands.keys()):
+        command_names = {button.command for button in meaning.view.buttons}
+    if not any(ctx.commands[name].casts_ballot for name in command_names & ctx.commands.keys()):
         return False
     return any(vote.rule.secrecy is not Secrecy.OPEN for vote in list_open_votes(ctx.tx))
 
 
 def offer_literal_command(preferred: Intent, message: Message, match: ParseAttempt) -> Intent:
-    """Makes `preferred` a guess, and adds a button for the command that the line begins with."""
+    """Marks `preferred` as uncertain, and adds a button for the command that the line begins with.
+
+    `match` is the line parsed as that command. The button is left out if the sender cannot use the command,
+    or if the line is too long for a button.
+    """
     ctx = message.ctx
     line = _restore_formatting(message, match)
     is_available = match.command.is_open_to(ctx.actor) and is_in_use(ctx.tx, match.command)
     if not is_available or len(line) > LONGEST_ARGUMENT:
         return replace(preferred, is_certain=False)
-    button = Button(_label_command(match.command, ctx), PROPOSE_LINE_COMMAND, (line,))
+    button = Button(_choose_button_label(match.command, ctx), PROPOSE_LINE_COMMAND, (line,))
     return replace(preferred, is_certain=False, others=(button, *preferred.others))
 
 
@@ -93,22 +105,22 @@ def _restore_formatting(message: Message, match: ParseAttempt) -> str:
     return line
 
 
-def offer_request(intent: Intent, ctx: Context) -> Button:
-    """A button that shows what the reading asks for, or else opens its form."""
+def build_intent_button(intent: Intent, ctx: Context) -> Button:
+    """Returns a button that runs the intent's command if that only reads, and otherwise opens its form."""
     command = ctx.commands[intent.command]
     if not command.answers_questions:
-        return offer_form(intent, ctx)
+        return build_form_button(intent, ctx)
     return Button(format_form_title(command, ctx.l10n), command.name, intent.args.to_button())
 
 
-def offer_form(intent: Intent, ctx: Context) -> Button:
-    """A button that opens the form of the reading's command, with its values filled in."""
-    label = _label_command(ctx.commands[intent.command], ctx)
+def build_form_button(intent: Intent, ctx: Context) -> Button:
+    """Returns a button that opens the form of the intent's command, with its values filled in."""
+    label = _choose_button_label(ctx.commands[intent.command], ctx)
     values = Args.from_names({**intent.args.named, OPEN_FORM_FIELD: "yes"})
     return Button(label, intent.command, values.to_button(), form=True)
 
 
-def _label_command(command: Command, ctx: Context) -> str:
-    """The label of its submit button, or its form's title if that label is one word such as “Preview”."""
+def _choose_button_label(command: Command, ctx: Context) -> str:
+    """Returns the command's submit label, or its form's title if that label is one word such as “Preview”."""
     label = format_submit_label(command, ctx.l10n)
     return label if " " in label else format_form_title(command, ctx.l10n)

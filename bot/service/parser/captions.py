@@ -1,4 +1,8 @@
-"""Reads a chat message that has files. Phones often send a file and its text as two messages."""
+"""Decides what a chat message with attached files means.
+
+Phones often send a file and its text as two messages, in either order. Files without text therefore join the
+preview that was just shown, or Plenary asks where they should go.
+"""
 
 from __future__ import annotations
 
@@ -17,23 +21,29 @@ from bot.reading.intents import Intent
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.views import Button
 
-_POSTS_PREVIEW = ("post-update", "join-and-post")
+_POST_PREVIEW_COMMANDS = ("post-update", "join-and-post")
+"""The commands of the buttons that post a previewed update."""
 
 
-def list_awaiting_files(question: Question) -> tuple[int, ...]:
-    """The files that came without words, if Plenary has just asked where they should go."""
+def list_pending_file_ids(question: Question) -> tuple[int, ...]:
+    """Returns the ids of files that came without text, if Plenary has just asked where they should go."""
     if question.text is None or not question.awaits_confirmation:
         return ()
     return read_ids(dict(question.text.args).get(FILE_IDS_FIELD, ""))
 
 
 def read_files_alone(ctx: Context) -> Intent:
-    """Adds the files to the preview that Plenary has just shown. Otherwise it asks where they should go."""
-    posting = [button for button in ctx.last_question.buttons if button.command in _POSTS_PREVIEW]
+    """Adds files without text to the preview that was just shown, or else asks where they should go."""
+    post_buttons = [
+        button for button in ctx.last_question.buttons if button.command in _POST_PREVIEW_COMMANDS
+    ]
     is_previewing = (
-        ctx.last_question.awaits_confirmation and posting and posting[0] == ctx.last_question.buttons[0]
+        ctx.last_question.awaits_confirmation
+        and post_buttons
+        and post_buttons[0] == ctx.last_question.buttons[0]
     )
-    draft = ctx.tx.update_drafts.get(read_number(posting[0].args[0])) if is_previewing else None
+    # A *Post* button carries the draft's number and then the group.
+    draft = ctx.tx.update_drafts.get(read_number(post_buttons[0].args[0])) if is_previewing else None
     if draft is None or not draft.text:
         return Intent(OFFER_FILES, Args(), is_certain=True)
     values = {"text": draft.text, "objective": str(draft.content.objective or "")}
@@ -43,7 +53,11 @@ def read_files_alone(ctx: Context) -> Intent:
 
 
 def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent | Reply:
-    """Proposes the words next to a file as an update, unless they mean a command that has a use for it."""
+    """Proposes the text that came with a file as an update.
+
+    `meaning` is the parser's result for the text alone. It is returned unchanged if there is no file to
+    store, if it is certain, or if its command has a use for files.
+    """
     written = ctx.request.written
     if not (written and written.downloads and ctx.stores_files and ctx.is_allowed(Action.TAKE_PART)):
         return meaning
@@ -51,22 +65,29 @@ def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent 
         keeps_files = command.takes_files or any(param.is_rich_text for param in command.params)
         if meaning.is_certain or keeps_files:
             return meaning
-    posting = Intent("preview-update", Args.from_names({"text": line}))
-    likeliest = next(iter(meaning.view.buttons), None) if isinstance(meaning, Reply) else None
+    update_intent = Intent("preview-update", Args.from_names({"text": line}))
+    first_button = next(iter(meaning.view.buttons), None) if isinstance(meaning, Reply) else None
     return (
-        _read_as_output(ctx, likeliest, posting) if likeliest and likeliest.command == "output" else posting
+        _read_as_output(ctx, first_button, update_intent)
+        if first_button and first_button.command == "output"
+        else update_intent
     )
 
 
-def _read_as_output(ctx: Context, suggestion: Button, posting: Intent) -> Intent:
-    """Offers both meanings. The output needs its form if the group is unknown, so it then comes second."""
-    suggested = Args.from_button(*suggestion.args).by_name
-    values = {name: suggested[name] for name in ("group", "title", "link") if name in suggested}
-    publishing = offer_publishing(ctx, ctx.tx.groups.all())
-    if publishing and publishing.args:
-        values.setdefault("group", publishing.args[0])
+def _read_as_output(ctx: Context, suggestion: Button, update_intent: Intent) -> Intent:
+    """Offers both meanings of a file: an output of a group, and an update.
+
+    The output comes first, unless its group is unknown and it therefore needs its form.
+    """
+    suggested_values = Args.from_button(*suggestion.args).by_name
+    values = {name: suggested_values[name] for name in ("group", "title", "link") if name in suggested_values}
+    publish_button = offer_publishing(ctx, ctx.tx.groups.all())
+    if publish_button and publish_button.args:
+        values.setdefault("group", publish_button.args[0])
     if "group" not in values:
-        form = replace(suggestion, args=Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button())
-        return replace(posting, others=(form,))
-    update = ctx.button("Post as update", posting.command, *posting.args.to_button())
-    return Intent("output", Args.from_names(values), others=(update,))
+        form_button = replace(
+            suggestion, args=Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button()
+        )
+        return replace(update_intent, others=(form_button,))
+    update_button = ctx.button("Post as update", update_intent.command, *update_intent.args.to_button())
+    return Intent("output", Args.from_names(values), others=(update_button,))

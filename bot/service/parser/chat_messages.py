@@ -1,4 +1,8 @@
-"""Reads chat messages that are no new lines for Plenary: edits, deletions, and talk between people."""
+"""Parses edited and deleted chat messages, and messages that people write to each other.
+
+A message is *overheard* if it is not addressed to Plenary. It only counts if it is a ballot, an answer to a
+poll, or a *remark*: a comment in the thread of a vote, or a reply in the thread of an update.
+"""
 
 from __future__ import annotations
 
@@ -25,18 +29,19 @@ from bot.votes.choices import build_ballot_reader
 from bot.votes.reading.replies import find_answered_vote, is_awaited, read_reply
 from bot.votes.remarks import find_discussed, find_place
 
-_LONGEST_BALLOT = 5
-_LONGEST_CHOICE = 2
-"""In words. A longer line is for the other people."""
+_MAX_BALLOT_WORDS = 5
+"""A longer overheard line is meant for the other people, and is no ballot."""
+_MAX_CHOICE_WORDS = 2
+"""A longer line under a vote is a comment, even if it contains a choice."""
 
 
 def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
-    """The command that changes the message's update, preview, comment or ballot. Refuses all other edits.
+    """Returns the intent that applies an edited message to its update, preview, remark or ballot.
 
-    The ballot is refused later, unless this message has cast the one that counts.
+    Refuses all other edits. A ballot is refused later, unless this message has cast the one that counts.
     """
-    understood = _try_to_read(typed, ctx, registry)
-    intent = understood if isinstance(understood, Intent) else Intent("", Args())
+    meaning = _try_to_read(typed, ctx, registry)
+    intent = meaning if isinstance(meaning, Intent) else Intent("", Args())
     source = ctx.member.id, ctx.request.origin
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
         if intent.command not in ("update", "preview-update"):
@@ -47,19 +52,22 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY)):
         return replace(intent, is_certain=True, others=())
     if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
-        return _share(typed)
+        return _build_share_intent(typed)
     raise build_edit_refusal()
 
 
 def read_deletion(ctx: Context) -> Intent | None:
-    """Withdraws the update of a deleted message, or drops its preview. A report stays."""
+    """Returns the intent that withdraws the update of a deleted message, or drops its preview.
+
+    Returns None if there is neither. A report is not withdrawn.
+    """
     if not ctx.request.is_deleted:
         return None
     source = ctx.member.id, ctx.request.origin
     update = ctx.tx.updates.find_by_origin(*source)
     if update and update.withdrawn_at is None and not update.is_report:
-        sure = Args.from_names({"update": str(update.id), AGREEMENT_FIELD: WARNING_ACCEPTED})
-        return Intent("withdraw", sure, is_certain=True)
+        confirmed_args = Args.from_names({"update": str(update.id), AGREEMENT_FIELD: WARNING_ACCEPTED})
+        return Intent("withdraw", confirmed_args, is_certain=True)
     draft = ctx.tx.update_drafts.find_by_origin(*source)
     if draft and draft.text:
         return Intent("drop-preview", Args.from_button(str(draft.id)), is_certain=True)
@@ -73,19 +81,20 @@ def is_under_update(tx: Transaction, request: Request) -> bool:
 
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood | None:
-    """A ballot, a comment, a reply, or an edit of one. Other messages mean nothing to Plenary."""
+    """Parses an overheard message as a ballot, a remark or an edit of one. Returns None for anything else."""
     place = find_place(ctx)
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
+        # The message is already stored as a remark. Emptying or deleting it withdraws the remark.
         if _is_empty(typed, ctx):
             return Intent(
                 "unsay",
                 Args.from_names({"remark": str(remark.id), AGREEMENT_FIELD: WARNING_ACCEPTED}),
                 is_certain=True,
             )
-        return _share(typed)
+        return _build_share_intent(typed)
     line = Line(typed, Fitter(ctx, registry))
-    understood = (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line)
-    return understood or (_share(typed) if not _is_empty(typed, ctx) and _is_remark(line) else None)
+    meaning = (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line)
+    return meaning or (_build_share_intent(typed) if not _is_empty(typed, ctx) and _is_remark(line) else None)
 
 
 def _is_empty(typed: str, ctx: Context) -> bool:
@@ -94,30 +103,35 @@ def _is_empty(typed: str, ctx: Context) -> bool:
     return not (typed.strip() or (written and (written.lines or written.files)))
 
 
-def _share(typed: str) -> Intent:
+def _build_share_intent(typed: str) -> Intent:
+    """Returns the intent that stores the message as a remark, or changes the remark that it already is."""
     return Intent(SHARE, Args.from_names({"text": typed}), is_certain=True)
 
 
 def _read_ballot(line: Line) -> Understood | None:
-    """“vote 12 yes” anywhere, or “yes” under a vote from somebody who has not voted yet."""
+    """Parses “vote 12 yes” anywhere, or “yes” under a vote from somebody who has not voted yet."""
     is_answer = not line.numbers and is_awaited(find_answered_vote(line.ctx), line.ctx)
-    if len(line.words) > _LONGEST_BALLOT or not (is_answer or (line.votes and line.vote)):
+    if len(line.words) > _MAX_BALLOT_WORDS or not (is_answer or (line.votes and line.vote)):
         return None
-    understood = _try_to_read(line.text, line.ctx, line.fitter.registry)
-    if isinstance(understood, Reply):
-        return understood if understood.is_question and find_question(understood).vote else None
-    return understood if understood and understood.command == "vote" and understood.args.tokens[1:] else None
+    meaning = _try_to_read(line.text, line.ctx, line.fitter.registry)
+    if isinstance(meaning, Reply):
+        return meaning if meaning.is_question and find_question(meaning).vote else None
+    # The first argument is the vote's number. Without a choice after it, the line is no ballot.
+    return meaning if meaning and meaning.command == "vote" and meaning.args.tokens[1:] else None
 
 
 def _is_remark(line: Line) -> bool:
-    """Whether it is written under an update or a vote. Under a vote, a choice alone may answer anything."""
+    """Whether the line is written under an update, or under a vote that still takes comments.
+
+    Under a vote, a bare choice such as “yes” is no remark, because it may answer anything.
+    """
     ctx = line.ctx
     kind, number = split_key(find_discussed(ctx) if ctx.request.message else "")
     vote = ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
     if vote is None or not is_discussed(vote):
         return kind == Key.UPDATE
     reader = build_ballot_reader(ctx, vote.rule)
-    return not (len(line.words) <= _LONGEST_CHOICE and reader.read(line.ballot, mended=False).choice)
+    return not (len(line.words) <= _MAX_CHOICE_WORDS and reader.read(line.ballot, mended=False).choice)
 
 
 def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Understood | None:

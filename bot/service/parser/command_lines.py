@@ -1,7 +1,11 @@
 """Decides whether a line that fits a command is meant as one.
 
 A command with a free text fits any sentence that begins with its name. “name Ana Reyes” sets a name, but
-“Name tags are printed” is news. The text is *marked* as an argument by `/wg`, a colon or quotation marks.
+“Name tags are printed” is an update. The text is *marked* as an argument by `/wg`, a colon or quotation
+marks.
+
+In this file, `match` is the line's words assigned to the command's parameters, and `literal` is the intent
+that runs that command as typed. `message.guess` is a second opinion, from a classifier of sentences.
 """
 
 from __future__ import annotations
@@ -17,21 +21,24 @@ from bot.reading import commands, wishes
 from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
 from bot.requests import Args, Reply
-from bot.service.parser.alternatives import POSTING, offer_literal_command
+from bot.service.parser.alternatives import POSTING_COMMANDS, offer_literal_command
 from bot.service.parser.conversations import read_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message
-from bot.service.parser.sentences import SHORTEST_STATEMENT, keep_whole_text, read_sentence
+from bot.service.parser.sentences import MIN_STATEMENT_WORDS, keep_whole_text, read_sentence
 from bot.service.parser.short_answers import read_text_answer
 from bot.service.parser.unknown_commands import refuse_unknown_command
 
-_LONGEST_REQUEST = 9
-"""In words. A longer line is the command's text, and not a request for something else."""
+_MAX_REQUEST_WORDS = 9
+"""A longer line is the command's text, and not a request for something else."""
 _MESSAGE_COMMANDS = ("announce", "contact", "item", "poll")
-"""Their texts are messages to people, which often sound like a request to Plenary."""
+"""Commands whose texts are messages to people, which often sound like a request to Plenary."""
 
 
 def read_command_line(message: Message, match: ParseAttempt) -> Understood | None:
-    """Returns None if the line is rather a sentence, such as a question to the bot."""
+    """Returns the command, or a more likely meaning of the line.
+
+    Returns None if the line should be parsed as a sentence, such as a question to the bot.
+    """
     line = message.line
     if _fits_by_chance(line, match):
         return None
@@ -39,12 +46,12 @@ def read_command_line(message: Message, match: ParseAttempt) -> Understood | Non
         return _propose_command(message, match) if _takes_precedence(message, match) else None
     if find_marked_note(message.text, line) and (note := read_in_conversation(message.text, line)):
         return note
-    if introduced := _read_introduced_text(message, match):
-        return introduced
+    if text_intent := _read_introduced_text(message, match):
+        return text_intent
 
     literal = Intent(match.command.name, match.args, is_certain=commands.is_marked(line, match))
-    if doubted := _weigh_guess(message, match, literal):
-        return doubted
+    if other_meaning := _weigh_guess(message, match, literal):
+        return other_meaning
     has_all_arguments = set(match.command.required_params) <= set(match.given_params)
     is_clear = literal.is_certain and (line.is_addressed or has_all_arguments)
     if is_clear or not match.args.tokens:
@@ -52,15 +59,17 @@ def read_command_line(message: Message, match: ParseAttempt) -> Understood | Non
     is_command = literal.is_certain or commands.begins_with_command(line, match)
     if not is_command and (reply := read_awaited_reply(message.text, message.ctx)):
         return offer_literal_command(reply, message, match)
-    if _is_statement(message, match) and (news := _read_as_news(message)):
-        return offer_literal_command(news, message, match)
+    if _is_statement(message, match) and (statement_intent := _read_as_statement(message)):
+        return offer_literal_command(statement_intent, message, match)
     if commands.is_one_sentence(line, match):
         return _keep_first_word(message, match, literal)
     return literal
 
 
 def _fits_by_chance(line: Line, match: ParseAttempt) -> bool:
-    """Whether a sentence names a command that the community lacks, or has more words around a role."""
+    """Whether a sentence names a command that the community does not use, or has extra words around
+    a role.
+    """
     if line.roles and match.values.get("role", "").partition(" ")[0] in line.vocabulary.words("single"):
         return True  # “as an observer”
     if is_in_use(line.ctx.tx, match.command):
@@ -71,7 +80,9 @@ def _fits_by_chance(line: Line, match: ParseAttempt) -> bool:
 
 
 def _may_be_question_to_bot(line: Line, match: ParseAttempt) -> bool:
-    """“update on training?” asks for updates, and does not post one."""
+    """Whether the command's text may be a question: “update on training?” asks for updates, and
+    posts none.
+    """
     if not line.is_unclear or match.command.reads or not match.free_texts:
         return False
     is_marked = line.has_quotes or line.is_separated(1) or (line.is_addressed and not match.is_only_text)
@@ -90,12 +101,12 @@ def _takes_precedence(message: Message, match: ParseAttempt) -> bool:
 
 
 def _propose_command(message: Message, match: ParseAttempt) -> Intent:
-    """Asks before it runs the command, and offers the guess next to it."""
+    """Returns the command as an intent that needs confirmation, with a button for the classifier's guess."""
     return Intent(match.command.name, match.args, others=message.guess.offer_instead_of(match.command))
 
 
 def _read_introduced_text(message: Message, match: ParseAttempt) -> Intent | None:
-    """Reads a text that follows a few opening words: “poll in Training: Where do we meet?”."""
+    """Parses a text that follows a few opening words: “poll in Training: Where do we meet?”."""
     line = message.line
     intent = None if line.has_quotes else wishes.read_text(line)
     if intent is None:
@@ -109,21 +120,21 @@ def _read_introduced_text(message: Message, match: ParseAttempt) -> Intent | Non
 
 
 def _weigh_guess(message: Message, match: ParseAttempt, literal: Intent) -> Understood | None:
-    """Returns None if the classifier gives no reason to doubt the command."""
+    """Returns the meaning to use if the classifier gives a reason to doubt the command, otherwise None."""
     if _is_contradicted(message, match):
         return _read_as_other_request(message, match, literal)
     if not _sounds_like_other_request(message, match):
         return None
     if not match.command.reads and commands.begins_with_command(message.line, match):
         # “update My name is wrong” must not reach a group at once
-        return _propose_command(message, match) if literal.command in POSTING else None
+        return _propose_command(message, match) if literal.command in POSTING_COMMANDS else None
     if _takes_precedence(message, match):
         return _propose_command(message, match)
     return _read_as_other_request(message, match, literal)
 
 
 def _is_contradicted(message: Message, match: ParseAttempt) -> bool:
-    """Whether the command is unavailable or fits by chance, and the classifier knows another one."""
+    """Whether the command is unavailable or may fit by chance, and the classifier is certain of another."""
     guess = message.guess
     is_unavailable = not match.command.is_offered(message.ctx.tx)
     is_doubtful = is_unavailable or (commands.is_loose(message.line, match) and guess.asks_for_command)
@@ -131,28 +142,35 @@ def _is_contradicted(message: Message, match: ParseAttempt) -> bool:
 
 
 def _sounds_like_other_request(message: Message, match: ParseAttempt) -> bool:
-    """Whether the classifier knows a command with a short text as another request: “update my time zone”."""
+    """Whether the classifier takes a command with a short text for another request: “update my time zone”."""
     line = message.line
     guess = message.guess
     command = match.command
     if not match.is_only_text or commands.has_marks(line, match) or line.is_separated(1):
         return False
-    shortest = 3 if command.reads else 2  # “find pumps” is always a search
-    could_be_request = shortest <= len(line.words) <= _LONGEST_REQUEST and "\n" not in line.text
+    min_words = 3 if command.reads else 2  # “find pumps” is always a search
+    could_be_request = min_words <= len(line.words) <= _MAX_REQUEST_WORDS and "\n" not in line.text
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
 
 
 def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> Understood:
+    """Parses the line as a sentence, and keeps the literal command as a button.
+
+    If the guess is too weak to show, it proposes the literal command, or refuses if the sender cannot use
+    that.
+    """
     if message.guess.is_withheld:
         has_rights = all(can_be_allowed(message.ctx.actor, action) for action in match.command.actions)
         is_usable = has_rights and match.command.is_offered(message.ctx.tx)
         return replace(literal, is_certain=False) if is_usable else refuse_unknown_command(message)
-    likelier = read_sentence(message, may_be_command=False)
-    if isinstance(likelier, Reply):
-        return likelier
-    if likelier.command == literal.command and not likelier.args:  # an empty form would lose the words
-        return replace(literal, is_certain=False, others=likelier.others)
-    return offer_literal_command(likelier, message, match)
+    sentence_meaning = read_sentence(message, may_be_command=False)
+    if isinstance(sentence_meaning, Reply):
+        return sentence_meaning
+    if (
+        sentence_meaning.command == literal.command and not sentence_meaning.args
+    ):  # an empty form would lose the words
+        return replace(literal, is_certain=False, others=sentence_meaning.others)
+    return offer_literal_command(sentence_meaning, message, match)
 
 
 def _is_statement(message: Message, match: ParseAttempt) -> bool:
@@ -161,7 +179,7 @@ def _is_statement(message: Message, match: ParseAttempt) -> bool:
     takes_title = any(param.is_preposition for param in match.command.params)
     is_heading = takes_title and line.is_separated(2)  # « Point Niger : … »
     has_sentence_case = line.text[:1].isupper() and (match.args.tokens[0][:1].islower() or is_heading)
-    if not has_sentence_case or len(line.words) < SHORTEST_STATEMENT or line.is_question:
+    if not has_sentence_case or len(line.words) < MIN_STATEMENT_WORDS or line.is_question:
         return False
     sounds_like_command = line.has("personal") or message.guess.certain == match.command.name
     return (
@@ -173,7 +191,7 @@ def _is_statement(message: Message, match: ParseAttempt) -> bool:
     )
 
 
-def _read_as_news(message: Message) -> Intent | None:
+def _read_as_statement(message: Message) -> Intent | None:
     """Takes the line as the text that the bot has just asked for, as a note, or as an update."""
     if continued := read_in_conversation(message.text, message.line):
         return continued
@@ -183,11 +201,14 @@ def _read_as_news(message: Message) -> Intent | None:
 
 
 def _keep_first_word(message: Message, match: ParseAttempt, literal: Intent) -> Intent:
-    """“Update on the course” keeps its first word. If that is in lower case, a button can drop it."""
+    """Makes the command's name part of its text, as in “Update on the course”.
+
+    If an update begins in lower case, a button offers to post it without that word.
+    """
     is_lower_case = message.line.text[:1].islower()
     if is_lower_case and literal.command == "announce":  # no announcement begins with this verb
         return literal
     args = Args.from_names({match.given_params[0].name: message.text})
-    may_be_command = literal.command in POSTING and is_lower_case
-    others = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
-    return replace(literal, args=args, others=others)
+    may_be_command = literal.command in POSTING_COMMANDS and is_lower_case
+    alternatives = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
+    return replace(literal, args=args, others=alternatives)

@@ -1,4 +1,8 @@
-"""Reads a text as part of an open conversation: a reply to an update, or a note in the running meeting."""
+"""Parses a text as part of an open conversation: a reply to an update, or a note in the running meeting.
+
+`ctx.last_question` describes Plenary's last private message. After an announcement, or after somebody's reply
+to an update, it awaits a reply. The sender's next text is then proposed as that reply.
+"""
 
 from __future__ import annotations
 
@@ -14,22 +18,28 @@ from bot.views import Button
 
 
 def read_in_conversation(typed: str, line: Line) -> Intent | None:
-    """If the last message asks for a text, that comes before the meeting."""
+    """Proposes the text as the awaited reply or as a note for the minutes, or returns None.
+
+    If the last message asks for a text, the line is never a note.
+    """
     if line.ctx.last_question.awaits_text:
         return read_awaited_reply(typed, line.ctx)
     return read_note(typed, line)
 
 
 def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
-    """Proposes the words after an announcement or a reply. Those after `/wg` are for Plenary."""
-    asked = ctx.last_question.text
-    if asked is None or asked.command != REPLY or ctx.request.is_addressed:
+    """Proposes the text as a reply, if one is awaited. Text after `/wg` is for Plenary, and returns None."""
+    awaited_text = ctx.last_question.text
+    if awaited_text is None or awaited_text.command != REPLY or ctx.request.is_addressed:
         return None
-    return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
+    return Intent(REPLY, Args.from_names({**dict(awaited_text.args), awaited_text.field: typed}))
 
 
 def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:
-    """The same as a button, for words that Plenary answers itself."""
+    """Returns a *Send as reply* button, for text that Plenary answers itself.
+
+    Empty if no reply is awaited.
+    """
     text = convert_to_markdown(ctx, typed)
     reply = read_awaited_reply(text, ctx)
     if reply is None or len(text) > LONGEST_ARGUMENT:

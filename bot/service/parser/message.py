@@ -12,21 +12,21 @@ from bot.home.reading.guesses import Guess
 from bot.reading.line import Line
 from bot.votes.reading.deadlines import put_deadline_last
 
-_STRAW = re.compile(r"^\s*straw[ -](?=poll\b)", re.IGNORECASE)
+_STRAW_PREFIX = re.compile(r"^\s*straw[ -](?=poll\b)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
 class Message:
     ctx: Context
     text: str
-    """exactly as it was typed"""
+    """The text exactly as it was typed."""
     line: Line
-    """split into words, with the groups, people and numbers that they name"""
+    """The text split into words, with the groups, people and numbers that they name."""
     guess: Guess
-    """the likely intentions, from a classifier that is trained on example sentences"""
+    """What the sender probably wants, from a classifier that is trained on example sentences."""
 
 
 def prepare_message(text: str, ctx: Context, registry: Registry) -> Message:
-    line = Line(_STRAW.sub("", text), Fitter(ctx, registry))  # “straw poll …” is the command `poll`
+    line = Line(_STRAW_PREFIX.sub("", text), Fitter(ctx, registry))  # “straw poll …” is the command `poll`
     line = put_deadline_last(line)
     return Message(ctx, text, line, Guess(line, text))

@@ -1,4 +1,7 @@
-"""Reads the words after `NOUN new`. They always lead to a preview or a form."""
+"""Parses the words after `NOUN new`, as in “meeting new …”. They always lead to a preview or a form.
+
+In this file, `rest` is the words after the noun and the verb.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ from bot.views import Button
 from bot.votes.reading.polls import read_poll
 from bot.votes.reading.questions import read_motion
 
-_IN_SENTENCE = {
+_SENTENCE_KEY_BY_KIND = {
     Takes.GROUP: "group",
     Takes.PERSON: "person",
     Takes.PERIOD: "date",
@@ -28,10 +31,11 @@ _IN_SENTENCE = {
     Takes.LINK: "link",
     Takes.RHYTHM: "repeat",
 }
-"""What `Sentence` calls the value for each kind of parameter."""
+"""The key in `Sentence.values` that has the value for each kind of parameter."""
 
 
 def read_new_thing(command: Command, rest: Args, line: Line) -> Intent:
+    """Proposes the command if the words fit it. Otherwise opens its form with the values that are found."""
     if not rest.tokens:
         return Intent(command.name, rest)
     if command.name == "motion":
@@ -53,7 +57,11 @@ def read_new_thing(command: Command, rest: Args, line: Line) -> Intent:
 
 
 def _has_clear_date(attempt: ParseAttempt, line: Line) -> bool:
-    """Any words with an hour fit a date, so that the command can refuse them. Here the form is kinder."""
+    """Whether the command's dates can really be parsed, or it has a `repeat` value.
+
+    Any words with an hour fit a date parameter, so that the command can refuse them. Here the form is more
+    helpful than that refusal.
+    """
     dates = (
         attempt.values[param.name]
         for param in attempt.given_params
@@ -63,35 +71,46 @@ def _has_clear_date(attempt: ParseAttempt, line: Line) -> bool:
 
 
 def _pick_values(command: Command, rest: Args, line: Line) -> dict[str, str]:
-    """The values of words in any order: `"Review" tomorrow 2pm`. An unquoted title gets all words."""
-    places = range(len(rest.tokens))
-    quoted = [rest.tokens[at] for at in places if rest.is_quoted(at)]
-    unquoted = " ".join(rest.tokens[at] for at in places if not rest.is_quoted(at))
-    found = Sentence(Line(unquoted, line.fitter)).values if unquoted else {}
-    named = (param for param in command.params if param.takes in _IN_SENTENCE and not param.is_preposition)
-    values = {param.name: found.get(_IN_SENTENCE[param.takes], "") for param in named}
-    title = next(
+    """Extracts the command's values from words in any order: `"Review" tomorrow 2pm`.
+
+    If the title is not quoted, it gets all the words.
+    """
+    indexes = range(len(rest.tokens))
+    quoted = [rest.tokens[index] for index in indexes if rest.is_quoted(index)]
+    unquoted = " ".join(rest.tokens[index] for index in indexes if not rest.is_quoted(index))
+    sentence_values = Sentence(Line(unquoted, line.fitter)).values if unquoted else {}
+    extractable_params = (
+        param for param in command.params if param.takes in _SENTENCE_KEY_BY_KIND and not param.is_preposition
+    )
+    values = {
+        param.name: sentence_values.get(_SENTENCE_KEY_BY_KIND[param.takes], "")
+        for param in extractable_params
+    }
+    title_param = next(
         (param for param in command.params if param.takes in FREE_TEXT_TYPES and not param.keyword), None
     )
-    if title and quoted and title.takes is not Takes.TEXT:
-        values[title.name] = quoted[0]
-    elif title and (title.takes is Takes.TEXT or not title.optional):
-        values[title.name] = rest.source
+    if title_param and quoted and title_param.takes is not Takes.TEXT:
+        values[title_param.name] = quoted[0]
+    elif title_param and (title_param.takes is Takes.TEXT or not title_param.optional):
+        values[title_param.name] = rest.source
     return values
 
 
 def read_whole_update(pair: Pair, line: Line) -> Intent:
-    """Previews “update new trucks have arrived” with its first word. A button takes that word as the verb."""
+    """Previews “update new trucks have arrived” as the update “new trucks have arrived”.
+
+    “new” could also be the verb of `update new`, so a button offers that meaning.
+    """
     if form := read_unknown_flag(line):
         return form
     _, args = split_command(line.text)
-    whole = Args.from_names({"text": args.source})
+    whole_text_args = Args.from_names({"text": args.source})
     if pair.verb is Verb.NEW:
         text = Line(args.source, line.fitter)
-        return Intent("update", whole, others=offer_without_opening(text, "", pair.rest.source))
+        return Intent("update", whole_text_args, others=offer_without_opening(text, "", pair.rest.source))
     route = NOUNS["update"].get(pair.verb)
     if route is None:
-        return Intent("update", whole)
+        return Intent("update", whole_text_args)
     command = line.ctx.commands[route.command]
     label = format_form_title(command, line.ctx.l10n)
-    return Intent("update", whole, others=(Button(label, command.name),))
+    return Intent("update", whole_text_args, others=(Button(label, command.name),))

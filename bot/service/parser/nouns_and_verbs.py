@@ -1,4 +1,8 @@
-"""Turns `NOUN VERB …` into a command, by the table in `bot/home/grammar.py`.
+"""Turns `NOUN VERB …`, such as “poll close 3”, into a command.
+
+A `Pair` is the noun and the verb, with the words after them as `rest`. The table `NOUNS` in
+`bot/home/grammar.py` maps each pair to a `Route`, which names the command. A *thing* is what the command acts
+on, such as one poll.
 
 Such a line never changes anything at once. It shows something, opens a form, or asks for confirmation.
 """
@@ -25,25 +29,25 @@ from bot.service.parser.new_things import read_new_thing, read_whole_update
 from bot.service.parser.pairs import Pair, count_naming_words, find_pair, find_verb
 from bot.views import Style
 
-_LONGEST_QUOTE = 90
-_MENTION = re.compile(r"^(?:[a-z]+ )?<?@")
+_MAX_QUOTE_LENGTH = 90
+_LEADING_MENTION = re.compile(r"^(?:[a-z]+ )?<?@")
 
 
 def read_noun_and_verb(line: Line) -> Understood | None:
-    """None if the line has no such pair, or is rather a sentence that begins with one."""
+    """Returns None if the line has no noun and verb, or is a sentence that merely begins with them."""
     pair = find_pair(line)
     if pair is None or line.ctx.request.is_edit:
         return _read_verb_without_noun(line)
-    if _has_own_meaning(pair, line) or _is_prose(pair, line):
+    if _is_already_command(pair, line) or _is_prose(pair, line):
         return None
     may_be_update = line.attempt is not None and line.attempt.command.name == "update"
     if may_be_update and not _names_only_a_thing(pair, line):
         return read_whole_update(pair, line)
-    return _follow_route(pair, line) or _explain_rest(pair, line)
+    return _follow_route(pair, line) or _explain_unrecognised_words(pair, line)
 
 
 def _read_verb_without_noun(line: Line) -> Intent | None:
-    """`list` alone lists the groups, and `help` works after every command: `join --help`."""
+    """Parses a verb without a noun: `list` lists the groups, and `join --help` shows a command's help."""
     registry = line.fitter.registry
     verb = find_verb(line.text.strip(), registry)
     if verb is Verb.LIST:
@@ -59,8 +63,11 @@ def _read_verb_without_noun(line: Line) -> Intent | None:
     return _read_as_help(command.name)
 
 
-def _has_own_meaning(pair: Pair, line: Line) -> bool:
-    """Whether it is a command already: “cancel call”, “new poll: Lunch?”, “meeting new … date …”."""
+def _is_already_command(pair: Pair, line: Line) -> bool:
+    """Whether the line is a command even without this grammar.
+
+    Examples are “cancel call”, “new poll: Lunch?” and “meeting new … date …”.
+    """
     if not pair.is_noun_first and pair.verb is Verb.NEW and pair.rest.follows_colon and pair.noun == "poll":
         return True
     if not pair.is_noun_first and pair.noun != "poll" and wishes.read_text(line):
@@ -71,94 +78,110 @@ def _has_own_meaning(pair: Pair, line: Line) -> bool:
     if attempt.command.name == "meeting" and attempt.values.keys() & {"date", "drop"}:
         has_meeting = attempt.command.params[0] in {*attempt.given_params} - {*attempt.invalid_params}
         return has_meeting and line.ctx.is_allowed(Action.ADMINISTER)
-    is_its_name = not pair.is_noun_first and attempt.args.source != split_command(line.text)[1].source
+    # The arguments differ if the command's name has several words, as “cancel call” has.
+    is_command_name = not pair.is_noun_first and attempt.args.source != split_command(line.text)[1].source
     shows_group = attempt.command.name == "show" and attempt.fits  # a group may be called “Action Plan”
-    return is_its_name or (shows_group and bool(pair.rest.tokens))
+    return is_command_name or (shows_group and bool(pair.rest.tokens))
 
 
 def _is_prose(pair: Pair, line: Line) -> bool:
-    """Whether it begins with a verb and goes on like a sentence: “New group members arrive on Monday”."""
+    """Whether the line begins with “new” and goes on like a sentence: “New group members arrive on
+    Monday”.
+    """
     is_lower_case = pair.rest.source[:1].islower() and not (pair.rest.follows_colon or line.has_quotes)
     return pair.verb is Verb.NEW and is_lower_case and not (pair.is_noun_first or line.is_addressed)
 
 
 def _names_only_a_thing(pair: Pair, line: Line) -> bool:
-    """Whether the verb is followed by no more than a number or a group, and a text that is set off."""
+    """Whether only a number or a group follows the verb, and perhaps a clearly separate text.
+
+    A colon, quotation marks or a capital letter separate such a text.
+    """
     rest = pair.rest
     if rest.follows_colon or not rest.tokens:
         return True
     if pair.verb is not Verb.NEW and FLAG.match(rest.source):
         return True
-    named = count_naming_words(rest, line)
-    if named and pair.verb in (Verb.NEW, Verb.EDIT) and rest.text_from(named)[:1].isupper():
+    name_word_count = count_naming_words(rest, line)
+    if (
+        name_word_count
+        and pair.verb in (Verb.NEW, Verb.EDIT)
+        and rest.text_from(name_word_count)[:1].isupper()
+    ):
         return True  # “update edit 7 The course has moved”
-    return all(map(rest.is_quoted, range(named, len(rest.tokens))))
+    return all(map(rest.is_quoted, range(name_word_count, len(rest.tokens))))
 
 
 def _follow_route(pair: Pair, line: Line) -> Understood | None:
-    """None if the words after the pair fit no command."""
-    first = NOUNS[pair.noun].get(pair.verb)
-    if first is None:
+    """Returns the pair's command for the thing that the line names, or a picker if several things fit.
+
+    Returns None if the words after the pair fit no command.
+    """
+    first_route = NOUNS[pair.noun].get(pair.verb)
+    if first_route is None:
         is_short = len(pair.rest.tokens) < 2 and "?" not in pair.rest.source
         return _read_as_help(pair.noun) if is_short and (pair.is_noun_first or line.is_addressed) else None
-    routes = list_usable(line.ctx, first) or [first]  # its refusal says who may
-    if pair.noun == "group" and pair.verb is Verb.NEW and _MENTION.search(pair.rest.source):
+    routes = list_usable(line.ctx, first_route) or [first_route]  # its refusal says who may use it
+    if pair.noun == "group" and pair.verb is Verb.NEW and _LEADING_MENTION.search(pair.rest.source):
         return None  # “group add @Ana” adds no group
     if pair.verb is Verb.NEW and not routes[0].things:
         return read_new_thing(line.ctx.commands[routes[0].command], pair.rest, line)
 
-    size = len(pair.rest.tokens)
-    named = count_naming_words(pair.rest, line) or size
-    name = Args.from_text(pair.rest.raw_text(range(named)).rstrip(",:"))
-    more = pair.rest.raw_text(range(named, size))
-    if more[:1].islower() and not pair.is_noun_first:  # a sentence: “cancel vote 1 because …”
+    word_count = len(pair.rest.tokens)
+    name_word_count = count_naming_words(pair.rest, line) or word_count
+    name = Args.from_text(pair.rest.raw_text(range(name_word_count)).rstrip(",:"))
+    extra_text = pair.rest.raw_text(range(name_word_count, word_count))
+    if extra_text[:1].islower() and not pair.is_noun_first:  # a sentence: “cancel vote 1 because …”
         return None
     for route in routes:
-        things = _list_fitting(route, name, line.ctx)
+        things = _list_matching_things(route, name, line.ctx)
         if len(things) == 1:
-            return _run(route, pair, f"{things[0]} {more}", line)
-        if things and not more:
+            return _build_route_intent(route, pair, f"{things[0]} {extra_text}", line)
+        if things and not extra_text:
             return _offer_choice(route, pair, line)
     if pair.rest.tokens:
-        return _run(routes[0], pair, pair.rest.source, line)
+        return _build_route_intent(routes[0], pair, pair.rest.source, line)
     return _offer_choice(routes[0], pair, line)
 
 
-def _list_fitting(route: Route, rest: Args, ctx: Context) -> list[str]:
-    """The things with this number or with these words in their name. Without any, all that can be used."""
+def _list_matching_things(route: Route, rest: Args, ctx: Context) -> list[str]:
+    """Returns the values of the things that have this number, or these words in their label.
+
+    Without any words, all things match. If several match, those that the command would refuse are left out.
+    """
     command = ctx.commands[route.command]
-    trial = replace(ctx, command=command)
-    things = list_things(route, trial, is_named=bool(rest.tokens))
+    trial_ctx = replace(ctx, command=command)
+    things = list_things(route, trial_ctx, is_named=bool(rest.tokens))
     if rest.tokens and (number := read_number(rest.tokens[0])):
         return [value for value, _ in things if value == str(number)]
     if "?" in rest.source and not rest.is_quoted(0):  # “vote end the lease?” may be a new question
         return [value for value, label in things if fold_text(label) == fold_text(f"{value}: {rest.source}")]
     words = set(split_texts(rest.source))
-    named = [value for value, label in things if words.issubset(split_texts(label))]
-    if len(named) < 2:
-        return named
-    return [value for value in named if not predict_refusal(trial, {command.params[0].name: value})]
+    matches = [value for value, label in things if words.issubset(split_texts(label))]
+    if len(matches) < 2:
+        return matches
+    return [value for value in matches if not predict_refusal(trial_ctx, {command.params[0].name: value})]
 
 
-def _run(route: Route, pair: Pair, words: str, line: Line) -> Intent | None:
-    """The command with these words, if they fit it."""
+def _build_route_intent(route: Route, pair: Pair, text: str, line: Line) -> Intent | None:
+    """Returns the route's command with `text` as its arguments, or None if the text does not fit it."""
     command = line.ctx.commands[route.command]
-    args = Args.from_text(f"{words} {route.suffix}".strip(), line.text)
+    args = Args.from_text(f"{text} {route.suffix}".strip(), line.text)
     attempt = line.fitter.fit(command, args)
     only_shows = pair.verb in (Verb.LIST, Verb.SHOW)
-    says_more = len(attempt.given_params) > (2 if route.suffix else 1)
-    lacks_thing = bool(words) and attempt.given_params[:1] != command.params[:1]
-    if not attempt.fits or lacks_thing or (only_shows and says_more and not command.reads):
+    has_extra_values = len(attempt.given_params) > (2 if route.suffix else 1)
+    lacks_thing = bool(text) and attempt.given_params[:1] != command.params[:1]
+    if not attempt.fits or lacks_thing or (only_shows and has_extra_values and not command.reads):
         return None
     opens_form = any(param not in attempt.given_params and not param.key for param in command.required_params)
     return Intent(command.name, args, is_certain=only_shows or opens_form)
 
 
 def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
-    """The command's own picker. If it has none, the list of the noun shows the numbers."""
+    """Opens the command's picker. If it has none, shows the noun's list, which has the numbers."""
     command = line.ctx.commands[route.command]
     if not (command.required_params or route.things):
-        return _run(route, pair, "", line)
+        return _build_route_intent(route, pair, "", line)
     first = command.params[0]
     if first.options is None and first.takes is not Takes.GROUP:
         return _follow_route(replace(pair, verb=Verb.LIST, rest=Args()), line)
@@ -170,18 +193,21 @@ def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
     return Intent(command.name, Args.from_names(flags) if flags else Args(line=line.text), command.reads)
 
 
-def _explain_rest(pair: Pair, line: Line) -> Understood | None:
-    """The noun's help, unless the line may be a sentence for Plenary, or a question for a poll or a vote."""
+def _explain_unrecognised_words(pair: Pair, line: Line) -> Understood | None:
+    """Returns the noun's help, with a notice that the words after the pair were not recognised.
+
+    A line that may be a sentence, or the question for a new poll or vote, is not refused like this.
+    """
     if not pair.is_noun_first:
         return None
-    asks = "?" in pair.rest.source
-    if pair.noun == "poll" and asks:  # “poll close the shop? Yes, No”
+    has_question_mark = "?" in pair.rest.source
+    if pair.noun == "poll" and has_question_mark:  # “poll close the shop? Yes, No”
         return read_new_thing(line.ctx.commands["poll"], split_command(line.text)[1], line)
-    if (pair.noun == "vote" and asks) or not line.is_addressed:
+    if (pair.noun == "vote" and has_question_mark) or not line.is_addressed:
         return None
     l10n = line.ctx.l10n
-    words = l10n.excerpt(pair.rest.source, _LONGEST_QUOTE)
-    notice = l10n.text("“{words}” was not recognised.", Style.NOTICE, words=words)
+    excerpt = l10n.excerpt(pair.rest.source, _MAX_QUOTE_LENGTH)
+    notice = l10n.text("“{words}” was not recognised.", Style.NOTICE, words=excerpt)
     card = render_noun_help(line.ctx, pair.noun)
     return Reply(l10n.card(card.title, notice, *card.body), refused=True)
 

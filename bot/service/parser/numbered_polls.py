@@ -1,4 +1,4 @@
-"""Reads a line about a poll that exists: “poll 3”, “poll extend 3 by 2 days”, “reopen poll 3”."""
+"""Parses a line about an existing poll: “poll 3”, “poll extend 3 by 2 days”, “reopen poll 3”."""
 
 from __future__ import annotations
 
@@ -10,22 +10,26 @@ from bot.reading.forms import read_as_form
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.requests import Args
-from bot.service.parser.pairs import collect_words
+from bot.service.parser.pairs import index_translations
 from bot.votes.commands.poll_answers import may_see_poll
 
 POLL_VERBS = ("extend", "reopen", "remind", "add")
-"""The catalogues have their words, under “poll verb”."""
-_PICKERS = {"extend": "editpoll", "reopen": "reopenpoll", "remind": "polls"}
-"""The commands for a verb without a number. `poll add` begins a new poll."""
+"""The translation catalogues have the words for these verbs, under “poll verb”."""
+_PICKER_COMMANDS = {"extend": "editpoll", "reopen": "reopenpoll", "remind": "polls"}
+"""The command for each verb if no poll number is given. “add” has none: `poll add` begins a new poll."""
 
 
 def read_numbered_poll(line: Line) -> Intent | None:
-    """None for other lines, and for a question such as “poll add 2 more days?”."""
+    """Returns None for other lines, and for a question such as “poll add 2 more days?”."""
     words = Args.from_text(line.text)
     verb, number, end = _read_opening(words, line)
     rest = words.text_from(end).lstrip(": \u00a0\u202f")
     if not number:
-        return Intent(_PICKERS[verb], Args(line=line.text)) if verb in _PICKERS and not rest else None
+        return (
+            Intent(_PICKER_COMMANDS[verb], Args(line=line.text))
+            if verb in _PICKER_COMMANDS and not rest
+            else None
+        )
     if rest == "?":
         rest = ""
     if "?" in rest or (rest and not verb):
@@ -40,14 +44,18 @@ def read_numbered_poll(line: Line) -> Intent | None:
 
 
 def _is_own_group_poll(number: int, line: Line) -> bool:
+    """Whether the sender has asked this poll, and it belongs to a group."""
     poll = line.ctx.tx.quick_polls.get(number)
     return poll is not None and poll.group_id is not None and poll.asker_id == line.ctx.member.id
 
 
 def _read_opening(words: Args, line: Line) -> tuple[str, int, int]:
-    """The verb, the number and the place after them. Both are empty unless the line also has the noun."""
-    nouns = collect_words("noun", ("poll",), line.fitter.registry)
-    verbs = collect_words("poll verb", POLL_VERBS, line.fitter.registry)
+    """Returns the verb, the poll's number and the index of the next word.
+
+    A missing verb is "" and a missing number is 0. Without the noun “poll”, the result is `("", 0, 0)`.
+    """
+    nouns = index_translations("noun", ("poll",), line.fitter.registry)
+    verbs = index_translations("poll verb", POLL_VERBS, line.fitter.registry)
     has_noun = False
     verb = ""
     number = 0
@@ -67,36 +75,42 @@ def _read_opening(words: Args, line: Line) -> tuple[str, int, int]:
     return (verb, number, end) if has_noun else ("", 0, 0)
 
 
-def _read_new_deadline(verb: str, number: int, words: str, line: Line) -> Intent:
-    """An open poll is edited, and a closed one is reopened. Their commands refuse those who may not."""
+def _read_new_deadline(verb: str, number: int, text: str, line: Line) -> Intent:
+    """Parses “extend” or “reopen”: an open poll is edited, and a closed one is reopened.
+
+    It opens the form if `text` is no deadline. The commands themselves refuse a sender who lacks the right.
+    """
     ctx = line.ctx
     poll = ctx.tx.quick_polls.get(number)
     is_extended = verb == "extend" and poll is not None and poll.is_open(ctx.now) and may_see_poll(ctx, poll)
     command = "editpoll" if is_extended else "reopenpoll"
     values = {"poll": str(number)}
-    if not words:
+    if not text:
         return Intent(command, Args.from_names(values))
-    if closes := _write_deadline(words, poll if is_extended else None, line):
-        return Intent(command, Args.from_names({**values, "closes": closes}))
+    if deadline := _format_deadline(text, poll if is_extended else None, line):
+        return Intent(command, Args.from_names({**values, "closes": deadline}))
     return read_as_form(command, values, line.text)
 
 
-def _write_deadline(words: str, extended: QuickPoll | None, line: Line) -> str:
-    """A length counts from the deadline of an `extended` poll, otherwise from now. Empty if it is no time."""
+def _format_deadline(text: str, extended_poll: QuickPoll | None, line: Line) -> str:
+    """Returns the typed deadline in a form that the commands accept, or "" if `text` is no time.
+
+    A duration counts from the deadline of `extended_poll`, or from now if that is None.
+    """
     ctx = line.ctx
-    first, _, others = words.partition(" ")
+    first, _, after_first = text.partition(" ")
     is_keyword = line.fitter.registry.keywords.get(fold_text(first)) == "closes"
-    when = spell_minutes(others if is_keyword else words)
-    move = _read_move(when, line)
-    if not move:
-        return when if line.fitter.is_date(when) else ""
-    if extended is None:
-        return move.replace("by", "in", 1)
-    return write_moment(shift(move, extended.closes_at, ctx.now, ctx.member.zone), ctx.member.zone)
+    time_text = spell_minutes(after_first if is_keyword else text)
+    duration = _normalise_duration(time_text, line)
+    if not duration:
+        return time_text if line.fitter.is_date(time_text) else ""
+    if extended_poll is None:
+        return duration.replace("by", "in", 1)
+    return write_moment(shift(duration, extended_poll.closes_at, ctx.now, ctx.member.zone), ctx.member.zone)
 
 
-def _read_move(when: str, line: Line) -> str:
-    """Writes “2 days” or « de deux jours » as “by 2d”. Empty for a date, and for “in 2 days”."""
-    short = shorten_units(when, line.vocabulary)
-    readings = (short, f"by {short}", *line.fitter.find_dates(when, moves=True))
-    return next(filter(is_by, readings), "").casefold()
+def _normalise_duration(time_text: str, line: Line) -> str:
+    """Turns “2 days” or « de deux jours » into “by 2d”. Returns "" for a date, and for “in 2 days”."""
+    short = shorten_units(time_text, line.vocabulary)
+    candidates = (short, f"by {short}", *line.fitter.find_dates(time_text, moves=True))
+    return next(filter(is_by, candidates), "").casefold()

@@ -1,4 +1,8 @@
-"""Finds the noun and the verb with which a line begins: “poll close 3”, “new poll”, “poll 3 close”."""
+"""Finds the noun and the verb with which a line begins: “poll close 3”, “new poll”, “poll 3 close”.
+
+`bot/home/grammar.py` defines the nouns and verbs, and the translation catalogues have their words in each
+language. `nouns_and_verbs.py` turns the `Pair` into a command.
+"""
 
 from __future__ import annotations
 
@@ -16,11 +20,12 @@ from bot.reading.forms import FLAG
 from bot.reading.line import Line
 from bot.requests import Args, split_command
 
-OTHER_VERBS = (Verb.LIST, Verb.SHOW, Verb.NEW, Verb.EDIT, Verb.CLOSE, Verb.DELETE)
-"""The catalogues have more words for these, under “other verb”."""
-_TAKE_TEXT = ("update", "poll", "vote", "report")
-_LONGEST_NOUN = 3
-"""In words: « ordre du jour »."""
+VERBS_WITH_SYNONYMS = (Verb.LIST, Verb.SHOW, Verb.NEW, Verb.EDIT, Verb.CLOSE, Verb.DELETE)
+"""For these verbs the catalogues also have the words of other bots, under “other verb”."""
+_NOUNS_WITH_TEXT = ("update", "poll", "vote", "report")
+"""Nouns that a free text may follow directly."""
+_MAX_NOUN_WORDS = 3
+"""Enough for « ordre du jour »."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,11 +33,12 @@ class Pair:
     noun: str
     verb: Verb
     rest: Args
-    """the words after both"""
+    """The words after the noun and the verb."""
     is_noun_first: bool
 
 
 def find_pair(line: Line) -> Pair | None:
+    """Returns the line's noun and verb, or None. If “help” follows them, that becomes the verb."""
     words = Args.from_text(line.text)
     pair = _find_noun_first(words, line) or _find_verb_first(words, line.fitter.registry)
     pair = pair or _find_change_of_poll(words, line.fitter.registry)
@@ -44,53 +50,64 @@ def find_pair(line: Line) -> Pair | None:
 
 
 def _drop_fillers(rest: Args, line: Line) -> Args:
-    """“My last”, “please” and “#” name nothing. The sender sees which thing is meant before it changes."""
+    """Removes words that name nothing: “my last”, “please” and “#”.
+
+    This is safe, because the sender sees which thing is meant before it changes.
+    """
     if rest.source.startswith("#") and count_naming_words(Args.from_text(rest.source[1:]), line):
         return Args.from_text(rest.source[1:], rest.line)
-    words = Line(rest.source, line.fitter)
+    rest_line = Line(rest.source, line.fitter)
     fillers = line.vocabulary.words("small", "it") | line.ctx.list_spellings("choice", "last")
-    if fillers.issuperset(filter(None, words.plain)):
+    if fillers.issuperset(filter(None, rest_line.plain)):
         return Args(line=rest.line)
-    bare = strip_courtesy(words).rstrip(" ?")
-    return Args.from_text(bare, rest.line) if read_number(bare) else rest
+    bare_text = strip_courtesy(rest_line).rstrip(" ?")
+    return Args.from_text(bare_text, rest.line) if read_number(bare_text) else rest
 
 
 def find_verb(word: str, registry: Registry) -> Verb | None:
-    """A verb may also be written as a flag: `--help`, `--list`."""
+    """Returns the verb that a word means, or None. It may be written as a flag: `--help`, `--list`."""
     if word == "?":
         return Verb.HELP
-    verb = collect_words("noun verb", tuple(Verb), registry).get(fold_text(FLAG.sub("", word)))
+    verb = index_translations("noun verb", tuple(Verb), registry).get(fold_text(FLAG.sub("", word)))
     return Verb(verb) if verb else None
 
 
 def _find_noun_first(words: Args, line: Line) -> Pair | None:
     registry = line.fitter.registry
-    noun, at = find_noun(words, 0, registry)
-    if not noun or at == len(words.tokens) or words.tokens[at - 1].endswith(":") or words.is_quoted(at):
+    noun, noun_end = find_noun(words, 0, registry)
+    if (
+        not noun
+        or noun_end == len(words.tokens)
+        or words.tokens[noun_end - 1].endswith(":")
+        or words.is_quoted(noun_end)
+    ):
         return None
-    word = words.tokens[at]
-    rest = cut_words(words, at + 1)
+    word = words.tokens[noun_end]
+    rest = slice_words(words, noun_end + 1)
     if read_number(word) and noun != "vote":  # “vote 3 list” is a ballot
         verb = find_verb(rest.source, registry) if rest.source != "?" else None
         return Pair(noun, verb, Args.from_text(word, words.source), is_noun_first=True) if verb else None
     if not word.islower() and count_naming_words(rest, line) < len(rest.tokens):
         return None  # “update New trucks are here”
-    verb = find_verb(word, registry) or _find_other_verb(noun, word, rest, line)
+    verb = find_verb(word, registry) or _find_verb_synonym(noun, word, rest, line)
     return Pair(noun, verb, rest, is_noun_first=True) if verb else None
 
 
 def count_naming_words(rest: Args, line: Line) -> int:
-    """How many words at the beginning are a number or a group."""
+    """Returns how many words at the beginning are a number or a group's name; 0 if they are neither."""
     if rest.tokens and read_number(rest.tokens[0].rstrip(",:")):
         return 1
     return line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
 
 
-def _find_other_verb(noun: str, word: str, rest: Args, line: Line) -> Verb | None:
-    """The verbs of other bots count in “poll start Lunch?”, but not in “poll start at nine?”."""
-    key = collect_words("other verb", OTHER_VERBS, line.fitter.registry).get(fold_text(word))
-    runs_on = rest.source[:1].islower() and not count_naming_words(rest, line)
-    may_be_text = noun in _TAKE_TEXT and (runs_on or word.endswith("?"))
+def _find_verb_synonym(noun: str, word: str, rest: Args, line: Line) -> Verb | None:
+    """Returns the verb for a word from other bots, unless the word may begin a text.
+
+    “start” is a verb in “poll start Lunch?”, but not in “poll start at nine?”.
+    """
+    key = index_translations("other verb", VERBS_WITH_SYNONYMS, line.fitter.registry).get(fold_text(word))
+    continues_as_sentence = rest.source[:1].islower() and not count_naming_words(rest, line)
+    may_be_text = noun in _NOUNS_WITH_TEXT and (continues_as_sentence or word.endswith("?"))
     return Verb(key) if key and key in NOUNS[noun] and not may_be_text else None
 
 
@@ -99,46 +116,50 @@ def _find_verb_first(words: Args, registry: Registry) -> Pair | None:
         return None
     verb = find_verb(words.tokens[0], registry)
     noun, end = find_noun(words, 1, registry)
-    return Pair(noun, verb, cut_words(words, end), is_noun_first=False) if verb and noun else None
+    return Pair(noun, verb, slice_words(words, end), is_noun_first=False) if verb and noun else None
 
 
 def _find_change_of_poll(words: Args, registry: Registry) -> Pair | None:
-    """“delete my poll”. For other nouns the classifier knows such sentences."""
+    """Finds the pair in “delete my poll” or “edit my poll”. For other nouns, the classifier knows these."""
     if len(words.tokens) != 3 or not words.tokens[1].isalpha():
         return None
     verb = find_verb(words.tokens[0], registry)
     noun, end = find_noun(words, 2, registry)
     if noun != "poll" or verb is None or verb not in (Verb.EDIT, Verb.DELETE):
         return None
-    return Pair(noun, verb, cut_words(words, end), is_noun_first=False)
+    return Pair(noun, verb, slice_words(words, end), is_noun_first=False)
 
 
 def find_noun(words: Args, start: int, registry: Registry) -> tuple[str, int]:
-    """The noun at `start` and the place after it; an empty noun if there is none."""
-    nouns = collect_words("noun", tuple(NOUNS), registry)
-    for end in range(start + 1, min(start + _LONGEST_NOUN, len(words.tokens)) + 1):
+    """Returns the noun at `start` and the index after it. The noun is "" if there is none."""
+    nouns = index_translations("noun", tuple(NOUNS), registry)
+    for end in range(start + 1, min(start + _MAX_NOUN_WORDS, len(words.tokens)) + 1):
         if noun := nouns.get(fold_text(words.raw_text(range(start, end)))):
             return noun, end
     return "", start
 
 
-def is_own_word(words: Args, registry: Registry) -> bool:
+def begins_with_bot_term(words: Args, registry: Registry) -> bool:
     """Whether the words begin with a command, a noun or an alias."""
     if not words.tokens:
         return False
     command, _ = registry.resolve(*split_command(words.source))
-    is_alias = fold_text(words.tokens[0]) in collect_words("alias", tuple(Alias), registry)
+    is_alias = fold_text(words.tokens[0]) in index_translations("alias", tuple(Alias), registry)
     return command is not None or is_alias or bool(find_noun(words, 0, registry)[0])
 
 
-def cut_words(words: Args, start: int) -> Args:
-    """The words from `start` on, without a colon before them."""
+def slice_words(words: Args, start: int) -> Args:
+    """Returns the words from index `start` on, without a colon before them."""
     rest = words.raw_text(range(start, len(words.tokens)))
     return Args.from_text(rest.lstrip(": \u00a0\u202f"), words.source)
 
 
 @cache
-def collect_words(context: str, keys: Iterable[str], registry: Registry) -> Mapping[str, str]:
-    """The key for each of its words in any language."""
+def index_translations(context: str, keys: Iterable[str], registry: Registry) -> Mapping[str, str]:
+    """Maps each translation of `keys`, in every language, back to its key.
+
+    `context` is the keys' context in the catalogues, such as “noun”. The words are normalised with
+    `fold_text`.
+    """
     localizers = registry.localizers
     return {fold_text(word): key for key in keys for l10n in localizers for word in l10n.names(context, key)}

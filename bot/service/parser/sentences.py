@@ -1,4 +1,11 @@
-"""Reads a line that fits no command: first with keyword rules, and last with the classifier's guess."""
+"""Parses a line that fits no command: first with keyword rules, and last with the classifier's guess.
+
+The keyword rules (`bot/reading/wishes.py`) only match if they explain every word, as in “please add me to
+Training”. The classifier (`message.guess`) compares the line with example sentences.
+
+In this file, `keyword_meaning` is the result of the rules. `conversation_intent` takes the line as a reply
+that Plenary awaits, or as a note in the running meeting.
+"""
 
 from __future__ import annotations
 
@@ -18,53 +25,60 @@ from bot.reading import commands, wishes
 from bot.reading.intents import Intent, Understood
 from bot.reading.line import LONGEST_READ, Line
 from bot.requests import Args, Reply, split_command
-from bot.service.parser.alternatives import POSTING, may_be_secret_ballot, offer_form, offer_request
+from bot.service.parser.alternatives import (
+    POSTING_COMMANDS,
+    build_form_button,
+    build_intent_button,
+    may_be_secret_ballot,
+)
 from bot.service.parser.conversations import offer_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message
-from bot.service.parser.short_answers import read_spoken_label, read_text_answer, read_thanks
+from bot.service.parser.short_answers import read_label_in_sentence, read_text_answer, read_thanks
 from bot.service.parser.unknown_commands import read_misspelt_command, refuse_unknown_command
 from bot.votes.reading import ballots
 from bot.votes.reading.replies import read_comment
 
-SHORTEST_STATEMENT = 4
-"""In words."""
+MIN_STATEMENT_WORDS = 4
 
 
 def read_sentence(message: Message, *, may_be_command: bool = True) -> Understood:
-    """With `may_be_command`, it also tries the line as a command that has a mistake."""
+    """Returns the most likely meaning of the line, or a reply that asks what the sender means.
+
+    With `may_be_command`, it also tries the line as a command that has a mistake.
+    """
     attempt = message.line.attempt
     if attempt and _looks_like_prose(message.line) and not is_in_use(message.ctx.tx, attempt.command):
         may_be_command = False
-    continued = read_in_conversation(message.text, message.line)
-    if continued and find_marked_note(message.text, message.line):
-        return continued
+    conversation_intent = read_in_conversation(message.text, message.line)
+    if conversation_intent and find_marked_note(message.text, message.line):
+        return conversation_intent
     near_command = _read_near_command(message) if may_be_command else None
     if near_command and (near_command.is_certain or not message.ctx.last_question.awaits_text):
         return near_command
-    by_keywords = _read_by_keywords(message)
-    if continued:
-        return _put_conversation_first(message, continued, by_keywords)
+    keyword_meaning = _read_by_keywords(message)
+    if conversation_intent:
+        return _put_conversation_first(message, conversation_intent, keyword_meaning)
     return (
-        _read_awaited_text(message, by_keywords)
-        or by_keywords
+        _read_awaited_text(message, keyword_meaning)
+        or keyword_meaning
         or near_command
         or read_comment(message.text, message.ctx)
         or read_under_update(message.text, message.ctx)
         or (_read_faulty_command(message) if may_be_command else None)
         or (_refuse_doubtful_command(message) if may_be_command else None)
-        or _guess(message)
+        or _read_by_classifier(message)
     )
 
 
 def _put_conversation_first(
-    message: Message, continued: Intent, by_keywords: Understood | None
+    message: Message, conversation_intent: Intent, keyword_meaning: Understood | None
 ) -> Understood:
     """Proposes the line as a reply or a note, and offers the guesses next to it."""
     ctx = message.ctx
-    if isinstance(by_keywords, Reply):  # it asks about a ballot
-        return by_keywords
-    if by_keywords and by_keywords.command != "thanks":
-        return _weigh_request(message, continued, by_keywords)
+    if isinstance(keyword_meaning, Reply):  # it asks about a ballot
+        return keyword_meaning
+    if keyword_meaning and keyword_meaning.command != "thanks":
+        return _weigh_request(message, conversation_intent, keyword_meaning)
     if comment := read_comment(message.text, ctx):
         return comment
     ballot = _guess_ballot(message)
@@ -73,13 +87,14 @@ def _put_conversation_first(
     is_typed_as_command = message.text[:1].islower() and not ctx.last_question.awaits_text
     if is_typed_as_command and not ballot and (faulty := _read_faulty_command(message)):
         return faulty
-    return replace(continued, others=message.guess.offer_commands())
+    return replace(conversation_intent, others=message.guess.offer_commands())
 
 
-def _weigh_request(message: Message, continued: Intent, request: Intent) -> Intent:
-    """If every word of a request is known, it wins if it votes or says where its text goes.
+def _weigh_request(message: Message, conversation_intent: Intent, request: Intent) -> Intent:
+    """Chooses between a request that the keyword rules have found and the reply or note.
 
-    The person who runs a meeting can also ask to see something.
+    The request wins if it is certain, casts a ballot or says where its text goes. The person who runs a
+    meeting can also ask to see something.
     """
     ctx = message.ctx
     command = ctx.commands[request.command]
@@ -87,23 +102,23 @@ def _weigh_request(message: Message, continued: Intent, request: Intent) -> Inte
         return request
     is_lookup = command.answers_questions and not ctx.last_question.awaits_text
     is_marked = "text" in request.args.named and message.line.is_separated(1)
-    if is_lookup or is_marked or command.name in POSTING:
+    if is_lookup or is_marked or command.name in POSTING_COMMANDS:
         return replace(request, others=(*offer_awaited_reply(message.text, ctx), *request.others))
-    return replace(continued, others=(offer_request(request, ctx),))
+    return replace(conversation_intent, others=(build_intent_button(request, ctx),))
 
 
 def _read_near_command(message: Message) -> Intent | None:
-    """A command in which only a date or a name is wrong, or a motion that names no group."""
+    """Parses a command in which only a date or a name is wrong, or a motion that names no group."""
     line = message.line
     guess = message.guess
-    is_news = _looks_like_prose(line) and guess.may_be_news and not guess.asks_for_command
-    if not is_news and (attempt := commands.read_wrong_value(line)):
+    is_update = _looks_like_prose(line) and guess.may_be_news and not guess.asks_for_command
+    if not is_update and (attempt := commands.read_wrong_value(line)):
         return _convert_attempt(line, attempt)
     return wishes.read_question(line)
 
 
 def _read_by_keywords(message: Message) -> Understood | None:
-    """A request in which every word is known: “please add me to Training”."""
+    """Parses a request in which every word is known. If that fails, it tries with corrected spelling."""
     line = message.line
     if len(message.text) > LONGEST_READ:
         return _read_text_for_others(message.text, line)
@@ -117,7 +132,7 @@ def _read_by_keywords(message: Message) -> Understood | None:
 
 
 def _apply_keyword_rules(text: str, line: Line) -> Understood | None:
-    """A text for others is tried before a wish, because it may contain any keyword."""
+    """Returns the first match. A text for others goes before a wish, because it may contain any keyword."""
     return (
         ballots.read_ballot(line)
         or read_invitation(line)
@@ -132,17 +147,20 @@ def _read_text_for_others(text: str, line: Line) -> Intent | None:
 
 
 def keep_whole_text(intent: Intent, text: str, line: Line) -> Intent:
-    """A guess drops no words: “tell Training that we met” is shown whole, with a button to shorten it."""
+    """Makes the whole line the text of an uncertain intent, so that a guess drops no words.
+
+    “tell Training that we met” is previewed whole, with a button to post only “we met”.
+    """
     if intent.is_certain or "text" not in intent.args.named:
         return intent
-    whole = Args.from_names({**intent.args.named, "text": text})
-    if intent.command in POSTING:
+    whole_text_args = Args.from_names({**intent.args.named, "text": text})
+    if intent.command in POSTING_COMMANDS:
         _, after_opening = line.split_text()
-        shorter = offer_without_opening(line, intent.args.named["group"], after_opening)
-        return replace(intent, args=whole, others=shorter)
+        shorten_buttons = offer_without_opening(line, intent.args.named["group"], after_opening)
+        return replace(intent, args=whole_text_args, others=shorten_buttons)
     if line.is_separated(1):  # in “decision: …”, the first word only names the command
         return intent
-    return replace(intent, args=whole, others=())
+    return replace(intent, args=whole_text_args, others=())
 
 
 def _is_overruled(intent: Intent, message: Message) -> bool:
@@ -160,45 +178,48 @@ def _is_overruled(intent: Intent, message: Message) -> bool:
     return is_about_meeting and guess.means_call and guess.contradicts(command.name)
 
 
-def _read_awaited_text(message: Message, by_keywords: Understood | None) -> Intent | None:
+def _read_awaited_text(message: Message, keyword_meaning: Understood | None) -> Intent | None:
     """Takes the line as the text that the bot has just asked for, unless it is clearly something else."""
     line = message.line
-    if by_keywords and (line.is_addressed or line.is_unclear):
+    if keyword_meaning and (line.is_addressed or line.is_unclear):
         return None
     answer = read_text_answer(message.text, line)
-    if answer is None or isinstance(by_keywords, Reply):
+    if answer is None or isinstance(keyword_meaning, Reply):
         return None
-    if by_keywords is None:
+    if keyword_meaning is None:
         if answer.command != "preview-update" and message.guess.asks_for_command:
             return None
         return replace(answer, others=message.guess.offer_commands())
-    does_the_same = by_keywords.command in ("update", answer.command)
-    if does_the_same or message.ctx.commands[by_keywords.command].answers_questions:
+    does_the_same = keyword_meaning.command in ("update", answer.command)
+    if does_the_same or message.ctx.commands[keyword_meaning.command].answers_questions:
         return None
     # After “Any news?”, “we are away until Friday” may be news or an absence.
-    return replace(answer, others=(offer_form(by_keywords, message.ctx),))
+    return replace(answer, others=(build_form_button(keyword_meaning, message.ctx),))
 
 
 def _read_faulty_command(message: Message) -> Understood | None:
-    """A command with wrong or extra words. It is run so that its refusal can explain the mistake."""
+    """Parses a command with wrong or extra words. It is run so that its refusal can explain the mistake."""
     line = message.line
     guess = message.guess
-    faulty = None if _looks_like_prose(line) else commands.read_refusable(line)
-    if faulty and (line.has_odd_number or line.has_quotes):
-        return _convert_attempt(line, faulty)
+    faulty_attempt = None if _looks_like_prose(line) else commands.read_refusable(line)
+    if faulty_attempt and (line.has_odd_number or line.has_quotes):
+        return _convert_attempt(line, faulty_attempt)
     if one_wrong_word := commands.read_wrong_word(line):
         return _convert_attempt(line, one_wrong_word)
     if ballot := _guess_ballot(message):
         return ballot
-    if faulty is None:
+    if faulty_attempt is None:
         return None
-    name = faulty.command.name
+    name = faulty_attempt.command.name
     means_something_else = guess.contradicts(name) if len(line.words) < 3 else guess.outweighs(name)
-    return None if means_something_else else _convert_attempt(line, faulty)
+    return None if means_something_else else _convert_attempt(line, faulty_attempt)
 
 
 def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
-    """If the first word is no known group, a button offers to take it as part of the text."""
+    """Turns an attempt into an intent.
+
+    If the word in the group's position is no known group, a button offers to take it as part of the text.
+    """
     intent = Intent(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
     has_unknown_group = any(param.precedes_text for param in attempt.invalid_params)
     if not has_unknown_group:
@@ -207,16 +228,19 @@ def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
     if len(text) > LONGEST_ARGUMENT:
         return intent
     args = Args.from_names({"text": text}).to_button()
-    previewing = "preview-update" if intent.command in POSTING else intent.command
-    return replace(intent, others=(line.ctx.button("Use my whole message as the text", previewing, *args),))
+    button_command = "preview-update" if intent.command in POSTING_COMMANDS else intent.command
+    return replace(
+        intent, others=(line.ctx.button("Use my whole message as the text", button_command, *args),)
+    )
 
 
 def _looks_like_prose(line: Line) -> bool:
-    is_long = len(line.words) > SHORTEST_STATEMENT
+    is_long = len(line.words) > MIN_STATEMENT_WORDS
     return line.text[:1].isupper() and is_long and not (line.has_quotes or line.is_addressed)
 
 
 def _guess_ballot(message: Message) -> Understood | None:
+    """Returns the ballot or the vote that the line seems to be about, or None."""
     guess = message.guess
     if guess.numbers_are_dates:
         return None
@@ -227,11 +251,14 @@ def _guess_ballot(message: Message) -> Understood | None:
 
 
 def _refuse_doubtful_command(message: Message) -> Understood | None:
-    """After `/wg`, a wrong guess costs more trust than none. Returns None if the guess may be shown."""
+    """Answers a line that looks like a command but is none. Returns None if the guess may be shown.
+
+    After `/wg`, a wrong guess costs more trust than none.
+    """
     guess = message.guess
     if not message.line.looks_like_command:
         return None
-    if meaning := read_spoken_label(message.line) or guess.find_unknown_name():
+    if meaning := read_label_in_sentence(message.line) or guess.find_unknown_name():
         return meaning
     if suggestion := read_misspelt_command(message):
         return suggestion
@@ -242,14 +269,15 @@ def _refuse_doubtful_command(message: Message) -> Understood | None:
     return refuse_unknown_command(message)
 
 
-def _guess(message: Message) -> Understood:
-    """The last resort. If no guess is good enough, the reply asks what the sender means."""
+def _read_by_classifier(message: Message) -> Understood:
+    """Uses the classifier as the last resort. If no guess is good enough, it asks what the sender means."""
     line = message.line
     guess = message.guess
     speaks_to_bot = line.is_unclear or line.has("personal")
-    intention = guess.sure if speaks_to_bot else guess.certain  # `certain` needs a higher probability
+    # A line that does not speak to the bot needs the higher probability.
+    intention = guess.sure if speaks_to_bot else guess.certain
     return (
-        read_spoken_label(line)
+        read_label_in_sentence(line)
         or explain_impossible(intention, message.text, message.ctx)
         or _read_unknown_command(message)
         or guess.find_unknown_name()
@@ -259,7 +287,7 @@ def _guess(message: Message) -> Understood:
 
 
 def _read_unknown_command(message: Message) -> Intent | None:
-    """One or two unknown words are probably a mistyped command. Its refusal suggests similar ones."""
+    """Takes one or two unknown words as a mistyped command, whose refusal suggests similar ones."""
     line = message.line
     has_known_word = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
     if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_unclear:

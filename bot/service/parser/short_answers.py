@@ -1,4 +1,13 @@
-"""Reads typed words as the answer to a question: yes, no, the label of a button, or a text."""
+"""Parses typed text as the answer to a question: yes, no, the label of a button, or a text.
+
+`ctx.last_question` describes Plenary's last private message. If that is a proposal (a request to confirm the
+sender's own last line), `question.proposed` is the button that accepts it, and `question.no` the one that
+declines it. `question.no` is None once the proposal has expired. Earlier notifications may still have open
+questions too.
+
+Strings such as "agreeing" name word classes in `bot/locales/*.toml`. `blank_phrases` replaces the words of a
+class with None, so `None in …` means that the line has such a phrase.
+"""
 
 from __future__ import annotations
 
@@ -23,72 +32,73 @@ from bot.votes.choices import build_motion_reader
 from bot.votes.reading.ballots import find_asked_vote, list_lone_choices, read_asked_ballot
 from bot.votes.reading.replies import find_lettered_dates
 
-_SAYS_SOMETHING = re.compile(r"\w|[\U0001f000-\U0001ffff]")
-"""A word or a picture, not only signs."""
+_WORD_OR_EMOJI = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 _CLAUSE = re.compile(r"[^.,:;!\n]+[.,:;!]*")
-_MOST_CLAUSES = 2
-_LONGEST_THANKS = 3
-_LONGEST_LABEL = 8
-_LONGEST_QUESTION = 12
-"""In words. A longer text that ends with a question mark may still be news."""
+_MAX_CLAUSES = 2
+"""How many clauses at the beginning of a line are compared with button labels."""
+_MAX_THANKS_WORDS = 3
+_MAX_LABEL_WORDS = 8
+_MAX_QUESTION_WORDS = 12
+"""A longer text that ends with a question mark may still be an update."""
 
 
 def read_courtesy(line: Line) -> Understood | None:
-    """The answer to words that are only polite, or only acknowledge a message. “ok” accepts a proposal."""
-    known = line.vocabulary
+    """Parses a line that is only polite, or only acknowledges a message. “ok” accepts a proposal."""
+    vocabulary = line.vocabulary
     ctx = line.ctx
     words = [*filter(None, line.plain)]
-    is_noted = ctx.request.conversation.personal or not ctx.request.answers
+    may_acknowledge = ctx.request.conversation.personal or not ctx.request.answers
     is_polite = None in line.plain[:1] and _are_addressees(line, words)
-    if words and not (is_polite or (is_noted and known.is_phrase("acknowledging", words))):
+    if words and not (is_polite or (may_acknowledge and vocabulary.is_phrase("acknowledging", words))):
         return None
-    if known.is_phrase("declining", line.texts) and ctx.last_question.no:
+    if vocabulary.is_phrase("declining", line.texts) and ctx.last_question.no:
         return answer_proposal(ctx.last_question.no)
-    agrees = known.is_phrase("agreeing", words) and not line.text.endswith("?")
+    agrees = vocabulary.is_phrase("agreeing", words) and not line.text.endswith("?")
     if agrees and (ctx.last_question.proposed or ctx.last_question.no):
         return _read_yes_or_no(line, "yes")
-    if not words and ctx.last_question.takes_yes and (word := _find_yes_or_no(line)):  # a thumb
-        return _read_yes_or_no(line, word)
-    greets = None in known.blank_phrases("greeting", line.texts)
-    if greets or not _SAYS_SOMETHING.search(line.text):
+    if not words and ctx.last_question.takes_yes and (yes_or_no := _find_yes_or_no(line)):  # 👍 or 👎
+        return _read_yes_or_no(line, yes_or_no)
+    greets = None in vocabulary.blank_phrases("greeting", line.texts)
+    if greets or not _WORD_OR_EMOJI.search(line.text):
         return Intent("home", Args())
     return Intent("thanks", Args(), others=offer_awaited_reply(line.text, ctx))
 
 
 def _are_addressees(line: Line, words: Sequence[str]) -> bool:
     """Whether the words after a greeting only say whom it is for: “good morning all”."""
-    known = line.vocabulary
-    greets = None in known.blank_phrases("greeting", line.texts)
-    return greets and known.words("everything").issuperset(words)
+    vocabulary = line.vocabulary
+    greets = None in vocabulary.blank_phrases("greeting", line.texts)
+    return greets and vocabulary.words("everything").issuperset(words)
 
 
 def read_thanks(line: Line) -> Intent | None:
-    """A few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
-    begins = "".join(line.texts[:1])
-    thanks = any(
-        len(begins) > 4 and word.startswith(begins) for word in line.ctx.list_spellings("verb", "thanks")
+    """Parses a few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
+    first_word = "".join(line.texts[:1])
+    is_thanks = any(
+        len(first_word) > 4 and word.startswith(first_word)
+        for word in line.ctx.list_spellings("verb", "thanks")
     )
-    asks = "?" in line.text or None in line.vocabulary.blank_phrases("request", line.texts)
-    is_short = sum(map(bool, line.plain)) <= _LONGEST_THANKS and not (
+    is_request = "?" in line.text or None in line.vocabulary.blank_phrases("request", line.texts)
+    is_short = sum(map(bool, line.plain)) <= _MAX_THANKS_WORDS and not (
         line.groups or line.numbers or line.votes
     )
-    return Intent("thanks", Args()) if thanks and is_short and not asks else None
+    return Intent("thanks", Args()) if is_thanks and is_short and not is_request else None
 
 
 def read_short_answer(line: Line) -> Understood | None:
-    """What the line means if it is only the label of a button, a yes, a no or a choice in a vote."""
+    """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote."""
     ctx = line.ctx
     words = tuple(filter(None, line.plain))
-    if line.text.endswith("?") or len(line.words) > len(words) + 4 or len(words) > _LONGEST_LABEL:
+    if line.text.endswith("?") or len(line.words) > len(words) + 4 or len(words) > _MAX_LABEL_WORDS:
         return None
     if not ctx.request.conversation.personal:
         return None
-    word = _find_yes_or_no(line)
-    if word and ctx.last_question.no and not ctx.last_question.vote:
-        return _read_yes_or_no(line, word)
-    if word == "no" and (nothing := _find_no_news(line)):
-        return read_as_press(nothing)
-    if word:
+    yes_or_no = _find_yes_or_no(line)
+    if yes_or_no and ctx.last_question.no and not ctx.last_question.vote:
+        return _read_yes_or_no(line, yes_or_no)
+    if yes_or_no == "no" and (no_update_button := _find_no_update_button(line)):
+        return read_as_press(no_update_button)
+    if yes_or_no:
         is_only_question = not (ctx.last_question.proposed or ctx.last_question.vote)
         reply = read_awaited_reply(line.text, ctx) if is_only_question else None
         return reply or _ask_which_question(line)
@@ -96,6 +106,7 @@ def read_short_answer(line: Line) -> Understood | None:
 
 
 def _find_yes_or_no(line: Line) -> str:
+    """Returns "yes" or "no" if that is all the line says, otherwise ""."""
     if line.votes or line.numbers:
         return ""
     if line.vocabulary.is_phrase("agreeing", [*filter(None, line.plain)]):
@@ -104,51 +115,67 @@ def _find_yes_or_no(line: Line) -> str:
     return choice if choice in ("yes", "no") else ""
 
 
-def _read_yes_or_no(line: Line, word: str) -> Understood | None:
-    """The answer to the proposal that the writer's own last line has got."""
+def _read_yes_or_no(line: Line, yes_or_no: str) -> Understood | None:
+    """Applies a typed yes or no to the pending proposal.
+
+    If a word is not enough, as for a ballot, an erasure or a form, it tells the sender to press the button.
+    """
     ctx = line.ctx
     question = ctx.last_question
-    if word == "no" and question.no:
+    if yes_or_no == "no" and question.no:
         return answer_proposal(question.no)
     if question.takes_yes and question.proposed:
         return answer_proposal(question.proposed)
     if question.no and (vote := find_asked_vote(ctx)):
         return remind_to_press(ctx, vote)
     if question.no and question.proposed:
-        erasing = replace(question.proposed, style=Style.DANGER)
-        return Reply(ctx.l10n.card(ctx.l10n.words("Press the button to confirm"), erasing), is_question=True)
+        danger_button = replace(question.proposed, style=Style.DANGER)
+        return Reply(
+            ctx.l10n.card(ctx.l10n.words("Press the button to confirm"), danger_button), is_question=True
+        )
     if question.no:
         return Reply(ctx.l10n.card(ctx.l10n.words("Submit the form to confirm")), refused=True)
     return _ask_which_question(line)
 
 
 def _ask_which_question(line: Line) -> Understood | None:
-    """Shows the questions that a yes or a no may answer. It answers none of them."""
+    """Shows the open questions that a yes or a no may answer, and answers none of them.
+
+    Returns None if there are none.
+    """
     ctx = line.ctx
     question = ctx.last_question
     asked_ballot = read_asked_ballot(line)
     if asked_ballot and not question.proposed:
         return asked_ballot
     ballots = [] if find_replied_card(ctx) else list_lone_choices(line)
-    others = [card for card in _list_questions(ctx) if not find_question(Reply(card)).vote]
-    answers = [question.proposed] if question.proposed else _list_answers(question)
-    if answers and not any(answers[0].args == button.args for card in others for button in card.buttons):
-        others.insert(0, ctx.l10n.card(ctx.l10n.words("Most recent question"), *answers))
-    if not others:
+    question_cards = [card for card in _list_questions(ctx) if not find_question(Reply(card)).vote]
+    answer_buttons = [question.proposed] if question.proposed else _list_answer_buttons(question)
+    if answer_buttons and not any(
+        answer_buttons[0].args == button.args for card in question_cards for button in card.buttons
+    ):
+        question_cards.insert(0, ctx.l10n.card(ctx.l10n.words("Most recent question"), *answer_buttons))
+    if not question_cards:
         return remind_to_press(ctx, vote) if question.no and (vote := find_asked_vote(ctx)) else None
-    votes = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
-    cards = [*others[:1], *(card for card in votes[:1] if isinstance(card, Card)), *others[1:2]]
-    is_clear = len(cards) == 1 and not answers
+    ballot_cards = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
+    # At most two questions are shown, with one ballot between them.
+    cards = [
+        *question_cards[:1],
+        *(card for card in ballot_cards[:1] if isinstance(card, Card)),
+        *question_cards[1:2],
+    ]
+    is_clear = len(cards) == 1 and not answer_buttons
     return Reply(cards[0] if is_clear else _join_questions(ctx, cards), refused=True)
 
 
-def _list_answers(question: Question) -> list[Button]:
-    """The buttons of which one says no, such as the ways to attend a meeting."""
+def _list_answer_buttons(question: Question) -> list[Button]:
+    """Returns the buttons of each command that has a “no” button, such as the ways to attend a meeting."""
     commands = {button.command for button in question.buttons if button.args[-1:] == ("no",)}
     return [button for button in question.buttons if button.command in commands]
 
 
 def _join_questions(ctx: Context, cards: Sequence[Card]) -> Card:
+    """Returns one card with the title, the first text and the buttons of each question."""
     body: list[Element] = []
     for card in cards:
         buttons = tuple(button for button in card.buttons if button.command != NEVER_MIND.command)
@@ -158,30 +185,33 @@ def _join_questions(ctx: Context, cards: Sequence[Card]) -> Card:
 
 
 def _list_questions(ctx: Context) -> list[Card]:
-    """The question that the words reply to, or all that Plenary has sent and that are still open."""
-    if replied := find_replied_card(ctx):
-        return [replied] if replied.buttons else []
+    """Returns the notification that the text replies to, or else all whose question is still open."""
+    if replied_card := find_replied_card(ctx):
+        return [replied_card] if replied_card.buttons else []
     return list_open_questions(ctx.tx, ctx.member, ctx.l10n, ctx.url)
 
 
 def _read_label(line: Line) -> Intent | None:
-    """The button with this label. It is pressed only if no other question is open; otherwise it proposes."""
+    """Presses the button whose label was typed. If another question is open too, it only proposes that.
+
+    Returns None unless exactly one button has the label.
+    """
     ctx = line.ctx
-    latest = _find_labelled(line, ctx.last_question)
-    if latest and ctx.last_question.no:  # the proposal for their own last line
-        return answer_proposal(latest[0])
+    latest_buttons = _list_named_buttons(line, ctx.last_question)
+    if latest_buttons and ctx.last_question.no:  # the proposal for the sender's last line
+        return answer_proposal(latest_buttons[0])
     if _is_older_command(line):
         return None
     questions = [find_question(Reply(card)) for card in _list_questions(ctx)]
-    matches = [_find_labelled(line, question) for question in questions]
-    buttons = latest or [button for some in matches for button in some]
+    matches = [_list_named_buttons(line, question) for question in questions]
+    buttons = latest_buttons or [button for question_buttons in matches for button in question_buttons]
     if len({(button.command, button.args) for button in buttons}) != 1:
         return None
     return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
 
 
 def _is_older_command(line: Line) -> bool:
-    """Whether the line named a command before a button was reworded to the same words: “cancel call”."""
+    """Whether the line is a command's name that a button has only got by being reworded: “cancel call”."""
     if line.attempt is None or line.attempt.args.tokens:
         return False
     typed = split_texts(line.text)
@@ -189,7 +219,7 @@ def _is_older_command(line: Line) -> bool:
     return any(len(line.ctx.l10n.list_wordings(label)) > 1 for label in labels)
 
 
-def read_spoken_label(line: Line) -> Intent | None:
+def read_label_in_sentence(line: Line) -> Intent | None:
     """Proposes the button of an open question that the line names: “Yes, I accept. I have run a fleet”.
 
     If the line says more than that, the whole line becomes the text, except for a label before a colon.
@@ -200,67 +230,86 @@ def read_spoken_label(line: Line) -> Intent | None:
     questions = (find_question(Reply(card)) for card in _list_questions(ctx))
     proposable = {name for name, command in ctx.commands.items() if not command.casts_ballot}
     buttons = {b for question in questions for b in question.buttons if b.command in proposable}
-    for clause in (line.text, *_CLAUSE.findall(line.text[:LONGEST_READ])[:_MOST_CLAUSES]):
-        named = [button for button in buttons if _names_button(clause, button, line)]
-        if len(named) == 1:
+    for clause in (line.text, *_CLAUSE.findall(line.text[:LONGEST_READ])[:_MAX_CLAUSES]):
+        matching_buttons = [button for button in buttons if _names_button(clause, button, line)]
+        if len(matching_buttons) == 1:
             is_marked = clause.endswith(":") or clause == line.text
             return _add_text(
-                named[0], line.text.removeprefix(clause).strip() if is_marked else line.text, ctx
+                matching_buttons[0], line.text.removeprefix(clause).strip() if is_marked else line.text, ctx
             )
     return None
 
 
 def _names_button(clause: str, button: Button, line: Line) -> bool:
-    """Whether it is the label, perhaps after “yes I” and before its object: “I accept the nomination”."""
-    known = line.vocabulary
-    opening = known.words("agreeing", "ourselves") | line.ctx.list_spellings("choice", "yes")
-    every = split_texts(clause)
-    words = tuple(dropwhile(opening.__contains__, every))
-    has_object = words != every and len(words) > 2 and words[-2] in known.words("it")
-    return (words[:-2] if has_object else words) in _list_names(button, line.ctx)
+    """Whether the clause is the button's label.
+
+    The label may follow “yes I” and come before its object: “I accept the nomination”.
+    """
+    vocabulary = line.vocabulary
+    opening_words = vocabulary.words("agreeing", "ourselves") | line.ctx.list_spellings("choice", "yes")
+    all_words = split_texts(clause)
+    words = tuple(dropwhile(opening_words.__contains__, all_words))
+    has_object = words != all_words and len(words) > 2 and words[-2] in vocabulary.words("it")
+    return (words[:-2] if has_object else words) in _list_button_names(button, line.ctx)
 
 
 def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
-    """None if its command has no place for the text."""
+    """Proposes the button with `text` as its last argument.
+
+    Returns None if its command takes no text there.
+    """
     if not text:
         return read_as_press(button)
-    unfilled = ctx.commands[button.command].params[len(button.args) :]
-    has_place = [param.takes for param in unfilled] == [Takes.TEXT]
-    return read_as_press(replace(button, args=(*button.args, text))) if has_place else None
+    unfilled_params = ctx.commands[button.command].params[len(button.args) :]
+    takes_text = [param.takes for param in unfilled_params] == [Takes.TEXT]
+    return read_as_press(replace(button, args=(*button.args, text))) if takes_text else None
 
 
-def _find_labelled(line: Line, question: Question) -> list[Button]:
+def _list_named_buttons(line: Line, question: Question) -> list[Button]:
+    """Returns the question's buttons that the line names by their label, or by the letter of a date."""
     words = tuple(filter(None, line.plain))
     spellings = {words, split_texts(line.text)}
-    named = [button for button in question.buttons if not spellings.isdisjoint(_list_names(button, line.ctx))]
-    if not named and question.text and line.vocabulary.is_phrase("nothing", words):
-        return [button for button in question.buttons if _says_nothing(button, line)]
-    return named or find_lettered_dates(line.text, question.buttons, line.ctx)
+    buttons = [
+        button
+        for button in question.buttons
+        if not spellings.isdisjoint(_list_button_names(button, line.ctx))
+    ]
+    if not buttons and question.text and line.vocabulary.is_phrase("nothing", words):
+        return [button for button in question.buttons if _is_no_update_button(button, line)]
+    return buttons or find_lettered_dates(line.text, question.buttons, line.ctx)
 
 
-def _find_no_news(line: Line) -> Button | None:
-    """The button *No news*, if the last question asks for news."""
+def _find_no_update_button(line: Line) -> Button | None:
+    """Returns the button that says there is no update, if the last question asks for a text."""
     question = line.ctx.last_question
-    return next((b for b in question.buttons if question.text and _says_nothing(b, line)), None)
+    return next((b for b in question.buttons if question.text and _is_no_update_button(b, line)), None)
 
 
-def _says_nothing(button: Button, line: Line) -> bool:
-    """Whether its label is one of the ways to say that there is no news."""
+def _is_no_update_button(button: Button, line: Line) -> bool:
+    """Whether the button's label is one of the ways to say that there is nothing to report."""
     return line.vocabulary.is_phrase("nothing", split_texts(button.label))
 
 
-def _list_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
-    """Its label in every wording, and for a way to attend also “remote” or “in person”."""
+def _list_button_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
+    """Returns the names by which people can type a button, each split into words.
+
+    These are its current and former labels, and for an attendance button also “remote” or “in person”.
+    """
     ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
     names = (*ctx.l10n.list_wordings(button.label), *ways)
     return {split_texts(name) for name in names} - {("no",), ("in",)}
 
 
 def read_text_answer(typed: str, line: Line) -> Intent | None:
-    """Any statement, if the last question asks for a text."""
-    asked = line.ctx.last_question.text
-    if asked is None or (len(line.words) < _LONGEST_QUESTION and line.text.endswith("?")):
+    """Proposes the line as the text that the last question asks for.
+
+    Returns None if no text is awaited, or if the line is a short question, a yes or a no.
+    """
+    awaited_text = line.ctx.last_question.text
+    if awaited_text is None or (len(line.words) < _MAX_QUESTION_WORDS and line.text.endswith("?")):
         return None
-    if len(line.words) < _LONGEST_LABEL and _find_yes_or_no(line):
+    if len(line.words) < _MAX_LABEL_WORDS and _find_yes_or_no(line):
         return None
-    return Intent(asked.command, Args.from_names({**dict(asked.args), asked.field: typed}))
+    return Intent(
+        awaited_text.command, Args.from_names({**dict(awaited_text.args), awaited_text.field: typed})
+    )

@@ -1,4 +1,9 @@
-"""Reads `COMMAND WORD …` after `/wg`, where a word that is meant as a verb would become a text or a name."""
+"""Catches lines after `/wg` whose second word is meant as a subcommand that does not exist.
+
+In `/wg announce list`, the word “list” fits the command as its text, and would be published. `typed_lines.py`
+runs this check on the other parsers' result. `attempt` is the line's words assigned to the command's
+parameters.
+"""
 
 from __future__ import annotations
 
@@ -14,15 +19,24 @@ from bot.requests import Args
 from bot.service.parser.alternatives import offer_literal_command
 from bot.service.parser.message import Message
 from bot.service.parser.new_things import read_new_thing
-from bot.service.parser.pairs import OTHER_VERBS, collect_words, cut_words, find_verb, is_own_word
+from bot.service.parser.pairs import (
+    VERBS_WITH_SYNONYMS,
+    begins_with_bot_term,
+    find_verb,
+    index_translations,
+    slice_words,
+)
 from bot.service.parser.unknown_commands import refuse_unknown_command
 
-_LONGEST_INSTRUCTION = 3
-"""In words, after the command's name."""
+_MAX_INSTRUCTION_WORDS = 3
+"""Counted after the command's name."""
 
 
 def read_subcommand(meaning: Understood, message: Message) -> Understood | None:
-    """Keeps `announce list` and `update pin 1` from being published. None if `meaning` may stand."""
+    """Returns a refusal or a preview in place of `meaning`, or None if `meaning` is fine.
+
+    This keeps `announce list` and `update pin 1` from being published.
+    """
     line = message.line
     attempt = line.attempt
     if not (isinstance(meaning, Intent) and line.is_addressed and attempt) or line.ctx.request.is_edit:
@@ -31,20 +45,25 @@ def read_subcommand(meaning: Understood, message: Message) -> Understood | None:
         return replace(meaning, is_certain=False) if attempt.command.reads and meaning.is_certain else None
     if not _begins_with_bare_word(attempt.args):
         return None
-    if meaning.args.tokens == attempt.args.tokens and _is_no_thing(attempt, line):
+    if meaning.args.tokens == attempt.args.tokens and _has_word_instead_of_subject(attempt, line):
         return refuse_unknown_command(message)
     return _read_text(meaning, attempt, message) if _begins_text(attempt) else None
 
 
 def _begins_with_bare_word(args: Args) -> bool:
+    """Whether the first argument is a lower-case word or begins with @, without a colon or
+    quotation marks.
+    """
     if not args.tokens or args.follows_colon or args.is_quoted(0):
         return False
     first = args.tokens[0]
     return first.startswith("@") or (first.islower() and first.replace("-", "").isalpha())
 
 
-def _is_no_thing(attempt: ParseAttempt, line: Line) -> bool:
-    """Whether a word is where the command needs a number or a group: “meeting join”, “show my votes”."""
+def _has_word_instead_of_subject(attempt: ParseAttempt, line: Line) -> bool:
+    """Whether a plain word is where the command needs a number or a group: “meeting join”, “show my
+    votes”.
+    """
     first = next(iter(attempt.command.params), None)
     if first is None or first not in attempt.invalid_params:
         return False
@@ -73,11 +92,12 @@ def _begins_text(attempt: ParseAttempt) -> bool:
 
 
 def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> Understood | None:
+    """Handles a text whose first word may be a subcommand. Returns None if `meaning` can stay."""
     line = message.line
     args = attempt.args
     if _has_needless_verb(attempt, line):
-        shorter = read_new_thing(attempt.command, cut_words(args, 1), line)
-        return offer_literal_command(shorter, message, attempt)
+        intent_without_verb = read_new_thing(attempt.command, slice_words(args, 1), line)
+        return offer_literal_command(intent_without_verb, message, attempt)
     if "?" in args.source:
         return None
     if _is_instruction(attempt, line):
@@ -87,27 +107,32 @@ def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> Unde
 
 
 def _has_needless_verb(attempt: ParseAttempt, line: Line) -> bool:
-    """“item add Customs delays” has one, and “announce new trucks are here” has none."""
+    """Whether a verb such as “add” comes before the real text.
+
+    “item add Customs delays” has one, and “announce new trucks are here” has none.
+    """
     args = attempt.args
     if attempt.command.name in NOUNS or len(args.tokens) < 2:
         return False
     verb = find_verb(args.tokens[0], line.fitter.registry)
     is_adding = verb is Verb.NEW or _find_any_verb(args.tokens[0], line) is Verb.EDIT
-    return is_adding and _is_set_off(cut_words(args, 1))
+    return is_adding and _starts_new_text(slice_words(args, 1))
 
 
 def _is_instruction(attempt: ParseAttempt, line: Line) -> bool:
-    """Whether the words are too few or too formal for a text: “announce list”, “poll export 1”."""
+    """Whether the words look like a subcommand rather than a text: “announce list”, “poll export 1”."""
     args = attempt.args
-    size = len(args.tokens)
-    if size > _LONGEST_INSTRUCTION or (size == 1 and attempt.command.name == "update"):
+    word_count = len(args.tokens)
+    if word_count > _MAX_INSTRUCTION_WORDS or (word_count == 1 and attempt.command.name == "update"):
         return False
     if attempt.command.takes_question:
         has_options = line.has_quotes or line.has("or") or any(mark in args.source for mark in ",;|")
         return not has_options
-    has_number = size > 1 and bool(read_number(args.tokens[1]))
-    is_known = _find_any_verb(args.tokens[0], line) is not None or is_own_word(args, line.fitter.registry)
-    return (has_number and (size == 2 or is_known)) or (size == 1 and is_known)
+    has_number = word_count > 1 and bool(read_number(args.tokens[1]))
+    is_known = _find_any_verb(args.tokens[0], line) is not None or begins_with_bot_term(
+        args, line.fitter.registry
+    )
+    return (has_number and (word_count == 2 or is_known)) or (word_count == 1 and is_known)
 
 
 def _is_doubtful(attempt: ParseAttempt, line: Line) -> bool:
@@ -119,19 +144,20 @@ def _is_doubtful(attempt: ParseAttempt, line: Line) -> bool:
     if attempt.command.name != "update":  # which is also a verb: “update poll 3 …”, “update my status”
         return False
     word = fold_text(args.tokens[0])
-    rest = cut_words(args, 1)
+    rest = slice_words(args, 1)
     if line.opens_sentence(word):
-        return word in line.vocabulary.words("personal") and is_own_word(rest, registry)
-    may_be_verb = len(args.tokens) == 2 or (_is_set_off(rest) and line.vocabulary.is_word(word))
-    return may_be_verb or is_own_word(args, registry)
+        return word in line.vocabulary.words("personal") and begins_with_bot_term(rest, registry)
+    may_be_verb = len(args.tokens) == 2 or (_starts_new_text(rest) and line.vocabulary.is_word(word))
+    return may_be_verb or begins_with_bot_term(args, registry)
 
 
 def _find_any_verb(word: str, line: Line) -> Verb | None:
+    """Returns the verb that a word means, including the synonyms from other bots."""
     registry = line.fitter.registry
-    other = collect_words("other verb", OTHER_VERBS, registry).get(fold_text(word))
+    other = index_translations("other verb", VERBS_WITH_SYNONYMS, registry).get(fold_text(word))
     return find_verb(word, registry) or (Verb(other) if other else None)
 
 
-def _is_set_off(text: Args) -> bool:
-    """Whether a new text begins with these words."""
+def _starts_new_text(text: Args) -> bool:
+    """Whether the words follow a colon, are quoted, or begin with a capital letter."""
     return text.follows_colon or text.is_quoted(0) or text.source[:1].isupper()

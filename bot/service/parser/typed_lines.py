@@ -1,7 +1,8 @@
 """Finds out what a typed line means. It tries several parsers in turn, and the first result wins.
 
-A parser returns an `Intent` (a command with its arguments), a `Reply` that asks back, or None if the line is
-not its kind. Only a reading that `is_certain` may change something at once. Any other needs confirmation.
+A parser (`read_…`) returns an `Intent` (a command with its arguments), a `Reply` that asks back, or None if
+the line is not its kind. Only an intent that `is_certain` may change something at once. Any other needs
+confirmation.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ from bot.votes.reading.polls import preview_doubtful_poll, read_poll_line
 from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_reply
 
-_CODES = {
+_CODE_PATTERNS = {
     "start-code": START_LINE,
     "link": re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE),
     "receipt": re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE),
@@ -46,19 +47,20 @@ _CODES = {
 
 
 def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
-    if code := find_typed_code(ctx.tx, ctx.identity, text):  # any other reading might store it as a text
+    """Returns the command that a typed message means, or the reply to give instead."""
+    if code := find_typed_code(ctx.tx, ctx.identity, text):  # any other parser might store it
         return Intent("link", Args.from_button(code), is_certain=True)
     message = prepare_message(text, ctx, registry)
     return preview_doubtful_poll(_read_message(message), message.line)
 
 
 def _read_message(message: Message) -> Understood:
-    as_reply = read_under_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
-    if as_reply is None and (slash_command := _read_slash_command(message)):
+    reply_intent = read_under_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
+    if reply_intent is None and (slash_command := _read_slash_command(message)):
         return slash_command
-    meaning = as_reply or _read_special_line(message) or _read_ordinary_line(message)
-    if instead := read_subcommand(meaning, message) or refuse_forbidden_guess(meaning, message):
-        return instead
+    meaning = reply_intent or _read_special_line(message) or _read_ordinary_line(message)
+    if replacement := read_subcommand(meaning, message) or refuse_forbidden_guess(meaning, message):
+        return replacement
     if isinstance(meaning, Intent) and meaning.is_certain:
         if not _has_stray_question_mark(meaning, message.line):
             return meaning
@@ -67,7 +69,7 @@ def _read_message(message: Message) -> Understood:
 
 
 def _read_slash_command(message: Message) -> Understood | None:
-    """The grammar of docs/commands.md, where it goes beyond a command's own name and parameters."""
+    """Parses the grammar of docs/commands.md, where it goes beyond a command's own name and parameters."""
     line = message.line
     return (
         read_alias(line)  # “undo”, “standup every Monday”
@@ -80,7 +82,7 @@ def _read_slash_command(message: Message) -> Understood | None:
 
 
 def _read_special_line(message: Message) -> Understood | None:
-    """These parsers come first, whatever the line begins with."""
+    """Tries the parsers that take precedence over a command at the beginning of the line."""
     return (
         read_courtesy(message.line)  # “thanks”, “ok”
         or _read_quotation(message)
@@ -104,7 +106,7 @@ def _read_ordinary_line(message: Message) -> Understood:
 
 
 def _read_quotation(message: Message) -> Understood | None:
-    """A line that begins with “>” quotes somebody, so it is never a command."""
+    """Parses a line that begins with “>”. It quotes somebody, so it is never a command."""
     if not message.text.lstrip().startswith(">"):
         return None
     return read_text_answer(message.text, message.line) or message.guess.ask()
@@ -118,7 +120,7 @@ def _read_reply_to_vote(message: Message) -> Understood | None:
 
 
 def _read_pasted_code(text: str) -> Intent | None:
-    for command, pattern in _CODES.items():
+    for command, pattern in _CODE_PATTERNS.items():
         if found := pattern.fullmatch(text):
             code = re.sub(r"[–—]", "-", found[1]).upper()
             return Intent(command, Args.from_button(code), is_certain=True)

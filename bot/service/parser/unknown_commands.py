@@ -20,14 +20,17 @@ from bot.reading.intents import Intent, Understood
 from bot.reading.line import Line
 from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
-from bot.service.parser.pairs import cut_words, find_noun, find_verb, is_own_word
+from bot.service.parser.pairs import begins_with_bot_term, find_noun, find_verb, slice_words
 from bot.views import Button
 
-_ALIKE = 0.8
+_MIN_SIMILARITY = 0.8
 """How similar a misspelt name must be, from 0 to 1. “version” and “session” have 0.71."""
-_NEARLY_SAME = 0.92
-"""The same for a word that exists. “results” is that close to “result”, but “stats” is not to “status”."""
-_QUOTED_WORDS = 3
+_MIN_KNOWN_WORD_SIMILARITY = 0.92
+"""The threshold for a correctly spelt word.
+
+“results” reaches it for “result”, but “stats” not for “status”.
+"""
+_MAX_QUOTED_WORDS = 3
 
 
 def read_misspelt_command(message: Message) -> Reply | None:
@@ -35,32 +38,44 @@ def read_misspelt_command(message: Message) -> Reply | None:
     line = message.line
     ctx = line.ctx
     words = Args.from_text(line.text)
-    if line.attempt or is_own_word(words, line.fitter.registry) or len(line.text) > LONGEST_ARGUMENT // 2:
+    if (
+        line.attempt
+        or begins_with_bot_term(words, line.fitter.registry)
+        or len(line.text) > LONGEST_ARGUMENT // 2
+    ):
         return None
     word = fold_text(words.tokens[0])
-    rest = cut_words(words, 1).source
-    known = {name: meant for name, meant in _list_names(ctx, has_rest=bool(rest)) if name[:1] == word[:1]}
-    close = get_close_matches(word, known, 1, _NEARLY_SAME if line.vocabulary.is_word(word) else _ALIKE)
-    if not close:
+    rest = slice_words(words, 1).source
+    candidates = {
+        name: target for name, target in _list_names(ctx, has_rest=bool(rest)) if name[:1] == word[:1]
+    }
+    closest_names = get_close_matches(
+        word, candidates, 1, _MIN_KNOWN_WORD_SIMILARITY if line.vocabulary.is_word(word) else _MIN_SIMILARITY
+    )
+    if not closest_names:
         return None
-    meant = known[close[0]]
-    if isinstance(meant, Alias):
-        corrected = f"{close[0]} {rest}".strip()
-        button = Button(close[0].capitalize(), TYPED_LINE_COMMAND, (corrected,))
-    elif rest and not meant.casts_ballot:  # a button must not carry a ballot's choice
-        corrected = f"{close[0]} {rest}"
+    target = candidates[closest_names[0]]
+    if isinstance(target, Alias):
+        corrected = f"{closest_names[0]} {rest}".strip()
+        button = Button(closest_names[0].capitalize(), TYPED_LINE_COMMAND, (corrected,))
+    elif rest and not target.casts_ballot:  # a button must not carry a ballot's choice
+        corrected = f"{closest_names[0]} {rest}"
         attempt = line.fitter.try_command(corrected)
         if attempt is None or not attempt.fits:
             return None
-        button = Button(close[0].capitalize(), PROPOSE_LINE_COMMAND, (corrected,))
+        button = Button(closest_names[0].capitalize(), PROPOSE_LINE_COMMAND, (corrected,))
     else:
-        corrected = ctx.l10n.name("verb", meant.name)
-        button = Button(corrected.capitalize(), meant.name)
+        corrected = ctx.l10n.name("verb", target.name)
+        button = Button(corrected.capitalize(), target.name)
     return suggest_command(ctx, words.tokens[0], corrected, button)
 
 
 def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command | Alias]]:
-    """An alias that only shows its command is suggested as that command."""
+    """Yields each name that may be suggested to the sender, with its command or alias.
+
+    An alias that only shows something is suggested as its command. `has_rest` says whether more words follow
+    the misspelt one.
+    """
     for alias, destination in DESTINATIONS.items():
         command = ctx.commands[destination.command]
         if command.is_open_to(ctx.actor) and is_in_use(ctx.tx, command):
@@ -73,7 +88,10 @@ def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command 
 
 
 def refuse_unknown_command(message: Message, *offers: Button) -> Reply:
-    """A longer line can still be posted as an update, with the first button."""
+    """Returns the refusal of an unknown command, with help on the noun or command that the line begins with.
+
+    Unless `offers` gives other buttons, the first button posts a longer line as an update.
+    """
     line = message.line
     ctx = line.ctx
     words = Args.from_text(line.text)
@@ -86,19 +104,20 @@ def refuse_unknown_command(message: Message, *offers: Button) -> Reply:
 
 
 def _quote_command(words: Args, line: Line) -> str:
-    """A short line whole. Of a longer one, as many words as show what is unknown."""
-    if len(words.tokens) <= _QUOTED_WORDS:
+    """Returns the part of the line to quote: all of a short one, or enough words to show what is unknown."""
+    if len(words.tokens) <= _MAX_QUOTED_WORDS:
         return words.source
     registry = line.fitter.registry
-    if is_own_word(words, registry) or find_verb(words.tokens[0], registry):
-        return f"{words.raw_text(range(_QUOTED_WORDS))} …"
+    if begins_with_bot_term(words, registry) or find_verb(words.tokens[0], registry):
+        return f"{words.raw_text(range(_MAX_QUOTED_WORDS))} …"
     return words.tokens[0]
 
 
 def refuse_forbidden_guess(meaning: Understood, message: Message) -> Reply | None:
-    """The answer instead of “Only the secretariat can do that”, if the command was only guessed.
+    """Refuses the line as unknown if its command was only guessed, and the sender may not use that command.
 
-    Somebody who is not confirmed yet still gets the command's refusal, which says what to do first.
+    This replaces “Only the secretariat can do that”. Somebody who is not confirmed yet still gets the
+    command's refusal, which says what to do first. Returns None if `meaning` can stay.
     """
     line = message.line
     if not (isinstance(meaning, Intent) and line.is_addressed and line.ctx.is_allowed(Action.SEE)):

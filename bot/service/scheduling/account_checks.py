@@ -1,4 +1,4 @@
-"""Asks the platforms once a day whether the accounts of the community's people are closed."""
+"""Asks Slack and Teams once a day whether each member's account has been closed."""
 
 from __future__ import annotations
 
@@ -21,12 +21,14 @@ from bot.sending.sender import LONGEST_CALL
 
 log = logging.getLogger("plenary.sending")
 
-CHECKED_EVERY = timedelta(days=1)
-"""Teams has no event for a closed account, and older Slack apps do not get Slack's."""
-RETRY = timedelta(hours=1)
-REST = timedelta(minutes=1)
-"""How long we do not search again if no account was due."""
-BATCH = 20
+CHECK_INTERVAL = timedelta(days=1)
+"""Polling is needed because Teams has no event for a closed account, and older Slack apps do not
+get Slack's.
+"""
+RETRY_DELAY = timedelta(hours=1)
+IDLE_PAUSE = timedelta(minutes=1)
+"""How long to wait before the next search if no account was due."""
+BATCH_SIZE = 20
 
 
 @dataclass(slots=True)
@@ -38,7 +40,9 @@ class AccountChecker:
     monotonic: Callable[[], float]
     _task: asyncio.Task[None] | None = None
     _idle_at: datetime | None = None
+    """When a search last found no account due."""
     _buckets: dict[Connection, Bucket] = field(default_factory=dict)
+    """A token bucket for each connection's rate limit."""
 
     async def round(self) -> None:
         """Starts to check the accounts that are due, and returns without waiting for a platform."""
@@ -57,34 +61,41 @@ class AccountChecker:
         return task is not None
 
     def _list_due(self, tx: ports.Transaction) -> list[tuple[Identity, ports.Address]]:
-        if self._idle_at and abs(tx.now - self._idle_at) < REST:
+        if self._idle_at and abs(tx.now - self._idle_at) < IDLE_PAUSE:
             return []
-        accounts = tx.accounts.list_to_check(CHECKED_EVERY, BATCH)
+        accounts = tx.accounts.list_to_check(CHECK_INTERVAL, BATCH_SIZE)
         if not accounts:
             self._idle_at = tx.now
-        return [(one, address_account(tx, one, tx.people.member(one.member_id))) for one in accounts]
+        return [
+            (account, address_account(tx, account, tx.people.member(account.member_id)))
+            for account in accounts
+        ]
 
     async def _check_all(self, due: Sequence[tuple[Identity, ports.Address]]) -> None:
         try:
             for account, address in due:
-                await self._check(account, address)
+                await self._check_account(account, address)
         except Exception as error:  # noqa: BLE001 - they are still due
             log_failure(log, "storing what a platform said failed", error)
 
-    async def _check(self, account: Identity, address: ports.Address) -> None:
-        """Only a clear answer changes an account, so that a removed app or an outage closes none."""
-        is_closed, wait = None, CHECKED_EVERY
+    async def _check_account(self, account: Identity, address: ports.Address) -> None:
+        """Checks one account, and schedules its next check.
+
+        Only a clear answer changes the account, so that a removed app or an outage closes none.
+        """
+        is_closed, wait = None, CHECK_INTERVAL
         try:
-            is_closed = await self._ask(address)
+            is_closed = await self._fetch_is_closed(address)
         except (ports.Throttled, ports.Deferred, ports.Uncertain, TimeoutError):
-            wait = RETRY
+            wait = RETRY_DELAY
         except ports.Undelivered as refusal:
             log.debug("an account could not be checked", extra={"reason": str(refusal)[:200]})
         except Exception as error:  # noqa: BLE001 - one account must not hold up the others
             log_failure(log, "checking an account failed", error)
-        await self.store.run(partial(_save, account=account, is_closed=is_closed, wait=wait))
+        await self.store.run(partial(_save_result, account=account, is_closed=is_closed, wait=wait))
 
-    async def _ask(self, address: ports.Address) -> bool:
+    async def _fetch_is_closed(self, address: ports.Address) -> bool:
+        """Waits for the rate limit, and asks the platform whether the account is closed."""
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, AccountReader):
             raise ports.Gone("no connection for this tenant")
@@ -95,7 +106,8 @@ class AccountChecker:
             return await reader.is_closed(address)
 
 
-def _save(tx: ports.Transaction, account: Identity, is_closed: bool | None, wait: timedelta) -> None:
+def _save_result(tx: ports.Transaction, account: Identity, is_closed: bool | None, wait: timedelta) -> None:
+    """Stores the result, and schedules the next check after `wait`. `is_closed` is None if it is unknown."""
     tx.accounts.plan_check(account.id, tx.now + wait)
     if is_closed is not None:
         note_account(tx, account.key, is_closed=is_closed)

@@ -1,4 +1,4 @@
-"""Erases people who are due, in short steps, so that ballots and closing votes do not have to wait."""
+"""Erases the members whose erasure is due, in short transactions, so that votes do not have to wait."""
 
 from __future__ import annotations
 
@@ -12,19 +12,23 @@ from bot.ports.people import Mention
 
 
 async def erase_due_people(store: Store, localizers: Localizers) -> None:
-    """Removes each name from other people's texts first, because nobody knows it after the erasure."""
+    """Erases each member who is due.
+
+    It first removes their name from other people's texts, because nobody knows it after the erasure.
+    """
     for member_id in await store.read(erasure.list_due):
+        # The erasure is cancelled for the last secretary, and for an inactive member who has come back.
         if await store.run(partial(erasure.spare_if_needed, member_id=member_id)):
             continue
-        while await store.run(
-            lambda tx: tx.log.sequence()
-        ):  # only a numbered entry can be erased with a proof
+        # Number all new entries of the audit log, because only a numbered one can be erased with a proof.
+        while await store.run(lambda tx: tx.log.sequence()):
             pass
-        before: Sequence[Mention] = ()
+        previous_mentions: Sequence[Mention] = ()
         while mentions := await store.read(partial(erasure.list_mentions, member_id=member_id)):
-            if mentions == before:
+            # Stop if the last batch made no progress.
+            if mentions == previous_mentions:
                 break
-            before = mentions
+            previous_mentions = mentions
             await store.run(
                 partial(erasure.remove_name, member_id=member_id, mentions=mentions, localizers=localizers)
             )

@@ -1,7 +1,7 @@
-"""The background work. The scheduler calls `ScheduledJobs.round` every second.
+"""Runs the background work. The scheduler calls `ScheduledJobs.round` every second.
 
-A round fires the due timers, plans reminders into the outbox, and wakes the workers. A worker is a task
-that sends the outbox's messages to one Slack workspace, Teams tenant or mail server.
+A round fires the due timers, plans reminders into the outbox, and wakes the workers. A worker is a task that
+sends the outbox's messages to one Slack workspace, Teams tenant or email server.
 
 All pending work is in the database, so a restart loses none, and several replicas can share it.
 """
@@ -33,8 +33,8 @@ from bot.ports.votes import Seals
 from bot.prompts import planning
 from bot.sending import RetryingStore, Sender, Workers, log_failure
 from bot.sending.rosters import RosterKeeper
-from bot.service.after_vote import AFTER_VOTE
-from bot.service.messages.button_check import FindRefused
+from bot.service.after_vote import AFTER_VOTE_HOOKS
+from bot.service.messages.button_check import FindRefusedButtons
 from bot.service.messages.message_builder import MessageBuilder
 from bot.service.messages.outbox import Deliverer
 from bot.service.messages.redrawing import Redrawer
@@ -45,14 +45,13 @@ from bot.votes.closing import VOTE_TIMERS, hasten_closes, list_complete_votes
 
 log = logging.getLogger("plenary.duties")
 
-RETRY = timedelta(minutes=1)
-"""A timer that fails is retried after this time."""
-MOST_TIMERS = 1000
-"""A round fires no more, so that a timer that keeps setting itself cannot stop the other jobs."""
+TIMER_RETRY_DELAY = timedelta(minutes=1)
+MAX_TIMERS_PER_ROUND = 1000
+"""Ensures that a timer that keeps setting itself cannot stop the other jobs."""
 CLOCK_TOLERANCE = timedelta(minutes=1)
 """The clock counts as set back if it goes back by more than this."""
 
-STEPS: TimerHandlers = {
+TIMER_HANDLERS: TimerHandlers = {
     **ELECTION_TIMERS,
     **GROUP_TIMERS,
     **INDEX_TIMERS,
@@ -61,7 +60,7 @@ STEPS: TimerHandlers = {
     **ROUTINE_TIMERS,
     **VOTE_TIMERS,
 }
-"""What each kind of timer does. The planning timer is missing because `Planner` handles it."""
+"""The handler for each kind of timer. The planning timer is missing because `Planner` handles it."""
 
 
 @dataclass(slots=True)
@@ -70,44 +69,47 @@ class ScheduledJobs:
 
     store: Store
     seals: Seals
-    """the keys that encrypt secret ballots"""
+    """The keys that encrypt secret ballots."""
     sender: Sender
     localizers: Localizers
-    """the translations"""
     occurrences: Occurrences
-    """lists the dates of recurring meetings"""
+    """Lists the dates of recurring meetings."""
     url: str
-    changed: Callable[[], None]
-    """called when pages have something new to show"""
+    on_change: Callable[[], None]
+    """Called when the web pages have something new to show."""
     webhooks: WebhookCaller | None = None
     without_pages: frozenset[Platform] = frozenset()
-    """the platforms whose people cannot reach the pages at `url`"""
-    find_refused: FindRefused = field(kw_only=True)
-    """finds the buttons to leave out of a private message"""
-    retrying: RetryingStore = field(init=False)
-    """the store, with retries while it is busy"""
+    """The platforms whose users cannot reach the pages at `url`."""
+    find_refused: FindRefusedButtons = field(kw_only=True)
+    """Finds the buttons to leave out of a private message."""
+    retrying_store: RetryingStore = field(init=False)
+    """The same store, with retries while it is busy."""
     planner: Planner = field(init=False)
     deliverer: Deliverer = field(init=False)
     redrawer: Redrawer = field(init=False)
     workers: Workers = field(init=False)
     rosters: RosterKeeper = field(init=False)
+    """Fetches the member lists of channels."""
     accounts: AccountChecker = field(init=False)
     _last_clock_reading: datetime = field(init=False, default=BEGINNING_OF_TIME)
 
     def __post_init__(self) -> None:
-        self.retrying = RetryingStore(self.store)
+        self.retrying_store = RetryingStore(self.store)
         builder = MessageBuilder(
             self.localizers, self.url, self.sender.messengers, self.find_refused, self.without_pages
         )
-        self.planner = Planner(self.store, self.retrying, self.sender)
-        self.deliverer = Deliverer(self.store, self.retrying, self.sender, builder)
+        self.planner = Planner(self.store, self.retrying_store, self.sender)
+        self.deliverer = Deliverer(self.store, self.retrying_store, self.sender, builder)
         self.redrawer = Redrawer(self.store, builder, self.sender.monotonic)
         self.workers = Workers(self.deliverer, self.sender.messengers)
-        self.rosters = RosterKeeper(self.retrying, self.sender.messengers, self.sender.monotonic)
-        self.accounts = AccountChecker(self.retrying, self.sender.messengers, self.sender.monotonic)
+        self.rosters = RosterKeeper(self.retrying_store, self.sender.messengers, self.sender.monotonic)
+        self.accounts = AccountChecker(self.retrying_store, self.sender.messengers, self.sender.monotonic)
 
     async def round(self, *, debounce: bool = True) -> None:
-        """Runs each job once, without waiting for a platform. A failed job does not stop the others."""
+        """Runs each job once, without waiting for a platform. A failed job does not stop the others.
+
+        With `debounce`, reminders are planned only every few seconds during a burst of writes.
+        """
         plan_reminders = self.planner.plan_debounced if debounce else self.planner.plan_if_due
         jobs: list[Callable[[], Awaitable[None]]] = [
             self.rosters.round,  # starts to fetch the members of channels, which some reminders wait for
@@ -115,7 +117,7 @@ class ScheduledJobs:
             self._fire_timers,
             plan_reminders,  # after the timers, because it can take seconds and a vote may have to close
             self.destroy_keys,
-            self.sequence,
+            self.number_log_entries,
             self.deliverer.route,  # assigns each due message to a worker
             self.redrawer.round,  # queues edits of sent messages that are outdated
         ]
@@ -143,7 +145,7 @@ class ScheduledJobs:
         if self.webhooks:
             await self.webhooks.finish()
 
-    async def fire(self) -> None:
+    async def fire_timers_and_plan(self) -> None:
         """Fires the due timers and plans the reminders at once, but sends nothing."""
         try:
             await self._fire_timers()
@@ -153,7 +155,7 @@ class ScheduledJobs:
     async def _fire_timers(self) -> None:
         """Fires each due timer in its own transaction, so that a failed one does not delay the others."""
         await self._hasten_complete_votes()
-        for _ in range(MOST_TIMERS):
+        for _ in range(MAX_TIMERS_PER_ROUND):
             if not await self._fire_next():
                 break
 
@@ -187,13 +189,13 @@ class ScheduledJobs:
         return claimed is not None
 
     def _fire_timer(self, tx: Transaction, timer: Timer) -> None:
-        """Runs a timer's step. If the rules refuse the step, that is logged and not retried."""
+        """Runs a timer's handler. If the rules refuse it, that is logged and not retried."""
         localizers = fit_localizers(self.localizers, tx.community)
-        due = DueTimer(
-            tx, timer.subject_id, timer.due_at, self.seals, AFTER_VOTE, localizers, self.occurrences
+        due_timer = DueTimer(
+            tx, timer.subject_id, timer.due_at, self.seals, AFTER_VOTE_HOOKS, localizers, self.occurrences
         )
         try:
-            STEPS[timer.kind](due)
+            TIMER_HANDLERS[timer.kind](due_timer)
         except Refusal as refusal:
             reason = refusal.phrase.message
             log.warning("timer refused", extra={"timer": timer.key, "reason": reason})
@@ -201,10 +203,12 @@ class ScheduledJobs:
         tx.timers.mark_fired(timer.key)
 
     async def _retry_later(self, timer: Timer) -> None:
-        await self.store.run(lambda tx: tx.timers.move(timer.key, since=timer.due_at, due_at=tx.now + RETRY))
+        await self.store.run(
+            lambda tx: tx.timers.move(timer.key, since=timer.due_at, due_at=tx.now + TIMER_RETRY_DELAY)
+        )
 
     def _check_clock(self, tx: Transaction) -> None:
-        """Resets the timers if the clock was set back, either while we ran or before we started."""
+        """Resets the timers if the clock was set back, either while Plenary ran or before it started."""
         latest = tx.now + CLOCK_TOLERANCE
         has_gone_back = self._last_clock_reading > latest
         next_planning = tx.timers.get_due_time(TimerKind.PROMPTS) or tx.now
@@ -214,16 +218,16 @@ class ScheduledJobs:
         self._last_clock_reading = tx.now
 
     async def destroy_keys(self) -> None:
-        """Destroys the keys of sealed votes whose result is committed."""
-        held = self.seals.list_votes()
-        if held:
-            for vote_id in await self.store.read(lambda tx: _list_finished(tx, held)):
+        """Destroys the encryption keys of sealed (secret) votes whose result is committed."""
+        vote_ids = self.seals.list_votes()
+        if vote_ids:
+            for vote_id in await self.store.read(lambda tx: _list_finished(tx, vote_ids)):
                 self.seals.destroy(vote_id)
 
-    async def sequence(self) -> None:
-        """Numbers the new entries of the audit log, and tells open pages about them."""
+    async def number_log_entries(self) -> None:
+        """Numbers the new entries of the audit log, and notifies open web pages of them."""
         if await self.store.run(lambda tx: tx.log.sequence()):
-            self.changed()
+            self.on_change()
 
 
 def _reset_timers(tx: Transaction) -> None:
@@ -237,6 +241,9 @@ def _reset_timers(tx: Transaction) -> None:
 
 
 def _list_finished(tx: Transaction, vote_ids: Iterable[int]) -> list[int]:
-    """The finished votes among these. An unknown vote may belong to another database, so it keeps its key."""
+    """Returns the ids of the finished votes among these.
+
+    An unknown vote may belong to another database, so it is left out and keeps its key.
+    """
     votes = (tx.votes.get(vote_id) for vote_id in vote_ids)
     return [vote.id for vote in votes if vote and vote.state in (*COUNTED_STATES, VoteState.VOID)]

@@ -20,7 +20,7 @@ from bot.ports.timers import TimerKind
 from bot.prompts import planning
 from bot.sending import RetryingStore, Sender
 
-LEASE = timedelta(minutes=1)
+PLANNING_LEASE = timedelta(minutes=1)
 """If a planning fails or its process dies, any replica retries it after this time."""
 BATCH_SIZE = 500
 """Prompts to store in one transaction. A meeting can have ten thousand, and ballots must not wait for all."""
@@ -34,8 +34,8 @@ MAX_DEBOUNCE_SECONDS = 5.0
 @dataclass(slots=True)
 class Planner:
     store: Store
-    retrying: RetryingStore
-    """the same store, with retries while it is busy"""
+    retrying_store: RetryingStore
+    """The same store, with retries while it is busy."""
     sender: Sender
     _paused_until: float = -inf
 
@@ -63,24 +63,24 @@ class Planner:
             await self.store.run(lambda tx: tx.writes.process())
         elif not await self.store.read(_is_timer_due):
             return False
-        return await self.store.run(lambda tx: tx.timers.lease(TimerKind.PROMPTS, LEASE))
+        return await self.store.run(lambda tx: tx.timers.lease(TimerKind.PROMPTS, PLANNING_LEASE))
 
     async def _plan(self) -> None:
         """Computes the plan on a snapshot, so that no request waits for it.
 
         A write that the snapshot misses has its own entry in the write log, and causes another planning.
         """
-        plan = await self.retrying.read(planning.compute_plan)
+        plan = await self.retrying_store.read(planning.compute_plan)
         await self._add_to_outbox(plan.prompts)
-        await self.retrying.run(lambda tx: planning.finish_planning(tx, plan))
+        await self.retrying_store.run(lambda tx: planning.finish_planning(tx, plan))
         if BY_MAIL in self.sender.messengers:
-            invitations = await self.retrying.read(list_invitations)
+            invitations = await self.retrying_store.read(list_invitations)
             await self._add_to_outbox(invitations)
 
     async def _add_to_outbox(self, prompts: Sequence[Prompt]) -> None:
         for start in range(0, len(prompts), BATCH_SIZE):
             batch = prompts[start : start + BATCH_SIZE]
-            await self.retrying.run(partial(_store_prompts, prompts=batch))
+            await self.retrying_store.run(partial(_store_prompts, prompts=batch))
 
 
 def _choose_pause(planning_seconds: float) -> float:
@@ -96,5 +96,5 @@ def _is_timer_due(tx: Transaction) -> bool:
 def _store_prompts(tx: Transaction, prompts: Sequence[Prompt]) -> None:
     """Leaves out people who were merged into another member after the plan's snapshot."""
     readers = tx.people.list_by_ids({prompt.member_id for prompt in prompts if prompt.member_id})
-    known = {None, *(reader.id for reader in readers)}
-    tx.deliveries.plan([prompt for prompt in prompts if prompt.member_id in known])
+    known_ids = {None, *(reader.id for reader in readers)}
+    tx.deliveries.plan([prompt for prompt in prompts if prompt.member_id in known_ids])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from adapters.text.catalogues import load_localizers
 from bot.service.messages.bilingual_cards import join_languages
-from bot.service.messages.page_links import remove_from_card
+from bot.service.messages.page_links import remove_page_links_from_card
 from bot.views import Text
 from tests.adapters.file_cards import URL, make_card
 
@@ -18,7 +18,7 @@ def test_a_card_in_two_languages_has_each_file_once() -> None:
 
 
 def test_readers_without_pages_get_only_the_names() -> None:
-    card = remove_from_card(make_card(), URL, WORDS("en"))
+    card = remove_page_links_from_card(make_card(), URL, WORDS("en"))
 
     assert card.body[0] == Text(("📎 ", "tents.jpg", " · 84 KB"), "en")
     assert URL not in repr(card)

@@ -21,7 +21,7 @@ from bot.domain.votes.rule import Option, draft_rule
 from bot.domain.votes.votes import Ballot, Vote
 from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
-from bot.service.after_vote import AFTER_VOTE
+from bot.service.after_vote import AFTER_VOTE_HOOKS
 from bot.votes.closing import close_vote
 from bot.votes.opening import open_vote
 from tests.adapters.web.rig import WORDS, Website
@@ -44,7 +44,7 @@ def crowd(tx: Transaction, seals: KeyFolder) -> None:
     for vote in votes[:4]:
         _answered(tx, vote, people[1:])
     for vote in votes[:3]:
-        close_vote(tx, vote.id, seals, AFTER_VOTE, people[1].id, "Everybody has voted.")
+        close_vote(tx, vote.id, seals, AFTER_VOTE_HOOKS, people[1].id, "Everybody has voted.")
 
 
 def _comes(tx: Transaction, number: int) -> Member:

@@ -28,7 +28,7 @@ def voted(site: Website, member: Browser) -> str:
     page = member.says("vote 3 yes")
     found = CODE.search(page.text)
     assert found, page.text
-    site.wait(site.jobs.sequence())
+    site.wait(site.jobs.number_log_entries())
     return found[1]
 
 
