@@ -66,7 +66,7 @@ def _write_event(event: Event) -> Component:
     else:
         component.add("transp", "TRANSPARENT")
     component.add("status", "CANCELLED" if event.cancelled else "CONFIRMED")
-    for key, text in (("location", event.place), ("description", event.about), ("url", event.url)):
+    for key, text in (("location", event.place), ("description", event.description), ("url", event.url)):
         if text:
             component.add(key, text)
     return component

@@ -9,7 +9,7 @@ from dateutil.rrule import rrulestr
 
 from bot.domain.community import CalendarRule, Community, choose_name
 from bot.domain.instants import from_local
-from bot.domain.meetings.sessions import PLANNED, Occurrence, Sitting
+from bot.domain.meetings.sessions import CALENDAR_KEY_PREFIX, Occurrence, Sitting
 
 
 class Clock:
@@ -44,7 +44,7 @@ def list_occurrences(community: Community, after: datetime) -> Iterator[Occurren
     for day in rrulestr(rule.rule, dtstart=datetime.combine(rule.first, rule.at)):
         sittings = tuple(_plan_sitting(rule, day + timedelta(days=later)) for later in range(rule.days))
         if sittings[-1].ends_at > after:
-            yield Occurrence(f"{PLANNED}{day:%Y-%m-%d}", f"{name} {day:%Y-%m}", sittings)
+            yield Occurrence(f"{CALENDAR_KEY_PREFIX}{day:%Y-%m-%d}", f"{name} {day:%Y-%m}", sittings)
 
 
 def _plan_sitting(rule: CalendarRule, day: datetime) -> Sitting:

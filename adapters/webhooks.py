@@ -22,7 +22,7 @@ from aiohttp.abc import AbstractResolver, ResolveResult
 from yarl import URL
 
 from adapters.encryption.vault import Locked, Vault
-from bot.domain.tools.webhooks import Trouble, Webhook, can_connect, find_objection, sign_message
+from bot.domain.tools.webhooks import Webhook, WebhookFailure, can_connect, find_url_problem, sign_message
 from bot.ports.webhooks import CallFailed
 
 TIMEOUT = ClientTimeout(total=15, sock_connect=5)
@@ -47,7 +47,7 @@ class CheckedResolver(AbstractResolver):
         addresses = await self._inner.resolve(host, port, family)
         allowed = [address for address in addresses if can_connect(host, address["host"], self._hosts)]
         if addresses and not allowed:
-            raise CallFailed(Trouble.INSIDE)
+            raise CallFailed(WebhookFailure.INSIDE)
         return allowed
 
     async def close(self) -> None:
@@ -72,12 +72,12 @@ class Webhooks:
         return None if self._vault.is_current(webhook.secret) else self.seal(secret, webhook.address)
 
     async def tell(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
-        if trouble := find_objection(webhook.address, self.hosts):
+        if trouble := find_url_problem(webhook.address, self.hosts):
             raise CallFailed(trouble)
         try:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
         except Locked:
-            raise CallFailed(Trouble.LOCKED) from None
+            raise CallFailed(WebhookFailure.LOCKED) from None
         body, at = orjson.dumps(content), int(time.time())
         headers = {
             "content-type": "application/json",
@@ -107,10 +107,10 @@ class Webhooks:
                 later = answer.headers.get("retry-after", "")
                 return answer.status, timedelta(seconds=int(later[:6]) if later.isdecimal() else 0)
         except ClientConnectorDNSError:
-            raise CallFailed(Trouble.UNKNOWN) from None
+            raise CallFailed(WebhookFailure.UNKNOWN) from None
         except ClientSSLError:
-            raise CallFailed(Trouble.CERTIFICATE) from None
+            raise CallFailed(WebhookFailure.CERTIFICATE) from None
         except TimeoutError:
-            raise CallFailed(Trouble.SILENT) from None
+            raise CallFailed(WebhookFailure.SILENT) from None
         except (ClientError, OSError):
-            raise CallFailed(Trouble.UNREACHABLE) from None
+            raise CallFailed(WebhookFailure.UNREACHABLE) from None

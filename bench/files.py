@@ -28,7 +28,7 @@ from bench.seeding import OpenVote, opened, render_notice, seed_slack
 from bench.sink import Sink
 from bot.commands.proposals import AGREEMENT_FIELD, WARNING_ACCEPTED
 from bot.domain.expecting import expect
-from bot.domain.files import LARGEST_FILE, MEGABYTE, MOST_FILES, StoredFile
+from bot.domain.files import MAX_ATTACHED_FILES, MAX_FILE_BYTES, MEGABYTE, StoredFile
 from bot.domain.keys import Key
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Store, Transaction
@@ -66,7 +66,7 @@ async def measure(bench: Bench) -> list[Figure]:
 async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     folder = bench.folder / name
     uploads, downloads, stored = map(bench.scale, (UPLOADS, DOWNLOADS, STORED))
-    quota = (stored + uploads) * LARGEST_FILE // MEGABYTE
+    quota = (stored + uploads) * MAX_FILE_BYTES // MEGABYTE
     settings = {
         "PLENARY_DATA": str(folder),
         "PLENARY_DATABASE_URL": url,
@@ -77,7 +77,7 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
     bench.say(f"Files on {name}: seeding")
     (vote,) = (await seed_slack(url, folder, voters, 1)).votes
     authors, files = await _prepare(url, voters, stored)
-    contents = [make_pdf(f"Upload {number}", size=LARGEST_FILE) for number in range(uploads)]
+    contents = [make_pdf(f"Upload {number}", size=MAX_FILE_BYTES) for number in range(uploads)]
 
     with reserve_core() as core:
         async with Sink(TEAM) as sink:
@@ -100,7 +100,7 @@ async def _measure_database(bench: Bench, name: str, url: str) -> list[Figure]:
                 await hall.upload(authors[-1], make_png(4000, 4000))
                 with_picture = server.read_memory("VmHWM")
     restoring = await _run_command(folder, settings, "restore", BACKUP, "--replace")
-    kept = uploads + max(stored - MOST_FILES, 0)  # the withdrawal survives the restore
+    kept = uploads + max(stored - MAX_ATTACHED_FILES, 0)  # the withdrawal survives the restore
     require(count_rows(url, "attachments") == kept, "restored files are missing")
 
     heading = f"{uploads} people upload 20 MB each and {downloads} download, on {name}"
@@ -125,7 +125,7 @@ async def _prepare(url: str, voters: int, stored: int) -> tuple[list[Author], li
     store = opened(url)
     try:
         authors = await store.run(lambda tx: [_add_author(tx, number) for number in range(voters)])
-        return authors, [await _add_file(store, authors[n // MOST_FILES], n) for n in range(stored)]
+        return authors, [await _add_file(store, authors[n // MAX_ATTACHED_FILES], n) for n in range(stored)]
     finally:
         await store.close()
 
@@ -141,8 +141,8 @@ def _add_author(tx: Transaction, number: int) -> Author:
 
 async def _add_file(store: Store, author: Author, number: int) -> StoredFile:
     file = await store.run(lambda tx: tx.files.add(author.member_id, f"Survey {number}.pdf"))
-    content = make_pdf(file.name, size=LARGEST_FILE)
-    await DatabaseFiles(store, STORED * LARGEST_FILE).save(file, stream(content))
+    content = make_pdf(file.name, size=MAX_FILE_BYTES)
+    await DatabaseFiles(store, STORED * MAX_FILE_BYTES).save(file, stream(content))
     await store.run(lambda tx: tx.files.attach(Key.UPDATE.of(author.update_id), file.id))
     return expect(await store.read(lambda tx: tx.files.get(file.id)))
 
@@ -207,7 +207,7 @@ class Hall:
             {"update": str(first.update_id), AGREEMENT_FIELD: WARNING_ACCEPTED}
         ).to_button()
         press = self.slack.requests(render_notice(Button("Yes", "withdraw", args)), Press.lot(1, 1))
-        deleted = min(MOST_FILES, stored) * LARGEST_FILE // CHUNK
+        deleted = min(MAX_ATTACHED_FILES, stored) * MAX_FILE_BYTES // CHUNK
         left = count_rows(url, "file_chunks") - deleted
         await load.send_at_once(self.server.port, press)
         async with asyncio.timeout(load.LONGEST_RUN):

@@ -24,16 +24,16 @@ from bot import views
 from bot.domain.community import Community, choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
-from bot.domain.links import LONGEST_LINK
+from bot.domain.links import MAX_LINK_LENGTH
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.prose import Lines, quote_plain, read_plain
-from bot.domain.refusal import Phrase, Refusal, ToType
-from bot.domain.spelling import replace_ids
-from bot.domain.vocabulary import NO_WORDS, Vocabulary
-from bot.domain.zones import ZonesOf, name_zone
+from bot.domain.prose import Lines, escape_plain_text, parse_plain_text
+from bot.domain.refusal import CommandHint, Phrase, Refusal
+from bot.domain.spelling import spell_out_markup
+from bot.domain.vocabulary import EMPTY_VOCABULARY, Vocabulary
+from bot.domain.zones import ZoneLookup, describe_zone
 
 PlaceholderValue = (
-    views.Span | views.Spans | Phrase | ToType | Group | Meeting | int | datetime | date | timedelta
+    views.Span | views.Spans | Phrase | CommandHint | Group | Meeting | int | datetime | date | timedelta
 )
 """What can fill a placeholder. Groups and meetings are named in the reader's language. An instant becomes a
 `Moment`, which each reader sees in their own time zone.
@@ -87,21 +87,21 @@ class Localizer:
 
     language: views.Language
     catalogue: Catalogue
-    vocabulary: Vocabulary = NO_WORDS
+    vocabulary: Vocabulary = EMPTY_VOCABULARY
     """The words that the parser knows, such as the names of weekdays."""
     day: Callable[[date], str] = date.isoformat
     """Formats a date: “31 Dec 2026”."""
     month: Callable[[date], str] = "{:%B}".format
     """Returns the name of a date's month."""
-    zones_of: ZonesOf = lambda _: ()
+    zones_of: ZoneLookup = lambda _: ()
     """Returns the IANA time zones of a country or a city, such as “Londres”."""
     length: Callable[[timedelta], str] = str
     """Formats a duration: “48 hours”."""
     weekday: Callable[[date], str] = date.isoformat
     """Formats a near date with its day of the week: “Tue, 6 Oct”."""
-    read_markdown: Callable[[str], Lines] = read_plain
+    read_markdown: Callable[[str], Lines] = parse_plain_text
     """Parses Markdown into formatted lines."""
-    place: Callable[[str], str] = name_zone
+    place: Callable[[str], str] = describe_zone
     """Returns the place name of an IANA time zone: “Rome”."""
     list_labels: Callable[[], Sequence[ButtonLabel]] = tuple
     """Returns the labels of the current buttons, which people may type."""
@@ -124,7 +124,7 @@ class Localizer:
 
     def fit(self, community: Community) -> Localizer:
         """Returns the variant that suits the community's members: people or organisations."""
-        return self.for_people if self.for_people and community.is_of_people else self
+        return self.for_people if self.for_people and community.is_club else self
 
     def words(self, message: str, **values: str | int | Group | Meeting) -> str:
         """Translates `message`, fills its placeholders, and returns plain text for a label or a title."""
@@ -244,13 +244,13 @@ class Localizer:
         return views.Text(spans, self.language, style)
 
     def prose(self, markdown: str) -> views.Prose:
-        """Parses a member's Markdown text for display. Pass plain text through `quote_plain` first."""
+        """Parses a member's Markdown text for display. Pass plain text through `escape_plain_text` first."""
         return views.Prose(self.read_markdown(markdown), self.language)
 
     def excerpt(self, text: str, characters: int) -> str:
         """Returns the beginning of a plain text as one line, without cutting through a URL."""
-        beginning = replace_ids(text)[: characters + LONGEST_LINK]
-        return self.prose(quote_plain(" ".join(beginning.split()))).excerpt(characters)
+        beginning = spell_out_markup(text)[: characters + MAX_LINK_LENGTH]
+        return self.prose(escape_plain_text(" ".join(beginning.split()))).excerpt(characters)
 
     def fields(self, pairs: Iterable[tuple[str, Cell]]) -> views.Fields:
         return views.Fields(tuple((label, _cell_to_spans(cell)) for label, cell in pairs), self.language)
@@ -308,12 +308,12 @@ class Localizer:
     def _to_spans(self, value: PlaceholderValue) -> views.Spans:
         match value:
             case str():  # shows the name instead of the id of somebody who was mentioned
-                return (replace_ids(value),)
+                return (spell_out_markup(value),)
             case tuple():
                 return value
             case Phrase():
                 return self.phrase(value)
-            case ToType():
+            case CommandHint():
                 return (self.write_command(value.verb, *value.rest),)
             case Group():
                 return (value.name_in(self.language),)

@@ -22,7 +22,7 @@ from sqlalchemy import (
     update,
 )
 
-from bot.domain.people.people import Closure, Identity, IdentityKey, Platform, Unreachable
+from bot.domain.people.people import ClosureState, Identity, IdentityKey, Platform, UnreachableReason
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import ConversationKey, Hints
 from store.people import (
@@ -152,7 +152,7 @@ class Accounts(Subject):
         self._sql.insert_if_new(tenants, platform=identity.key.platform.value, key=tenant, name="")
         self._sql.update(identities, identity.id, tenant=tenant)
 
-    def mark_unreachable(self, key: IdentityKey, why: Unreachable | None) -> None:
+    def mark_unreachable(self, key: IdentityKey, why: UnreachableReason | None) -> None:
         """Marks an account as unreachable until it is used again, and has its platform asked about it.
 
         None takes the mark away. No other reason replaces “closed”.
@@ -174,13 +174,13 @@ class Accounts(Subject):
         return None if row is None else _read_account(row)
 
     def close(self, key: IdentityKey) -> None:
-        closed = {"unreachable": Unreachable.CLOSED.value, "closure": Closure.ASKED.value}
+        closed = {"unreachable": UnreachableReason.CLOSED.value, "closure": ClosureState.ASKED.value}
         self._sql.execute(update(identities).where(_has_key(key)).values(closed))
 
     def give_up_closed(self, member_id: int) -> None:
         """Notes that a member stays without their closed accounts."""
         own = update(identities).where(identities.c.member_id == member_id, ~is_open(), ~is_given_up())
-        self._sql.change(own.values(closure=Closure.GIVEN_UP.value))
+        self._sql.change(own.values(closure=ClosureState.GIVEN_UP.value))
 
     @remembered
     def list_unanswered(self) -> frozenset[int]:
@@ -210,8 +210,8 @@ def _has_key(key: IdentityKey) -> ColumnElement[bool]:
 
 def _read_account(row: Any) -> Identity:  # noqa: ANN401 - a row
     key = IdentityKey(Platform(row.platform), row.tenant, row.external)
-    unreachable = Unreachable(row.unreachable) if row.unreachable else None
-    closure = Closure(row.closure) if row.closure and unreachable is Unreachable.CLOSED else None
+    unreachable = UnreachableReason(row.unreachable) if row.unreachable else None
+    closure = ClosureState(row.closure) if row.closure and unreachable is UnreachableReason.CLOSED else None
     return Identity(row.id, key, row.member_id, unreachable, row.contact or "", closure)
 
 

@@ -22,7 +22,15 @@ from sqlalchemy import (
     update,
 )
 
-from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Term, Wanted, split_for_index
+from bot.domain.meetings.search import (
+    DECISION_KINDS,
+    NO_GROUP,
+    Piece,
+    PieceKind,
+    SearchCriteria,
+    Term,
+    split_for_index,
+)
 from bot.ports.record import Place
 from store.schema.archive import archive
 from store.schema.types import Id
@@ -77,10 +85,10 @@ class Archive(Subject):
     def set_date(self, kind: PieceKind, number: int, at: datetime) -> None:
         self._sql.execute(update(archive).where(*_is(kind, number)).values(at=at))
 
-    def find(self, wanted: Wanted, limit: int, skip: int = 0) -> Sequence[Piece]:
+    def find(self, wanted: SearchCriteria, limit: int, skip: int = 0) -> Sequence[Piece]:
         """Finds entries, newest first. A search for words lists decisions before everything else."""
-        decided = archive.c.kind.in_([kind.value for kind in DECIDED])
-        order = (decided.desc(),) if wanted.terms or wanted.begins_with_decided else ()
+        decided = archive.c.kind.in_([kind.value for kind in DECISION_KINDS])
+        order = (decided.desc(),) if wanted.terms or wanted.puts_decisions_first else ()
         query = select(archive.c.kind, archive.c.number).where(*self._conditions(wanted))
         rows = self._sql.execute(
             query.order_by(*order, archive.c.at.desc(), archive.c.id.desc()).limit(limit).offset(skip)
@@ -91,7 +99,9 @@ class Archive(Subject):
         """The numbers of a group's votes from an instant on, newest first."""
         return [row.number for row in self._sql.rows(_votes, group=group_id, since=since, limit=limit)]
 
-    def list_after(self, place: Place | None, wanted: Wanted, limit: int) -> Sequence[tuple[Place, Piece]]:
+    def list_after(
+        self, place: Place | None, wanted: SearchCriteria, limit: int
+    ) -> Sequence[tuple[Place, Piece]]:
         """The entries after a place in the list, newest first. Late pages are as fast as the first."""
         at = type_coerce(archive.c.at, Id)
         query = select(archive.c.kind, archive.c.number, at.label("at"), archive.c.id)
@@ -103,12 +113,12 @@ class Archive(Subject):
         rows = self._sql.execute(query.order_by(archive.c.at.desc(), archive.c.id.desc()).limit(limit))
         return [((row.at, row.id), Piece(PieceKind(row.kind), row.number)) for row in rows]
 
-    def count(self, wanted: Wanted) -> int:
+    def count(self, wanted: SearchCriteria) -> int:
         query = select(func.count()).select_from(archive).where(*self._conditions(wanted))
         number: int = self._sql.execute(query).scalar_one()
         return number
 
-    def _conditions(self, wanted: Wanted) -> Iterator[ColumnElement[bool] | TextClause]:
+    def _conditions(self, wanted: SearchCriteria) -> Iterator[ColumnElement[bool] | TextClause]:
         if len(wanted.kinds) < len(PieceKind):  # otherwise SQLite uses the index of kinds
             yield archive.c.kind.in_([kind.value for kind in wanted.kinds])
         if wanted.groups:
@@ -119,24 +129,27 @@ class Archive(Subject):
             yield archive.c.at >= wanted.since
         if wanted.until is not None:
             yield archive.c.at < wanted.until
-        if wanted.only is None:
+        if wanted.allowed_numbers is None:
             yield archive.c.kind != PieceKind.PUBLIC_MINUTES.value
         else:
             yield or_(
                 archive.c.id.in_(()),
-                *(and_(archive.c.kind == k.value, archive.c.number.in_(n)) for k, n in wanted.only.items()),
+                *(
+                    and_(archive.c.kind == k.value, archive.c.number.in_(n))
+                    for k, n in wanted.allowed_numbers.items()
+                ),
             )
         if wanted.terms:
-            yield or_(self._match_words(wanted.terms), archive.c.group_id.in_(wanted.named))
+            yield or_(self._match_words(wanted.terms), archive.c.group_id.in_(wanted.named_group_ids))
 
     def _match_words(self, terms: Collection[Term]) -> ColumnElement[bool] | TextClause:
         """Matches texts with all of these words. Words have only letters and digits, so quoting is safe."""
         if not all(term.words for term in terms):
             return archive.c.id.in_(())
         if self._sql.is_postgres:
-            passages = (" <-> ".join(f"'{word}'{':*' * t.begins}" for word in t.words) for t in terms)
+            passages = (" <-> ".join(f"'{word}'{':*' * t.is_prefix}" for word in t.words) for t in terms)
             return text(_ON_POSTGRES).bindparams(asked=" & ".join(f"({passage})" for passage in passages))
-        asked = " AND ".join(f'"{" ".join(t.words)}"{" *" * t.begins}' for t in terms)
+        asked = " AND ".join(f'"{" ".join(t.words)}"{" *" * t.is_prefix}' for t in terms)
         return text(_ON_SQLITE).bindparams(asked=asked)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Select, Table, bindparam, delete, exists, func, insert, select, update
 
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.votes import NOBODY, Ballot, VoteState
+from bot.domain.votes.votes import NO_VOTER_ID, Ballot, VoteState
 from bot.ports.votes import Turnout
 from store.schema.votes import ballots, counted, recusals, rolls, superseded, votes
 from store.statements.subject import Subject
@@ -118,7 +118,7 @@ def _choices() -> Select[*tuple[Any, ...]]:
 
 
 def _recorded() -> Select[Any]:
-    is_recorded = ballots.c.member_id == NOBODY
+    is_recorded = ballots.c.member_id == NO_VOTER_ID
     return select(func.count().label("number")).where(ballots.c.vote_id == bindparam("vote"), is_recorded)
 
 

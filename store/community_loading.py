@@ -8,15 +8,15 @@ from sqlalchemy import ColumnElement, Table, delete, exists, or_, select, update
 
 from bot.domain.community import (
     Community,
-    FileRefused,
+    CommunityFileRefused,
+    EntryChanges,
     GroupEntry,
     GroupKind,
     KnownEntry,
     Names,
-    Succession,
     compare_entries,
 )
-from bot.domain.groups.groups import OVER
+from bot.domain.groups.groups import FINAL_GROUP_STATES
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.spelling import fold_text
 from bot.ports.timers import TimerKind
@@ -54,7 +54,9 @@ _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
 """Conditions for tables that also have automatic rows: which rows show that somebody did something."""
 
 
-def plan_successions(sql: Sql, before: Community | None, file: Community) -> tuple[Succession, Succession]:
+def plan_successions(
+    sql: Sql, before: Community | None, file: Community
+) -> tuple[EntryChanges, EntryChanges]:
     """What a file changes in groups and seats. Raises FileRefused if it cannot be loaded."""
     _check_same_members(sql, before, file)
     groups_, seats_ = _compare_community(sql, before, file)
@@ -84,7 +86,9 @@ def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -
             sql.insert(seats, slug=seat.slug, group_id=body)
 
 
-def _compare_community(sql: Sql, before: Community | None, file: Community) -> tuple[Succession, Succession]:
+def _compare_community(
+    sql: Sql, before: Community | None, file: Community
+) -> tuple[EntryChanges, EntryChanges]:
     """Compares the stored groups and seats with a new file; `before` is the current file."""
     names = {entry.slug: tuple(entry.list_names()) for entry in (before.groups if before else ())}
     names |= {entry.slug: tuple(n for _, n in entry.names) for entry in (before.seats if before else ())}
@@ -93,14 +97,14 @@ def _compare_community(sql: Sql, before: Community | None, file: Community) -> t
         KnownEntry(
             row.slug,
             (*names[row.slug], *dict(given.get(row.slug, ())).values()),
-            used=row.used,
-            over=row.state in OVER,
+            is_used=row.used,
+            has_ended=row.state in FINAL_GROUP_STATES,
         )
         for row in sql.execute(select(groups.c.slug, groups.c.state, _is_used(groups).label("used")))
         if row.slug in names
     ]
     taken = [
-        KnownEntry(row.slug, names.get(row.slug, ()), used=row.used)
+        KnownEntry(row.slug, names.get(row.slug, ()), is_used=row.used)
         for row in sql.execute(
             select(seats.c.slug, or_(_MADE_BY_PEOPLE["seats"], _is_used(seats)).label("used")).where(
                 or_(seats.c.office.is_(None), seats.c.slug.in_([seat.slug for seat in file.seats]))
@@ -120,7 +124,7 @@ def _read_given_names(sql: Sql) -> dict[str, Names]:
     return {slug: changes["names"] for slug, changes in _read_all_changes(sql).items() if "names" in changes}
 
 
-def _list_renamed(sql: Sql, groups_: Succession) -> list[GroupEntry]:
+def _list_renamed(sql: Sql, groups_: EntryChanges) -> list[GroupEntry]:
     """The same as entries, with the slugs of the new file."""
     return [
         GroupEntry(groups_.renamed.get(slug, slug), GroupKind.WORKING, names, ())
@@ -129,11 +133,11 @@ def _list_renamed(sql: Sql, groups_: Succession) -> list[GroupEntry]:
     ]
 
 
-def _drop_overtaken_changes(sql: Sql, groups_: Succession, before: Community, file: Community) -> None:
+def _drop_overtaken_changes(sql: Sql, groups_: EntryChanges, before: Community, file: Community) -> None:
     """The later change counts: what a secretary gave a group holds until the file changes that very key."""
     for slug, changes in _read_all_changes(sql).items():
-        old = before.group(slug)
-        new = file.group(groups_.renamed.get(slug, slug))
+        old = before.find_group(slug)
+        new = file.find_group(groups_.renamed.get(slug, slug))
         if new is None:
             continue
         kept = {
@@ -154,10 +158,10 @@ def _is_reworded(old: Names, new: Names) -> bool:
 def _check_same_members(sql: Sql, before: Community | None, file: Community) -> None:
     if before and before.members is not file.members and sql.execute(select(votes.c.id).limit(1)).first():
         problem = f"This community already has votes, so its members must remain {before.members}."
-        raise FileRefused([f"{problem} Write `members: {before.members}`."])
+        raise CommunityFileRefused([f"{problem} Write `members: {before.members}`."])
 
 
-def _check_nothing_missing(sql: Sql, groups_: Succession, seats_: Succession, file: Community) -> None:
+def _check_nothing_missing(sql: Sql, groups_: EntryChanges, seats_: EntryChanges, file: Community) -> None:
     """Raises FileRefused if the file lacks something in use, and lists everything that is missing."""
     problems = [
         (
@@ -170,7 +174,7 @@ def _check_nothing_missing(sql: Sql, groups_: Succession, seats_: Succession, fi
         f"The file is missing the seat “{slug}”, which someone holds or has held. Keep it in the file."
         for slug in seats_.missing
     ]
-    kinds = set() if file.is_of_people else {kind.slug for kind in file.kinds}
+    kinds = set() if file.is_club else {kind.slug for kind in file.kinds}
     in_use = sql.execute(select(organisations.c.kind).distinct().where(_IS_ORGANISATION)).scalars()
     problems += [
         (
@@ -181,11 +185,11 @@ def _check_nothing_missing(sql: Sql, groups_: Succession, seats_: Succession, fi
         if kinds
     ]
     if problems:
-        raise FileRefused(problems)
+        raise CommunityFileRefused(problems)
 
 
 def _apply_successions(
-    sql: Sql, groups_: Succession, seats_: Succession, before: Community | None, file: Community
+    sql: Sql, groups_: EntryChanges, seats_: EntryChanges, before: Community | None, file: Community
 ) -> None:
     """Renames groups and seats, deletes unused ones, and stores the names of closed groups.
 
@@ -221,7 +225,7 @@ def _check_names_free(own: Iterable[GroupEntry], entries: Iterable[GroupEntry]) 
         if taken.get(fold_text(name), entry.slug) != entry.slug
     ]
     if problems:
-        raise FileRefused(problems)
+        raise CommunityFileRefused(problems)
 
 
 def _is_new(sql: Sql) -> bool:

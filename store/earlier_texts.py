@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from sqlalchemy import Column, ScalarSelect, func, select
 
-from bot.domain.text_limits import Wording
+from bot.domain.text_limits import TextVersion
 from store.statements.sql import Sql
 from store.statements.subject import Subject
 
@@ -24,10 +24,10 @@ class EarlierTexts(Subject):
         earlier = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}
         self._sql.insert(self._table, **{self._of.name: of}, **earlier, **more)
 
-    def list_earlier(self, of: int) -> Sequence[Wording]:
+    def list_earlier(self, of: int) -> Sequence[TextVersion]:
         """The earlier texts, oldest first."""
         query = select(self._table).where(self._of == of).order_by(self._table.c.version)
-        return self._list(lambda row: Wording(row.version, row.text, row.member_id, row.at), query)
+        return self._list(lambda row: TextVersion(row.version, row.text, row.member_id, row.at), query)
 
 
 def count_versions(of: Column[int], number: Column[int]) -> ScalarSelect[int]:

@@ -10,8 +10,8 @@ from typing import Any
 
 from sqlalchemy import Column, ColumnElement, Select, Text, delete, exists, or_, select, type_coerce, update
 
-from bot.domain.people.delegations import organisation_unit, represent_self
-from bot.domain.people.name_spellings import Spellings
+from bot.domain.people.delegations import build_personal_voter, organisation_unit
+from bot.domain.people.name_spellings import NameMatcher
 from bot.domain.spelling import fold_text
 from bot.ports.people import Erasure, Mention
 from store.archive import Archive
@@ -57,7 +57,7 @@ class Erasures(Subject):
         gone = exists().where(erasures.c.member_id == members.c.id, erasures.c.done_at.is_not(None))
         return self._has(select(members.c.id).where(members.c.id == member_id, ~gone))
 
-    def read_spellings(self, member_id: int) -> Spellings:
+    def read_spellings(self, member_id: int) -> NameMatcher:
         """The spellings of a member's names and addresses."""
         member = self._sql.execute(select(members).where(members.c.id == member_id)).one()
         accounts = self._sql.execute(select(identities).where(identities.c.member_id == member_id)).all()
@@ -70,7 +70,7 @@ class Erasures(Subject):
             *((box.address, box.asked) if box else ()),
             *(account.external for account in accounts if not account.external.startswith(NOBODYS)),
         )
-        return Spellings(filter(None, names), filter(None, addresses), others)
+        return NameMatcher(filter(None, names), filter(None, addresses), others)
 
     def list_names(self) -> Sequence[tuple[int, str]]:
         """The ids and names of all members who are not erased, also the names of their accounts."""
@@ -159,7 +159,7 @@ def _clear_rolls(sql: Sql, member_id: int, label: str) -> None:
     """Takes the name off every list of voters on which the member stands for themselves."""
     name_own_membership(sql, member_id, label)
     own = sql.execute(select(organisations.c.id).where(organisations.c.person_id == member_id)).scalars()
-    units = [represent_self(member_id).unit, *map(organisation_unit, own)]
+    units = [build_personal_voter(member_id).unit, *map(organisation_unit, own)]
     sql.execute(update(rolls).where(rolls.c.unit.in_(units)).values(name=label))
 
 

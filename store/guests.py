@@ -9,7 +9,7 @@ from sqlalchemy import select, union
 
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import Guest
-from bot.domain.people.name_spellings import Spellings
+from bot.domain.people.name_spellings import NameMatcher
 from store.archive import Archive
 from store.mentions import find_in_column, find_meeting_mentions, replace_mention
 from store.minutes import note_erased_guest
@@ -38,7 +38,7 @@ class Guests(Subject):
             select(organisations.c.name),
             select(guests.c.name).filter_by(meeting_id=guest.meeting_id),
         )
-        spellings = Spellings((guest.name,), (), filter(None, self._sql.execute(others).scalars()))
+        spellings = NameMatcher((guest.name,), (), filter(None, self._sql.execute(others).scalars()))
         mentions = list(find_meeting_mentions(self._sql, spellings, guest.meeting_id))
         receipts = list(find_in_column(self._sql, spellings, requests.c.answer))
         for mention in (*mentions, *receipts):

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, Table, case, delete, exists, literal, select
 
 from bot.domain.meetings.actions import ActionPoint
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.votes.quorum import MeetingQuorum
 from bot.domain.votes.rule import read_quorum, write_quorum
 from store.actions import Actions
@@ -102,7 +102,7 @@ class MeetingDays(Subject):
 
     def _has_ended(self) -> ColumnElement[bool]:
         is_adjourned = meetings.c.adjourned_at.is_not(None) & (meetings.c.ends_at <= self._sql.now)
-        return is_adjourned | (meetings.c.ends_at <= self._sql.now - OVERRUN)
+        return is_adjourned | (meetings.c.ends_at <= self._sql.now - MAX_OVERRUN)
 
     def _copy(self, table: Table, rows: Select[Any]) -> None:
         copying = insert_or(table).from_select(rows.selected_columns.keys(), rows)

@@ -9,14 +9,14 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, exists, func, select, update
 
-from bot.domain.groups.groups import WITHOUT_VOTE, Role
+from bot.domain.groups.groups import NON_VOTING_ROLES, Role
 from bot.domain.groups.memberships import Membership
 from store.schema.groups import memberships
 from store.statements.queries import among, read_row
 from store.statements.subject import Subject, remembered
 
 _OFFICES = tuple(role.value for role in Role if role is not Role.REPRESENTATIVE)
-_WITHOUT_VOTE = tuple(sorted(role.value for role in WITHOUT_VOTE))
+_WITHOUT_VOTE = tuple(sorted(role.value for role in NON_VOTING_ROLES))
 
 
 class Memberships(Subject):

@@ -10,7 +10,7 @@ from sqlalchemy import Column, ColumnElement, Text, delete, select, tuple_, type
 
 from bot.domain.keys import Key
 from bot.domain.meetings.search import PieceKind
-from bot.domain.people.name_spellings import Spellings
+from bot.domain.people.name_spellings import NameMatcher
 from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule, read_rule
 from bot.ports.people import Mention
@@ -51,7 +51,7 @@ _INDEXED = {
 """What the search index has of a table's rows."""
 
 
-def find_mentions(sql: Sql, spellings: Spellings) -> Iterator[Mention]:
+def find_mentions(sql: Sql, spellings: NameMatcher) -> Iterator[Mention]:
     """No query can find every spelling, so this reads all texts."""
     for table in metadata.sorted_tables:
         if table in NOT_SEARCHED:
@@ -61,7 +61,7 @@ def find_mentions(sql: Sql, spellings: Spellings) -> Iterator[Mention]:
             yield from find_in_column(sql, spellings, table.c[name])
 
 
-def find_meeting_mentions(sql: Sql, spellings: Spellings, meeting_id: int) -> Iterator[Mention]:
+def find_meeting_mentions(sql: Sql, spellings: NameMatcher, meeting_id: int) -> Iterator[Mention]:
     """The mentions in the agenda, notes, decisions, actions and minutes of one meeting, and as its chair."""
     tables = (agenda_items, minutes, minute_texts, minuted_facts, actions, note_versions)
     scopes = {table: table.c.meeting_id == meeting_id for table in tables}
@@ -73,7 +73,7 @@ def find_meeting_mentions(sql: Sql, spellings: Spellings, meeting_id: int) -> It
 
 
 def find_in_column(
-    sql: Sql, spellings: Spellings, column: Column[Any], *conditions: ColumnElement[bool]
+    sql: Sql, spellings: NameMatcher, column: Column[Any], *conditions: ColumnElement[bool]
 ) -> Iterator[Mention]:
     for *key, text in _read_texts(sql, column, *conditions):
         if spellings.is_in(text):
@@ -92,7 +92,7 @@ def _read_texts(sql: Sql, column: Column[Any], *conditions: ColumnElement[bool])
         yield from rows
 
 
-def replace_mention(sql: Sql, mention: Mention, spellings: Spellings, label: str) -> list[int]:
+def replace_mention(sql: Sql, mention: Mention, spellings: NameMatcher, label: str) -> list[int]:
     """Replaces the name in one text. Returns the numbers of the log entries that had to be erased."""
     table = metadata.tables[mention.table]
     column = table.c[mention.column]
@@ -119,7 +119,7 @@ def replace_mention(sql: Sql, mention: Mention, spellings: Spellings, label: str
     return _erase_frozen_roll(sql, row["vote_id"]) if table is rolls else []
 
 
-def _remove_from_rule(rule: Rule, spellings: Spellings, label: str) -> Rule:
+def _remove_from_rule(rule: Rule, spellings: NameMatcher, label: str) -> Rule:
     """A rule without the name. A veiled name disappears with its salt, so the rule's code stays the same."""
     for veil in rule.veils:
         names = rule.names_under(veil.over)

@@ -111,7 +111,7 @@ def _end_lower_rank(sql: Sql, kept: int) -> None:
 
 def _inherit(sql: Sql, gone: Member, kept: Member, *, listed: bool) -> None:
     """Copies profile fields that only the deleted member had."""
-    values: dict[str, Any] = dict(merge_profiles(gone, kept, listed=listed))
+    values: dict[str, Any] = dict(merge_profiles(gone, kept, survivor_is_listed=listed))
     if own := gone.own & values.keys():
         values["own"] = ",".join(sorted(kept.own | own))
     for field, searched in (("name", "folded"), ("mail", "folded_mail")):

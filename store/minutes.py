@@ -8,7 +8,7 @@ from dataclasses import asdict
 from sqlalchemy import ColumnElement, delete, exists, func, or_, select, update
 
 from bot.domain.meetings.corrections import MinutedFact
-from bot.domain.meetings.minutes import Erased, Minutes, Number, Version
+from bot.domain.meetings.minutes import ErasureScope, Minutes, MinutesNumber, MinutesVersion
 from bot.domain.meetings.search import PieceKind
 from store.schema.archive import archive
 from store.schema.groups import community
@@ -30,9 +30,9 @@ class MinuteBook(Subject):
         versions = self._sql.rows_by(note_versions.c.meeting_id, meeting_id)
         return Minutes(
             meeting_id,
-            tuple(Version(one.version, one.content, one.at, one.member_id) for one in versions),
+            tuple(MinutesVersion(one.version, one.content, one.at, one.member_id) for one in versions),
             tuple(call.vote_id for call in self._sql.rows_by(note_calls.c.meeting_id, meeting_id)),
-            None if row.year is None else Number(row.year, row.place),
+            None if row.year is None else MinutesNumber(row.year, row.place),
             row.published_at,
             row.erased,
             says_representative=row.published_at is None or bool(row.says_representative),
@@ -109,7 +109,7 @@ class MinuteBook(Subject):
 def note_changed_text(sql: Sql, meeting_id: int, version: int) -> None:
     """Stores that an erasure has changed the text of a version, if that is the published one."""
     this = _is_published(note_versions.c.version == version)
-    sql.execute(update(notes).where(notes.c.meeting_id == meeting_id, this).values(erased=Erased.TEXT))
+    sql.execute(update(notes).where(notes.c.meeting_id == meeting_id, this).values(erased=ErasureScope.TEXT))
 
 
 def note_erased_person(sql: Sql, member_id: int) -> None:
@@ -124,7 +124,7 @@ def note_erased_guest(sql: Sql, guest_id: int) -> None:
 def _note_erased(sql: Sql, reference: str) -> None:
     named = or_(*(note_versions.c.content.contains(f"{reference}{end}") for end in ",}"))
     unchanged = update(notes).where(notes.c.erased.is_(None), _is_published(named))
-    sql.execute(unchanged.values(erased=Erased.PERSON))
+    sql.execute(unchanged.values(erased=ErasureScope.PERSON))
 
 
 def _is_published(condition: ColumnElement[bool]) -> ColumnElement[bool]:

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Table, false, or_, select
 
 from bot.domain.keys import Key
-from bot.domain.people.retention import Kept
+from bot.domain.people.retention import PersonalDataKind
 from bot.ports.people import StoredRow
 from store.erasures import names_member
 from store.rosters import lists_accounts
@@ -91,7 +91,7 @@ _IN_OWN_WORDS = frozenset(
 def _hide_shared(table: Table, values: Mapping[str, Any]) -> Mapping[str, Any]:
     """The values without texts that others may have changed since, such as the link of a call."""
     holding = HOLDINGS[table.name]
-    if holding.kept is not Kept.WORK or table.name in _IN_OWN_WORDS:
+    if holding.kept is not PersonalDataKind.WORK or table.name in _IN_OWN_WORDS:
         return values
     return {name: value for name, value in values.items() if name not in holding.words.split()}
 

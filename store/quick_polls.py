@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import Insert, Select, Text, Update, bindparam, case, delete, func, or_, select, update
 
-from bot.domain.votes.quick_polls import MOST_NAMES, Answers, QuickPoll, Tally, count_answers
+from bot.domain.votes.quick_polls import MAX_NAMES_PER_OPTION, Answers, QuickPoll, Tally, count_answers
 from store.schema.people import members
 from store.schema.votes import quick_additions, quick_answers, quick_counts, quick_polls
 from store.statements.queries import among, read_row, upsert
@@ -77,7 +77,7 @@ class QuickPolls(Subject):
         self._store_counts(poll, self.answers(poll.id))
 
     def _delete_removed(self, poll: QuickPoll) -> None:
-        present = poll.by_number
+        present = poll.options_by_number
         additions = delete(quick_additions).filter_by(poll_id=poll.id)
         self._sql.execute(additions.where(quick_additions.c.option.not_in([*present])))
         for member_id, choices in self.answers(poll.id).items():
@@ -165,7 +165,7 @@ class QuickPolls(Subject):
         return Tally(len(answers), count_answers(poll, answers.values()))
 
     def list_first_names(self, poll: QuickPoll, option: int) -> Sequence[str]:
-        """The names of at most `MOST_NAMES` people who chose an option."""
+        """The names of at most `MAX_NAMES_PER_OPTION` people who chose an option."""
         if poll.several:
             rows = self._sql.rows(_first_among_several, poll=poll.id, pattern=f"%,{option},%")
         else:
@@ -236,7 +236,7 @@ def _first_among_several() -> Select[Any]:
 def _select_first_names() -> Select[Any]:
     names = select(members.c.name).join_from(quick_answers, members)
     of_poll = names.where(quick_answers.c.poll_id == bindparam("poll"))
-    return of_poll.order_by(quick_answers.c.member_id).limit(MOST_NAMES)
+    return of_poll.order_by(quick_answers.c.member_id).limit(MAX_NAMES_PER_OPTION)
 
 
 def _change_counts() -> Update:

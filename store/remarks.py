@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Select, func, select
 
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
+from bot.domain.votes.remarks import ReasonBallot, Remark, RemarkKind, RemarkOrigin
 from store.schema.votes import remarks
 from store.statements.queries import among, insert_or, read_row
 from store.statements.subject import Subject, remembered
@@ -27,7 +27,7 @@ class Remarks(Subject):
         member_id: int,
         organisation_id: int | None,
         text: str,
-        place: Place | None = None,
+        place: RemarkOrigin | None = None,
     ) -> Remark | None:
         """Adds a remark about a vote; None if this message is already stored."""
         return self._add({"vote_id": vote_id, **self._new(kind, member_id, organisation_id, text)}, place)
@@ -38,13 +38,13 @@ class Remarks(Subject):
         member_id: int,
         organisation_id: int | None,
         text: str,
-        place: Place | None = None,
+        place: RemarkOrigin | None = None,
     ) -> Remark | None:
         """Adds a comment on an update; None if this message is already stored."""
         new = self._new(RemarkKind.COMMENT, member_id, organisation_id, text)
         return self._add({"update_id": update_id, **new}, place)
 
-    def _add(self, values: dict[str, Any], place: Place | None) -> Remark | None:
+    def _add(self, values: dict[str, Any], place: RemarkOrigin | None) -> Remark | None:
         if place:
             values |= {"conversation_id": place.conversation_id, "message": place.message}
         added = insert_or(remarks).values(**values)
@@ -69,7 +69,7 @@ class Remarks(Subject):
     def get(self, remark_id: int) -> Remark | None:
         return self._sql.find(remarks, remark_id, _read_remark)
 
-    def find_by_message(self, place: Place) -> Remark | None:
+    def find_by_message(self, place: RemarkOrigin) -> Remark | None:
         here = remarks.c.conversation_id == place.conversation_id, remarks.c.message == place.message
         return self._first(_read_remark, select(remarks).where(*here))
 
@@ -138,7 +138,7 @@ def _read_remark(row: Any) -> Remark:  # noqa: ANN401 - a row
         is_markdown=bool(row.is_markdown),
         is_deleted=bool(row.is_deleted),
         given=None if row.unit is None else ReasonBallot(row.unit, Rank(row.rank), row.choice),
-        place=None if row.message is None else Place(row.conversation_id, row.message),
+        place=None if row.message is None else RemarkOrigin(row.conversation_id, row.message),
     )
 
 

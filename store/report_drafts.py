@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import delete, select, update
 
-from bot.domain.files import read_ids, write_ids
+from bot.domain.files import format_file_ids, parse_file_ids
 from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportContent
 from store.schema.groups import report_drafts
@@ -35,12 +35,12 @@ class ReportDrafts(Subject):
     def list_file_ids(self, group_id: int, meeting_id: int) -> tuple[int, ...]:
         """The files that will be posted with the report."""
         draft = select(report_drafts.c.file_ids).filter_by(group_id=group_id, meeting_id=meeting_id)
-        return read_ids(self._sql.execute(draft).scalar() or "")
+        return parse_file_ids(self._sql.execute(draft).scalar() or "")
 
     def add_files(self, group_id: int, meeting_id: int, file_ids: Iterable[int]) -> None:
         both = dict.fromkeys((*self.list_file_ids(group_id, meeting_id), *file_ids))
         draft = update(report_drafts).filter_by(group_id=group_id, meeting_id=meeting_id)
-        self._sql.execute(draft.values(file_ids=write_ids(both)))
+        self._sql.execute(draft.values(file_ids=format_file_ids(both)))
 
     def delete(self, group_id: int, meeting_id: int) -> None:
         self._sql.execute(delete(report_drafts).filter_by(group_id=group_id, meeting_id=meeting_id))

@@ -9,8 +9,8 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple_
 
 from bot.domain.expecting import expect
-from bot.domain.people.retention import Kept, Periods
-from bot.domain.tools.tokens import POSTING_DAY
+from bot.domain.people.retention import PersonalDataKind, RetentionPeriods
+from bot.domain.tools.tokens import POSTING_WINDOW
 from store.people import has_office, has_seat
 from store.requests import KEEP_ANSWERS
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
@@ -34,16 +34,16 @@ class Retention(Subject):
         inactive = select(members.c.id).where(members.c.added_at < since, ~used, ~is_needed)
         return self._sql.execute(inactive.order_by(members.c.id)).scalars().all()
 
-    def count_expired(self, periods: Periods, at: datetime) -> Mapping[Kept, int]:
+    def count_expired(self, periods: RetentionPeriods, at: datetime) -> Mapping[PersonalDataKind, int]:
         """How many rows of each kind will have expired at an instant."""
-        counted: Counter[Kept] = Counter()
+        counted: Counter[PersonalDataKind] = Counter()
         for table, old in _expired_rows(periods, at):
             if kept := HOLDINGS[table.name].kept:
                 number = select(func.count()).select_from(table).where(old)
                 counted[kept] += self._sql.execute(number).scalar_one()
         return counted
 
-    def prune(self, periods: Periods, limit: int) -> bool:
+    def prune(self, periods: RetentionPeriods, limit: int) -> bool:
         """Deletes some expired rows; returns whether there may be more.
 
         Answers to requests and the idempotency keys of tokens always expire after a day.
@@ -52,7 +52,7 @@ class Retention(Subject):
         old = [
             *_expired_rows(periods, now),
             (requests, requests.c.at < now - KEEP_ANSWERS),
-            (token_posts, token_posts.c.at < now - POSTING_DAY),
+            (token_posts, token_posts.c.at < now - POSTING_WINDOW),
         ]
         return any(_delete(self._sql, table, condition, limit) == limit for table, condition in old)
 
@@ -63,10 +63,10 @@ def _delete(sql: Sql, table: Table, old: ColumnElement[bool], limit: int) -> int
     return sql.change(delete(table).where(tuple_(*keys).in_(some)))
 
 
-def _expired_rows(periods: Periods, at: datetime) -> Iterator[tuple[Table, ColumnElement[bool]]]:
+def _expired_rows(periods: RetentionPeriods, at: datetime) -> Iterator[tuple[Table, ColumnElement[bool]]]:
     """Tables with the condition for their expired rows. Unsent messages and open votes never expire."""
     since = {kept: at - period for kept, period in periods.items()}
-    sent = since[Kept.MESSAGES]
+    sent = since[PersonalDataKind.MESSAGES]
     yield (
         deliveries,
         (deliveries.c.state != "new") & (deliveries.c.due_at < sent) & (deliveries.c.deadline < sent),

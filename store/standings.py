@@ -10,8 +10,8 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, exists, func, or_, select
 
-from bot.domain.groups.groups import LEADING
-from bot.domain.groups.standing import Act, Deed, StandingStep
+from bot.domain.groups.groups import LEAD_ROLES
+from bot.domain.groups.standing import Act, ActKind, StandingStep
 from bot.domain.groups.updates import UpdateKind
 from bot.domain.people.delegations import organisation_unit
 from store.schema.groups import IS_ACTIVITY, call_presences, calls, memberships, standing_steps, updates
@@ -30,10 +30,10 @@ class Standings(Subject):
         read = partial(self._sql.rows_since, column="at", since=since, group=group_id)
         posted = read(_updates_of, numbers=numbers) if units else read(_updates)
         cast = read(_ballots_of, units=tuple(units)) if units else read(_ballots)
-        called = (Act(organisation_unit(row.organisation_id), Deed.CALL, row.at) for row in read(_calls))
+        called = (Act(organisation_unit(row.organisation_id), ActKind.CALL, row.at) for row in read(_calls))
         acts = (
-            *(Act(organisation_unit(row.organisation_id), Deed.UPDATE, row.at) for row in posted),
-            *(Act(row.unit, Deed.BALLOT, row.at, row.vote_id) for row in cast),
+            *(Act(organisation_unit(row.organisation_id), ActKind.UPDATE, row.at) for row in posted),
+            *(Act(row.unit, ActKind.BALLOT, row.at, row.vote_id) for row in cast),
             *(act for act in called if not units or act.unit in units),
         )
         return sorted(acts, key=lambda act: act.at)
@@ -55,7 +55,7 @@ def _updates() -> Select[Any]:
     is_leading = exists().where(
         memberships.c.group_id == row.group_id,
         memberships.c.organisation_id == row.organisation_id,
-        or_(*(memberships.c.role == role for role in sorted(LEADING))),
+        or_(*(memberships.c.role == role for role in sorted(LEAD_ROLES))),
         memberships.c.since <= row.posted_at,
         func.coalesce(memberships.c.until, row.posted_at) >= row.posted_at,
     )

@@ -9,7 +9,7 @@ from functools import partial
 from sqlalchemy import delete, select
 
 from bot.domain.spelling import hash_text
-from bot.domain.tools.tokens import POSTING_DAY, Token, TokenPost, TokenScope
+from bot.domain.tools.tokens import POSTING_WINDOW, Token, TokenPost, TokenScope
 from store.schema.tools import token_posts, tokens
 from store.statements.queries import read_row
 from store.statements.subject import Subject
@@ -61,7 +61,7 @@ class Tokens(Subject):
 
     def list_recent_posts(self, token_id: int) -> Sequence[TokenPost]:
         """A token's successful requests of the last 24 hours, oldest first."""
-        recent = token_posts.c.token_id == token_id, token_posts.c.at > self._sql.now - POSTING_DAY
+        recent = token_posts.c.token_id == token_id, token_posts.c.at > self._sql.now - POSTING_WINDOW
         query = select(token_posts).where(*recent).order_by(token_posts.c.at)
         return self._list(partial(read_row, TokenPost), query)
 

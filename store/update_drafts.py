@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from bot.domain.files import read_ids, write_ids
+from bot.domain.files import format_file_ids, parse_file_ids
 from bot.domain.groups.updates import UpdateContent, UpdateDraft
 from store.schema.groups import update_drafts
 from store.statements.queries import read_row
@@ -38,10 +38,14 @@ class UpdateDrafts(Subject):
 
 
 def _write_content(content: UpdateContent) -> dict[str, Any]:
-    return {"text": content.text, "objective": content.objective, "file_ids": write_ids(content.file_ids)}
+    return {
+        "text": content.text,
+        "objective": content.objective,
+        "file_ids": format_file_ids(content.file_ids),
+    }
 
 
 def _read_draft(row: Any) -> UpdateDraft:  # noqa: ANN401 - a row
     return read_row(
-        UpdateDraft, row, content=UpdateContent(row.text, row.objective, read_ids(row.file_ids or ""))
+        UpdateDraft, row, content=UpdateContent(row.text, row.objective, parse_file_ids(row.file_ids or ""))
     )

@@ -8,7 +8,7 @@ from functools import partial
 from sqlalchemy import select
 
 from bot.domain.keys import Key
-from bot.domain.people.retention import EVERYTHING
+from bot.domain.people.retention import FULL_EXPORT_SUBJECT
 from bot.ports.people import VoteExport
 from store.schema.people import reads
 from store.schema.votes import ballots, votes
@@ -27,6 +27,8 @@ class VoteExports(Subject):
         rows = self._sql.execute(cast.where(ballots.c.member_id == member_id)).all()
         subjects = {Key.VOTE.of(row.id) for row in rows} | {Key.MEETING.of(row.meeting_id) for row in rows}
         exports = (
-            select(reads).where(reads.c.subject.in_([EVERYTHING, *subjects])).order_by(reads.c.id.desc())
+            select(reads)
+            .where(reads.c.subject.in_([FULL_EXPORT_SUBJECT, *subjects]))
+            .order_by(reads.c.id.desc())
         )
         return self._list(partial(read_row, VoteExport), exports)

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import func, select
 
 from bot.domain.community import Community
-from bot.domain.votes.drafts import has_chosen_close
+from bot.domain.votes.drafts import has_chosen_deadline
 from bot.domain.votes.rule import Rule, read_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Result, Vote, VoteState
 from store.schema.votes import votes
@@ -73,8 +73,8 @@ def store_chosen_closes(sql: Sql, before: Community) -> None:
     waiting = votes.c.state.in_([state.value for state in UNOPENED_STATES])
     for row in sql.execute(select(*LIGHT, *FROZEN).where(waiting, votes.c.chose_close.is_(None))).all():
         vote = read_vote(row, read_rule(row.rule))
-        if profile := before.profile(vote.rule.profile):
-            chosen = {"chose_close": has_chosen_close(vote, profile)}
+        if profile := before.find_profile(vote.rule.profile):
+            chosen = {"chose_close": has_chosen_deadline(vote, profile)}
             sql.update(votes, vote.id, **chosen)
 
 

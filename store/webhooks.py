@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, delete, func, select
 
-from bot.domain.tools.webhooks import News, Webhook
+from bot.domain.tools.webhooks import Webhook, WebhookTopic
 from bot.ports.webhooks import Call, RecordEntry
 from store.schema.record import events
 from store.schema.tools import NEWS, webhooks
@@ -21,7 +21,7 @@ from store.statements.subject import Subject
 class Webhooks(Subject):
     """Webhooks. Each has a place in the record, and later entries are still to be sent, in order."""
 
-    def add(self, address: str, news: Collection[News], secret: str, member_id: int) -> Webhook:
+    def add(self, address: str, news: Collection[WebhookTopic], secret: str, member_id: int) -> Webhook:
         """Adds a webhook that gets news from now on; `secret` is sealed."""
         latest = self._sql.execute(select(func.coalesce(func.max(events.c.number), -1))).scalar_one()
         new = {"address": address, "news": sorted(news), "secret": secret, "member_id": member_id}
@@ -85,7 +85,7 @@ class Webhooks(Subject):
 
 
 def _read_webhook(row: Any) -> Webhook:  # noqa: ANN401 - a row
-    return read_row(Webhook, row, news=tuple(map(News, row.news)))
+    return read_row(Webhook, row, news=tuple(map(WebhookTopic, row.news)))
 
 
 def _ready() -> Select[Any]:

@@ -41,7 +41,7 @@ ELIDED = re.compile(
 
 
 def test_no_text_prints_a_command_in_quotation_marks() -> None:
-    """It would lack the prefix for Slack or a Teams channel, which `to_type` and `Typed` add."""
+    """It would lack the prefix for Slack or a Teams channel, which `command_hint` and `Typed` add."""
     commands = all_commands(()).commands
     examples = {command.example for command in commands.values()}
     quoted = {

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from bot.domain.prose import Lines, ProseLine, Run, join_lines
+from bot.domain.prose import Lines, ProseLine, Run, normalise_lines
 from bot.requests import Request, Written, split_command
 
 COMMAND = "/wg"
@@ -33,7 +33,7 @@ def replace_mentions(written: Written) -> Written:
     for_runs = iter(words)
     lines = (replace(one, runs=tuple(_write_run(run, for_runs) for run in one.runs)) for one in written.lines)
     plain = _MENTION.sub(lambda _: next(for_line), line).strip()
-    return replace(written, line=plain, lines=join_lines(lines))
+    return replace(written, line=plain, lines=normalise_lines(lines))
 
 
 def _measure_edge(line: str) -> int:
@@ -61,7 +61,7 @@ def drop_slash_command(request: Request, configured: Iterable[str] = ()) -> Requ
 
 
 def _drop_prefix(lines: Lines, prefix: re.Pattern[str]) -> Lines:
-    match = prefix.match(lines[0].words) if lines else None
+    match = prefix.match(lines[0].plain_text) if lines else None
     if match is None:
         return lines
     runs = []
@@ -69,4 +69,4 @@ def _drop_prefix(lines: Lines, prefix: re.Pattern[str]) -> Lines:
     for run in lines[0].runs:
         runs.append(replace(run, text=run.text[length:]))
         length = max(length - len(run.text), 0)
-    return join_lines((ProseLine(tuple(runs)), *lines[1:]))
+    return normalise_lines((ProseLine(tuple(runs)), *lines[1:]))

@@ -11,7 +11,7 @@ from aiohttp import ClientError, ClientResponse, ClientSession, ClientTimeout
 from yarl import URL
 
 from adapters.chat.http_client import explain_outage
-from bot.domain.files import KILOBYTE, LARGEST_FILE, FileProblem
+from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, FileProblem
 from bot.domain.prose import Run
 from bot.ports import Deferred, Uncertain
 from bot.ports.files import Content, FileNotKept
@@ -69,7 +69,7 @@ async def stream_file(session: ClientSession, source: str, hosts: FileHosts) -> 
             size = 0
             async for piece in response.content.iter_chunked(PIECE):
                 size += len(piece)
-                if size > LARGEST_FILE:
+                if size > MAX_FILE_BYTES:
                     raise FileNotKept(FileProblem.TOO_LARGE)
                 yield piece
     except (ClientError, TimeoutError) as error:  # also for a body that ends too early
@@ -116,7 +116,7 @@ def _check_response(response: ClientResponse, hosts: FileHosts) -> None:
     is_attachment = response.headers.get("Content-Disposition", "").lower().startswith("attachment")
     if response.content_type == "text/html" and not is_attachment:
         raise refuse_download("the answer is a sign-in page")
-    if (response.content_length or 0) > LARGEST_FILE:
+    if (response.content_length or 0) > MAX_FILE_BYTES:
         raise FileNotKept(FileProblem.TOO_LARGE)
     is_chunked = "chunked" in response.headers.get("Transfer-Encoding", "").lower()
     if response.content_length is None and not is_chunked:

@@ -7,7 +7,7 @@ from email.utils import parseaddr
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from adapters.microsoft import Registration
-from bot.domain.people.mail import is_address
+from bot.domain.people.mail import is_email_address
 
 PORTS = {"smtp": 25, "smtp+starttls": 587, "smtps": 465}
 """Ports by scheme: unencrypted, encrypted after STARTTLS, encrypted from the first byte."""
@@ -55,7 +55,7 @@ def parse_server(url: str, sender: str) -> MailServer:
         raise ValueError("use smtps://USER:PASSWORD@HOST, smtp+starttls://USER:PASSWORD@HOST or smtp://HOST")
     if parts.scheme == "smtp" and parts.username:
         raise ValueError("Plenary does not send passwords unencrypted; use smtp+starttls:// or smtps://")
-    if not is_address(parseaddr(sender)[1]):
+    if not is_email_address(parseaddr(sender)[1]):
         raise ValueError("use an email address, for example Plenary <plenary@example.org>")
     return MailServer(
         parts.scheme,

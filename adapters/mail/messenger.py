@@ -26,7 +26,7 @@ from adapters.mail.render import Writer
 from adapters.microsoft import Login
 from adapters.text.card_text import mark_repeated
 from bot.domain.calendar_events import Invitation
-from bot.domain.people.people import Unreachable
+from bot.domain.people.people import UnreachableReason
 from bot.domain.spelling import hash_text
 from bot.phrases import Localizers
 from bot.ports import Address, ConnectionBroken, Deferred, Forbidden, Gone, Throttled, Uncertain, Undelivered
@@ -253,7 +253,7 @@ def _explain_refusal(answer: SMTPResponseException) -> Undelivered:
         return ConnectionBroken(reason)
     if answer.code < 500:
         return Deferred(GREYLISTED, reason)
-    return (Gone if _THEIRS.match(reason) else Forbidden)(reason, Unreachable.BOUNCED)
+    return (Gone if _THEIRS.match(reason) else Forbidden)(reason, UnreachableReason.BOUNCED)
 
 
 def _explain_failure(error: Exception) -> Undelivered:

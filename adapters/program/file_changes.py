@@ -8,7 +8,7 @@ from typing import Any
 
 from adapters.clock import list_occurrences
 from adapters.formats.community.writing import build_tree
-from bot.domain.community import Community, GroupKind, Succession
+from bot.domain.community import Community, EntryChanges, GroupKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Occurrence, Sitting
@@ -62,7 +62,7 @@ def describe_changes(tx: Transaction, file: Community) -> list[str]:
     return lines or ["Loading this file would change nothing."]
 
 
-def _describe_succession(what: str, changes: Succession) -> Iterator[str]:
+def _describe_succession(what: str, changes: EntryChanges) -> Iterator[str]:
     renamed = [f"{old} becomes {new}" for old, new in changes.renamed.items()]
     for change, slugs in (
         ("added", changes.added),
@@ -76,13 +76,13 @@ def _describe_succession(what: str, changes: Succession) -> Iterator[str]:
 
 def _describe_offices(tx: Transaction, file: Community) -> Iterator[str]:
     for entry in tx.seats.list_entries():
-        if entry.office and file.seat(entry.slug):
+        if entry.office and file.find_seat(entry.slug):
             yield f"The office {entry.office} becomes the seat {entry.slug}, and its holder stays."
 
 
 def _describe_voters(before: Community, after: Community) -> Iterator[str]:
     for group in after.groups:
-        if old := before.group(group.slug):
+        if old := before.find_group(group.slug):
             was = _name_voters(before, old.kind)
             becomes = _name_voters(after, group.kind)
             if was != becomes:
@@ -98,10 +98,12 @@ def _name_voters(community: Community, kind: GroupKind) -> str:
 
 def _describe_profiles(before: Community, after: Community) -> Iterator[str]:
     for change, having, lacking in (("added", after, before), ("removed", before, after)):
-        if names := [f"{p.slug} ({p.names[0][1]})" for p in having.profiles if not lacking.profile(p.slug)]:
+        if names := [
+            f"{p.slug} ({p.names[0][1]})" for p in having.profiles if not lacking.find_profile(p.slug)
+        ]:
             yield f"Kinds of vote {change}: {', '.join(names)}."
-    kept = [profile.slug for profile in after.profiles if before.profile(profile.slug)]
-    if kept != [profile.slug for profile in before.profiles if after.profile(profile.slug)]:
+    kept = [profile.slug for profile in after.profiles if before.find_profile(profile.slug)]
+    if kept != [profile.slug for profile in before.profiles if after.find_profile(profile.slug)]:
         yield f"The kinds of vote are in a different order, and the first match is used: {', '.join(kept)}."
 
 

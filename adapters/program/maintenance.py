@@ -19,9 +19,9 @@ from adapters.program.organisation_lists import ListOptions, describe_plan, list
 from adapters.program.server import run
 from adapters.program.settings import Settings, SettingsErrors, read_settings
 from adapters.text_files import read_all_sheets, read_table_text
-from bot.domain.people.list_plans import Plan
-from bot.domain.people.list_tables import LARGEST, TOO_LARGE
-from bot.domain.people.organisation_import import OrganisationList
+from bot.domain.people.list_plans import ImportPlan
+from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
+from bot.domain.people.organisation_import import ParsedList
 from bot.domain.tables import ListRefused
 from bot.meetings.calendar import plan_calendar
 from bot.people import founding, organisation_import
@@ -73,9 +73,9 @@ class Maintenance:
         """Returns what was loaded, and warnings."""
         settings = read_settings()
         with file.open("rb") as source:
-            content = source.read(LARGEST + 1)
-        if len(content) > LARGEST:
-            raise ListRefused([TOO_LARGE])
+            content = source.read(MAX_LIST_LENGTH + 1)
+        if len(content) > MAX_LIST_LENGTH:
+            raise ListRefused([TOO_LARGE_PROBLEM])
         table = read_all_sheets(content) if options.joins_sheets else read_table_text(content)
         listed, plan = run(_load_list(settings, table.text, options))
         lines = list(describe_plan(file.name, listed, plan, is_done=not options.is_dry_run))
@@ -185,10 +185,10 @@ def find_replaced_setting(settings: Settings, source: str) -> str:
     return "" if named == source else settings.community
 
 
-async def _load_list(settings: Settings, text: str, options: ListOptions) -> tuple[OrganisationList, Plan]:
+async def _load_list(settings: Settings, text: str, options: ListOptions) -> tuple[ParsedList, ImportPlan]:
     """Reads a list on a snapshot and then loads it, so that votes wait only for the loading."""
 
-    def load(tx: Transaction) -> tuple[OrganisationList, Plan]:
+    def load(tx: Transaction) -> tuple[ParsedList, ImportPlan]:
         listed, plan = plan_list(tx, text, options)
         organisation_import.load_plan(tx, plan, None)
         return listed, plan

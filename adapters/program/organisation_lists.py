@@ -9,21 +9,21 @@ from adapters.file_problems import place_problem, suggest_word
 from adapters.program.counts import write_count
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_choices import (
-    ALL_NEW,
-    COLUMN,
-    HEADINGS,
+    ALL_NEW_CHOICE,
+    COLUMN_CHOICE,
     LEFT_OUT,
-    LINE,
-    LOAD,
-    SAME,
-    SKIP,
-    Chosen,
-    name_choice,
+    LINE_CHOICE,
+    READ_AS_ENTRY,
+    READ_AS_HEADINGS,
+    SAME_NAME_CHOICE,
+    SKIP_PROBLEMS_CHOICE,
+    Choices,
+    build_choice_name,
 )
 from bot.domain.people.list_lines import find_kind
-from bot.domain.people.list_plans import Plan
+from bot.domain.people.list_plans import ImportPlan
 from bot.domain.people.organisation_columns import NAME_PARTS, Column, list_meanings
-from bot.domain.people.organisation_import import ListUnclear, OrganisationList
+from bot.domain.people.organisation_import import ListUnclear, ParsedList
 from bot.domain.spelling import fold_text, quote_text
 from bot.people.list_planning import plan_loading
 from bot.people.organisation_import import list_role_names, read_organisations
@@ -73,17 +73,20 @@ class _Answer:
 
     @property
     def choice(self) -> str:
-        return name_choice(self.subject, self.word)
+        return build_choice_name(self.subject, self.word)
 
     def refuse(self, why: str) -> OptionsRefused:
         return OptionsRefused([f"--{self.subject} {quote_text(self.word)}: {why}"])
 
 
-def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[OrganisationList, Plan]:
+def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[ParsedList, ImportPlan]:
     """Reads a list and plans its loading. Raises ListRefused or OptionsRefused."""
     answers = [_check_meaning(tx, answer) for answer in _split_options(options)]
-    flags = ((ALL_NEW, options.are_all_new), (SKIP, options.skips_problems))
-    chosen: Chosen = (*((a.choice, a.meaning) for a in answers), *((name, "yes") for name, on in flags if on))
+    flags = ((ALL_NEW_CHOICE, options.are_all_new), (SKIP_PROBLEMS_CHOICE, options.skips_problems))
+    chosen: Choices = (
+        *((a.choice, a.meaning) for a in answers),
+        *((name, "yes") for name, on in flags if on),
+    )
     try:
         listed = read_organisations(tx, text, load_localizers(), chosen, infers_names=True)
     except ListUnclear as unclear:
@@ -92,9 +95,12 @@ def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[Organis
     _check_columns(answers, listed.columns)
     _check_lines(answers, listed)
     plan = plan_loading(tx, listed, chosen)
-    merged = {name_choice(SAME, one.name) for one in plan.similar if one.answer == one.other}
-    known = {name_choice(SAME, row.name) for row in plan.organisations} | {
-        name_choice(SAME, name) for name in (*plan.groups, *(entry.name for entry in plan.new_people))
+    merged = {
+        build_choice_name(SAME_NAME_CHOICE, one.name) for one in plan.similar if one.answer == one.other
+    }
+    known = {build_choice_name(SAME_NAME_CHOICE, row.name) for row in plan.new_organisations} | {
+        build_choice_name(SAME_NAME_CHOICE, name)
+        for name in (*plan.new_groups, *(entry.name for entry in plan.new_people))
     }
     for answer in answers:
         if answer.choice in known - merged:
@@ -104,21 +110,21 @@ def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[Organis
     return listed, plan
 
 
-def _list_similar(plan: Plan) -> list[str]:
+def _list_similar(plan: ImportPlan) -> list[str]:
     return [f"{quote_text(one.name)} is similar to {quote_text(one.other)}." for one in plan.open_questions]
 
 
-def list_warnings(plan: Plan) -> list[str]:
+def list_warnings(plan: ImportPlan) -> list[str]:
     return [f"Warning: {similar} It is treated as new." for similar in _list_similar(plan)]
 
 
 def _split_options(options: ListOptions) -> Iterator[_Answer]:
     given = {
-        COLUMN: options.columns,
+        COLUMN_CHOICE: options.columns,
         "class": options.classes,
         "role": options.roles,
-        SAME: options.same,
-        LINE: options.lines,
+        SAME_NAME_CHOICE: options.same,
+        LINE_CHOICE: options.lines,
     }
     for subject, texts in given.items():
         for text in texts:
@@ -132,17 +138,17 @@ def _check_meaning(tx: Transaction, answer: _Answer) -> _Answer:
     """The answer with the meaning as it is stored. Refuses an unknown one."""
     community = tx.community
     meaning = fold_text(answer.meaning)
-    if answer.subject == COLUMN:
-        meanings = list_meanings(is_of_people=community.is_of_people)
+    if answer.subject == COLUMN_CHOICE:
+        meanings = list_meanings(is_of_people=community.is_club)
         known = {_name_meaning(one): one for one in (*meanings, LEFT_OUT)}
     elif answer.subject == "class":
         known = {kind.slug: kind.slug for kind in community.kinds}
         meaning = kind.slug if (kind := find_kind(community.kinds, meaning)) else meaning
     elif answer.subject == "role":
-        roles = list_role_names([load_localizers()("en")], is_of_people=community.is_of_people)
+        roles = list_role_names([load_localizers()("en")], is_of_people=community.is_club)
         known = {role: role for _, role in roles} | {"member": "representative"}
-    elif answer.subject == LINE:
-        known = {reading: reading for reading in (LOAD, HEADINGS, LEFT_OUT)}
+    elif answer.subject == LINE_CHOICE:
+        known = {reading: reading for reading in (READ_AS_ENTRY, READ_AS_HEADINGS, LEFT_OUT)}
     else:
         return answer
     if meaning not in known:
@@ -150,10 +156,10 @@ def _check_meaning(tx: Transaction, answer: _Answer) -> _Answer:
     return _Answer(answer.subject, answer.word, known[meaning])
 
 
-def _check_lines(answers: Sequence[_Answer], listed: OrganisationList) -> None:
+def _check_lines(answers: Sequence[_Answer], listed: ParsedList) -> None:
     answered = {str(doubt.row[0]) for doubt in listed.doubts}
     for answer in answers:
-        if answer.subject == LINE and answer.word not in answered:
+        if answer.subject == LINE_CHOICE and answer.word not in answered:
             raise answer.refuse("use a line number from the table")
 
 
@@ -162,9 +168,9 @@ def _name_meaning(meaning: str) -> str:
 
 
 def _check_columns(answers: Sequence[_Answer], columns: Sequence[Column]) -> None:
-    choices = {choice for column in columns for choice in column.list_choices()}
+    choices = {choice for column in columns for choice in column.list_choice_names()}
     for answer in answers:
-        if answer.subject == COLUMN and answer.choice not in choices:
+        if answer.subject == COLUMN_CHOICE and answer.choice not in choices:
             remedy = suggest_word(answer.word, (column.label for column in columns))
             raise answer.refuse(f"the list has no such column; {remedy}")
 
@@ -187,12 +193,12 @@ def _describe_inferred(columns: Sequence[Column]) -> Iterator[str]:
             yield f"The {content} were taken from the {noun} {' and '.join(labels)}."
 
 
-def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: bool) -> Iterator[str]:
+def describe_plan(file: str, listed: ParsedList, plan: ImportPlan, *, is_done: bool) -> Iterator[str]:
     verb = "Added" if is_done else "Would add"
     if listed.rows or not listed.has_people:
-        added = write_count(len(plan.organisations), "organisation", "organisations")
+        added = write_count(len(plan.new_organisations), "organisation", "organisations")
         known = write_count(
-            plan.known,
+            plan.known_count,
             "was already on the list and is unchanged",
             "were already on the list and are unchanged",
         )
@@ -201,10 +207,10 @@ def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: b
         new = len(plan.new_people)
         known = write_count(len(plan.people) - new, "was", "were")
         yield f"{verb} {write_count(new, 'person', 'people')}; {known} already known."
-        groups = write_count(len(plan.groups), "group", "groups")
-        yield f"{verb} {groups} and {write_count(plan.count_places(), 'role', 'roles')} in groups."
+        groups = write_count(len(plan.new_groups), "group", "groups")
+        yield f"{verb} {groups} and {write_count(plan.count_memberships(), 'role', 'roles')} in groups."
     for label, names in (
-        ("New groups", list(plan.groups)),
+        ("New groups", list(plan.new_groups)),
         ("Confirmed by the list", [entry.label for entry in plan.people if entry.is_unconfirmed]),
         ("Skipped, because their membership has ended", plan.ended),
         ("No delegate is listed for", plan.without_delegate),
@@ -216,6 +222,6 @@ def describe_plan(file: str, listed: OrganisationList, plan: Plan, *, is_done: b
         read = (f"{one.number}={_name_meaning(one.meaning)}" for one in listed.columns if one.meaning)
         yield f"The list has no headings. Its columns are read as {', '.join(read)}."
     yield from _describe_inferred(listed.columns)
-    if listed.unread:
-        yield f"Ignored columns: {', '.join(map(quote_text, listed.unread))}."
+    if listed.ignored_columns:
+        yield f"Ignored columns: {', '.join(map(quote_text, listed.ignored_columns))}."
     yield from (str(place_problem(file, note)) for note in plan.notes.collect())

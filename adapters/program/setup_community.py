@@ -11,7 +11,7 @@ from datetime import date, timedelta
 
 from adapters.formats.community.values import find_first_day
 from bot.domain import zones
-from bot.domain.rhythms import LAST
+from bot.domain.rhythms import LAST_IN_MONTH
 from bot.domain.spelling import fold_text
 
 FILE = "community.yaml"
@@ -109,7 +109,7 @@ class NewCommunity:
 
 def write_day(place: int, weekday: int) -> str:
     """A weekday (0 for Monday) with its place in the month, as a rule has it."""
-    return f"{-1 if place == LAST else place}{[*_WEEKDAYS][weekday]}"
+    return f"{-1 if place == LAST_IN_MONTH else place}{[*_WEEKDAYS][weekday]}"
 
 
 def _make_slug(name: str) -> str:
@@ -121,4 +121,4 @@ def find_local_zone() -> str:
     """The time zone of this machine; UTC if it has no name."""
     named = os.environ.get("TZ", "").removeprefix(":") or "/etc/localtime"
     zone = os.path.realpath(named).rpartition("/zoneinfo/")[2] if named.startswith("/") else named
-    return zone if zones.is_known(zone) and not zone.startswith("Etc/") else "UTC"
+    return zone if zones.is_iana_zone(zone) and not zone.startswith("Etc/") else "UTC"

@@ -14,7 +14,7 @@ from adapters.program.setup_terminal import WrongAnswer, read_choice
 from adapters.text.catalogues import load_localizers
 from bot.domain import zones
 from bot.domain.dates import find_dates
-from bot.domain.rhythm_grammar import read_repetition
+from bot.domain.rhythm_grammar import parse_repetition
 
 
 def read_name(typed: str) -> str:
@@ -27,10 +27,10 @@ def read_name(typed: str) -> str:
 
 def read_day(typed: str) -> str:
     """Returns “first Tuesday” as a rule has it: 1TU."""
-    meant = read_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
-    if not meant.rhythms or meant.place is None or meant.weekday is None:
+    meant = parse_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
+    if not meant.rhythms or meant.ordinal is None or meant.weekday is None:
         raise WrongAnswer("Enter only the day of the month, such as “first Tuesday” or “last Friday”.")
-    return write_day(meant.place, meant.weekday)
+    return write_day(meant.ordinal, meant.weekday)
 
 
 def read_hour(typed: str) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from bot.domain.people.people import Unreachable
+from bot.domain.people.people import UnreachableReason
 from bot.ports import (
     ConnectionBroken,
     ContentRejected,
@@ -70,7 +70,7 @@ def explain_error_code(word: str) -> Undelivered:
     if word == CROWDED:
         return Deferred(MINUTE, word)
     if word == CLOSED:
-        return Gone(word, Unreachable.CLOSED)
+        return Gone(word, UnreachableReason.CLOSED)
     kinds = (
         (SEVERED, ConnectionBroken),
         (GONE, Gone),

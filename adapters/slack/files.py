@@ -19,7 +19,7 @@ from adapters.slack import SlackConnection
 from adapters.slack.api import call_slack
 from adapters.slack.message_text import is_stub, read_file
 from adapters.slack.tokens import inspect_token
-from bot.domain.files import MOST_FILES
+from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.prose import Run
 from bot.ports import ConnectionBroken, ContentRejected, Gone, Undelivered
 from bot.ports.files import Content
@@ -57,7 +57,7 @@ class Files:
             return request
         if not await self._has_scope.get(FILES_SCOPE, self._fetch_has_scope):
             return replace(request, written=replace(written, downloads=()))
-        stubs = [download for download in written.downloads if is_stub(download)][:MOST_FILES]
+        stubs = [download for download in written.downloads if is_stub(download)][:MAX_ATTACHED_FILES]
         files = list(written.files)
         downloads = list(written.downloads)
         for stub, found in zip(stubs, await asyncio.gather(*map(self._look_up, stubs)), strict=True):

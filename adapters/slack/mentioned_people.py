@@ -23,7 +23,7 @@ def list_mentioned(request: Request) -> list[str]:
     """The ids of the mentioned people, each once."""
     texts = list(request.args.fields.values())
     if request.written:
-        texts += [request.written.line, *(line.words for line in request.written.lines)]
+        texts += [request.written.line, *(line.plain_text for line in request.written.lines)]
     return list(dict.fromkeys(mention["user"] for text in texts for mention in _MENTION.finditer(text)))
 
 

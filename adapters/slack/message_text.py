@@ -12,7 +12,7 @@ from adapters.chat.fields import list_at, optional_text_at, value_at
 from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
 from adapters.slack.typed_text import decode_text, mark_mentions
 from adapters.text.prose import is_followable, name_file
-from bot.domain.prose import LONGEST_SHAPE, ProseLine, Run, join_lines
+from bot.domain.prose import MAX_RICH_TEXT_LENGTH, ProseLine, Run, normalise_lines
 from bot.requests import Download, Written
 
 _NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
@@ -31,13 +31,13 @@ def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
     """
     marked = mark_mentions(mrkdwn, bot)
     line = decode_text(marked) if marked.replace(US, "").strip() else marked + write_pasted(message)
-    if len(line) > LONGEST_SHAPE:
+    if len(line) > MAX_RICH_TEXT_LENGTH:
         return replace_mentions(Written(line, ()))
     own = _read_own_lines(list_at(message, "blocks"), mrkdwn, _find_named(message))
     lines = [one if one.is_row else _mark_line(one, bot) for one in own]
     if begins_with_mention(line):
         lines = _put_command_first(lines)
-    shape = join_lines([*lines, *_read_attachments(message)])
+    shape = normalise_lines([*lines, *_read_attachments(message)])
     attached = (*map(read_file, _list_attached(message)), *_list_other_parts(message))
     return replace_mentions(add_attached(Written(line, shape), attached))
 
@@ -69,8 +69,8 @@ def _name_file(file: object) -> Run:
 def write_pasted(message: object) -> str:
     """The plain words of a message's tables, and of the messages that it forwards."""
     tables = (block for block in list_at(message, "blocks") if value_at(block, "type") in TABLES)
-    lines = join_lines([*read_blocks(tables, _find_named(message)), *_read_attachments(message)])
-    return "\n".join(line.words for line in lines)
+    lines = normalise_lines([*read_blocks(tables, _find_named(message)), *_read_attachments(message)])
+    return "\n".join(line.plain_text for line in lines)
 
 
 def list_removed_files(message: object, before: object) -> list[str]:
@@ -107,7 +107,7 @@ def _mark_line(line: ProseLine, bot: str) -> ProseLine:
 
 def _put_command_first(lines: list[ProseLine]) -> list[ProseLine]:
     """The lines from the first mention on, followed by the tables before it."""
-    first = next((number for number, line in enumerate(lines) if US in line.words), 0)
+    first = next((number for number, line in enumerate(lines) if US in line.plain_text), 0)
     return [*lines[first:], *lines[:first]]
 
 

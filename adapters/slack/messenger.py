@@ -18,7 +18,7 @@ from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place, write_channel_link
 from adapters.text.card_text import mark_repeated
 from bot.domain.expecting import expect
-from bot.domain.people.people import IdentityKey, Unreachable
+from bot.domain.people.people import IdentityKey, UnreachableReason
 from bot.phrases import Localizers
 from bot.ports import Address, ConnectionBroken, ContentRejected, Gone, Undelivered
 from bot.ports.files import Content
@@ -171,7 +171,7 @@ class SlackMessenger:
                 await call_slack(self._client.auth_test())  # this also fails if our own account is the cause
             elif not await self._has_left(address.person):
                 raise
-            raise Gone(str(refused), Unreachable.CLOSED) from refused
+            raise Gone(str(refused), UnreachableReason.CLOSED) from refused
 
     async def _send_simplified(self, card: Card, zone: str, send: Send) -> AsyncSlackResponse:
         """If Slack refuses the card, tries without its picture, without tables, and as plain text."""

@@ -13,7 +13,16 @@ from itertools import groupby
 from adapters.slack.shortening import A_PART, MOST_COLUMNS, MOST_LINES, MOST_SECTIONS, Spare
 from adapters.slack.spans import NOTHING, QUOTE, Json, render_section, write_runs
 from adapters.text.blocks import draw_lines, show_hosts
-from bot.domain.prose import BULLET, Cells, Lines, ProseLine, Run, find_figures, join_words, split_tables
+from bot.domain.prose import (
+    BULLET,
+    Cells,
+    Lines,
+    ProseLine,
+    Run,
+    detect_numeric_columns,
+    join_run_texts,
+    split_tables,
+)
 
 WIDEST = 34
 """Characters of fixed width that a phone shows in one line."""
@@ -44,7 +53,9 @@ def _is_small_table(lines: Lines) -> bool:
 
 def _render_table(rows: Lines) -> Json:
     cells = _list_cells(rows)
-    settings = [{"align": "right"} if right else {"is_wrapped": True} for right in find_figures(cells)]
+    settings = [
+        {"align": "right"} if right else {"is_wrapped": True} for right in detect_numeric_columns(cells)
+    ]
     rendered = [[render_section(write_runs(cell or [Run(NOTHING)])) for cell in row] for row in cells]
     return {"type": "table", "column_settings": settings, "rows": rendered}
 
@@ -73,7 +84,7 @@ def _render_text(passages: Sequence[Lines], colon: str, spare: Spare) -> list[Js
 def _render_lines(lines: Lines) -> Iterator[Json]:
     for is_quoted, same in groupby(lines, _is_quoted):
         group = tuple(same)
-        if is_quoted and not group[0].words.removeprefix(QUOTE)[:1].isdecimal():  # “> 20 trucks”
+        if is_quoted and not group[0].plain_text.removeprefix(QUOTE)[:1].isdecimal():  # “> 20 trucks”
             yield _draw_section(tuple(map(_unquote, group)), "rich_text_quote")
         else:
             yield _draw_section(group)
@@ -81,7 +92,7 @@ def _render_lines(lines: Lines) -> Iterator[Json]:
 
 def _is_quoted(line: ProseLine) -> bool:
     is_plain = not (line.marker or line.is_heading or line.runs[0].url)
-    return is_plain and line.runs[0].text.startswith(QUOTE) and bool(line.words.removeprefix(QUOTE))
+    return is_plain and line.runs[0].text.startswith(QUOTE) and bool(line.plain_text.removeprefix(QUOTE))
 
 
 def _unquote(line: ProseLine) -> ProseLine:
@@ -91,12 +102,12 @@ def _unquote(line: ProseLine) -> ProseLine:
 
 def _render_rows(rows: Lines, colon: str, spare: Spare) -> Json:
     """A table as text: in columns if a phone can show them, otherwise with a label before each cell."""
-    length = sum(len(join_words(show_hosts(row.inline))) for row in rows)
+    length = sum(len(join_run_texts(show_hosts(row.inline_runs))) for row in rows)
     layouts = (("rich_text_preformatted", _align_rows(rows)), ("rich_text_section", _label_rows(rows, colon)))
     for kind, lines in layouts:
-        if lines and spare.take(sum(len(join_words(line)) for line in lines) - length):
+        if lines and spare.take(sum(len(join_run_texts(line)) for line in lines) - length):
             return _join_section(lines, kind)
-    header = ProseLine(_embolden(rows[0].inline))
+    header = ProseLine(_embolden(rows[0].inline_runs))
     return _draw_section((header, *rows[1:]))
 
 
@@ -104,11 +115,11 @@ def _align_rows(rows: Lines) -> list[Cell]:
     """Columns of fixed width; nothing if they would wrap on a phone, or could not line up."""
     cells = _list_cells(rows)
     columns = list(zip(*cells, strict=True))
-    widths = [max(len(join_words(cell)) for cell in column) for column in columns]
+    widths = [max(len(join_run_texts(cell)) for cell in column) for column in columns]
     is_narrow = sum(widths) + len(GUTTER) * (len(widths) - 1) <= WIDEST
-    if not is_narrow or not all(_FIXED_WIDTH.fullmatch(row.words.replace("\t", "")) for row in rows):
+    if not is_narrow or not all(_FIXED_WIDTH.fullmatch(row.plain_text.replace("\t", "")) for row in rows):
         return []
-    padded = map(_pad_column, columns, widths, find_figures(cells))
+    padded = map(_pad_column, columns, widths, detect_numeric_columns(cells))
     return [
         tuple(run for cell in row for run in (Run(GUTTER), *cell))[1:] for row in zip(*padded, strict=True)
     ]
@@ -116,7 +127,7 @@ def _align_rows(rows: Lines) -> list[Cell]:
 
 def _pad_column(column: Sequence[Cell], width: int, is_right: bool) -> Iterator[Cell]:
     for cell in column:
-        padding = Run(" " * (width - len(join_words(cell))))
+        padding = Run(" " * (width - len(join_run_texts(cell))))
         yield (padding, *cell) if is_right else (*cell, padding)
 
 
@@ -126,7 +137,7 @@ def _label_rows(rows: Lines, colon: str) -> list[Cell]:
     is_unused = any(column[0] and not any(column[1:]) for column in zip(header, *others, strict=True))
     if len(header) <= 2 or is_unused or any(run.url for run in rows[0].runs):
         return []
-    labels = [Run(f"{join_words(cell)}{colon}" if cell else "") for cell in header]
+    labels = [Run(f"{join_run_texts(cell)}{colon}" if cell else "") for cell in header]
     lines = []
     for first, *rest in others:
         cells = zip(labels, (_embolden(first), *rest), strict=True)

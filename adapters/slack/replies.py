@@ -25,7 +25,7 @@ from adapters.slack.openers import Openers
 from adapters.slack.pictures import drop_picture, has_picture, send_content
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place
-from bot.domain.refusal import to_type
+from bot.domain.refusal import command_hint
 from bot.phrases import Localizer, Localizers
 from bot.ports import Undelivered
 from bot.requests import Reply, Request
@@ -306,7 +306,8 @@ class Replies:
         l10n = self._localizers(reply.view.language)
         title = l10n.words("I cannot post in a direct message between two people")
         remedy = l10n.text(
-            "Ask your question in a channel that I have been added to: {command}", command=to_type("poll")
+            "Ask your question in a channel that I have been added to: {command}",
+            command=command_hint("poll"),
         )
         return Reply(Card(title, (remedy,), l10n.language))
 

@@ -19,17 +19,17 @@ from adapters.text.blocks import draw_lines
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import is_followable
 from bot.domain.prose import (
-    BOX,
     BULLET,
-    DEEPEST,
-    TICKED,
+    EMPTY_CHECKBOX,
+    MAX_LIST_DEPTH,
+    TICKED_CHECKBOX,
     Lines,
     ProseLine,
     Run,
+    build_table,
     flatten_lines,
-    join_lines,
-    make_table,
-    split_runs,
+    normalise_lines,
+    split_into_lines,
     split_tables,
 )
 
@@ -40,13 +40,13 @@ _MRKDWN = re.compile(
 _CODE_BLOCK = re.compile(r"```(.+?)```", re.DOTALL)
 _GUTTER = re.compile(" {2,}")
 _RULE = re.compile(r"[-=─ ]{3,}")
-_TYPED_BOXES = {BOX: "[ ] ", TICKED: "[x] "}
+_TYPED_BOXES = {EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
 _APP_TEXTS = ("header", "section", "context")
 TABLES = ("table", "data_table")
 
 
 def read_input(block: object) -> Lines:
-    return join_lines(_read_block(block, {}))
+    return normalise_lines(_read_block(block, {}))
 
 
 def read_mrkdwn(text: str) -> list[ProseLine]:
@@ -93,14 +93,14 @@ def _read_app_text(text: object, *, is_heading: bool) -> list[ProseLine]:
 
 def _read_table(block: object, named: Mapping[str, str]) -> list[ProseLine]:
     """Its rows between empty lines, so that it joins no other table."""
-    rows = make_table([_read_cell(cell, named) for cell in list_at(row)] for row in list_at(block, "rows"))
+    rows = build_table([_read_cell(cell, named) for cell in list_at(row)] for row in list_at(block, "rows"))
     return [ProseLine(()), *rows, ProseLine(())]
 
 
 def _read_cell(cell: object, named: Mapping[str, str]) -> list[Run]:
     """A cell is rich text, raw text or a number. An empty one may be null."""
     if value_at(cell, "type") == "rich_text":
-        lines = flatten_lines(join_lines(_read_block(cell, named)))
+        lines = flatten_lines(normalise_lines(_read_block(cell, named)))
         return [run for line in lines for run in line.runs]
     number = value_at(cell, "value")
     return [Run(optional_text_at(cell, "text") or (str(number) if isinstance(number, int | float) else ""))]
@@ -109,7 +109,7 @@ def _read_cell(cell: object, named: Mapping[str, str]) -> list[Run]:
 def quote_lines(lines: Iterable[ProseLine]) -> Iterator[ProseLine]:
     """The lines as a quotation, as in mails. A table stays a table."""
     for line in lines:
-        if line.is_row or not line.words.strip():
+        if line.is_row or not line.plain_text.strip():
             yield line
         else:
             (runs,) = draw_lines((line,))
@@ -161,14 +161,14 @@ def _read_block(block: object, named: Mapping[str, str]) -> Iterator[ProseLine]:
 
 def _split_part(runs: Iterable[Run]) -> list[ProseLine]:
     """A part ends its last line itself."""
-    lines = split_runs(runs)
-    return lines if lines[-1].words else lines[:-1]
+    lines = split_into_lines(runs)
+    return lines if lines[-1].plain_text else lines[:-1]
 
 
 def _read_list(part: object, named: Mapping[str, str]) -> Iterator[ProseLine]:
-    depth = min(_number_at(part, "indent"), DEEPEST - 1)
+    depth = min(_number_at(part, "indent"), MAX_LIST_DEPTH - 1)
     for number, item in enumerate(list_at(part, "elements"), _number_at(part, "offset") + 1):
-        first, *others = split_runs(_read_runs(item, named))
+        first, *others = split_into_lines(_read_runs(item, named))
         marker = f"{number}." if value_at(part, "style") == "ordered" else BULLET
         yield from (_read_box(replace(first, marker=marker, depth=depth)), *others)
 
@@ -183,13 +183,22 @@ def _read_box(item: ProseLine) -> ProseLine:
 
 def _read_code(runs: Iterable[Run]) -> list[ProseLine]:
     """The lines of a code block. If spaces line its words up in columns, it is a table."""
-    lines = [*join_lines(split_runs(runs))]
-    rows = [line for line in lines if not _RULE.fullmatch(line.words)]
-    counts = {len(_GUTTER.findall(row.words.strip())) for row in rows}
-    if len(rows) < 2 or len(counts) > 1 or 0 in counts or any({"|", "\t"} & {*row.words} for row in rows):
+    lines = [*normalise_lines(split_into_lines(runs))]
+    rows = [line for line in lines if not _RULE.fullmatch(line.plain_text)]
+    counts = {len(_GUTTER.findall(row.plain_text.strip())) for row in rows}
+    if (
+        len(rows) < 2
+        or len(counts) > 1
+        or 0 in counts
+        or any({"|", "\t"} & {*row.plain_text} for row in rows)
+    ):
         return lines
     tabbed = [ProseLine(tuple(replace(r, text=_GUTTER.sub("\t", r.text)) for r in row.runs)) for row in rows]
-    return [ProseLine(()), *make_table([cell for cell in row.cells if cell] for row in tabbed), ProseLine(())]
+    return [
+        ProseLine(()),
+        *build_table([cell for cell in row.cells if cell] for row in tabbed),
+        ProseLine(()),
+    ]
 
 
 def _read_runs(section: object, named: Mapping[str, str]) -> Iterator[Run]:

@@ -9,7 +9,7 @@ from typing import TypeVar, assert_never
 
 from adapters.slack.button_data import write_button
 from adapters.text.card_text import cut_text
-from bot.domain.files import MOST_FILES
+from bot.domain.files import MAX_ATTACHED_FILES
 from bot.files.chat_lines import find_file_link
 from bot.views import (
     Actions,
@@ -89,7 +89,7 @@ def fit_elements(body: tuple[Element, ...], room: Room) -> tuple[tuple[Element, 
 def _order_by_need(body: Sequence[Element]) -> list[int]:
     """The places of the buttons, of one text's files, and then of everything else."""
     buttons = [at for at, element in enumerate(body) if isinstance(element, Actions | OptionRows)]
-    files = [at for at, element in enumerate(body) if find_file_link(element)][:MOST_FILES]
+    files = [at for at, element in enumerate(body) if find_file_link(element)][:MAX_ATTACHED_FILES]
     return list(dict.fromkeys((*buttons, *files, *range(len(body)))))
 
 
@@ -221,7 +221,7 @@ def _weigh_element(element: Element) -> int:
         case Text():
             return _weigh_spans(element.spans)
         case Prose():
-            cells = sum(line.words.count("\t") for line in element.lines if line.is_row)
+            cells = sum(line.plain_text.count("\t") for line in element.lines if line.is_row)
             return len(element.words) + A_PART * (_count_parts(element) + cells)
         case Actions():
             return len(element.above) + sum(map(_weigh_button, element.buttons))

@@ -20,7 +20,7 @@ from adapters.text.directions import isolate_names
 from adapters.text.prose import LONGEST_URL
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
-from bot.domain.zones import name_zone
+from bot.domain.zones import describe_zone
 from bot.phrases import Localizers
 from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
@@ -65,7 +65,7 @@ def format_instant(at: datetime, zone: str) -> str:
     except (KeyError, ValueError, OSError, OverflowError):
         local = at.astimezone(UTC)
         zone = "UTC"
-    return f"{local:%Y-%m-%d %H:%M} {name_zone(zone)}"
+    return f"{local:%Y-%m-%d %H:%M} {describe_zone(zone)}"
 
 
 def write_channel_link(team: str, channel: str) -> str:

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 
 import orjson
 
-from bot.domain.people.people import Unreachable
+from bot.domain.people.people import UnreachableReason
 from bot.ports.messenger import (
     ConnectionBroken,
     ContentRejected,
@@ -69,7 +69,7 @@ def explain_status(status: int, retry_after: str, body: bytes) -> Undelivered:
     if status == 412:  # two calls at once on one conversation
         return Deferred(USUAL_WAIT, reason)
     if known in BLOCKED:
-        return Gone(reason, Unreachable.BLOCKED)
+        return Gone(reason, UnreachableReason.BLOCKED)
     if known:
         return CODES[known](reason)
     if status == 401:

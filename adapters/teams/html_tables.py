@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import count
 
-from bot.domain.prose import BULLET, LONGEST_SHAPE, Lines, ProseLine, Run, make_table
+from bot.domain.prose import BULLET, MAX_RICH_TEXT_LENGTH, Lines, ProseLine, Run, build_table
 
 WIDEST_MERGE = 50  # columns
 LONGEST_LABEL = 100  # characters of a merged cell that each of its rows repeats
@@ -28,9 +28,11 @@ def lay_out_table(rows: Sequence[Sequence[Cell]]) -> list[ProseLine]:
     columns = sorted({column for row in grid for column in row})
     if len(columns) < 2:
         return [*above, *(line for row in grid for lines in row.values() for line in lines)]
-    if len(columns) * len(grid) > LONGEST_SHAPE:  # no command takes it, and its empty cells would cost time
+    if (
+        len(columns) * len(grid) > MAX_RICH_TEXT_LENGTH
+    ):  # no command takes it, and its empty cells would cost time
         return [*above, *(ProseLine(_join_lines(lines)) for row in grid for lines in row.values())]
-    first, *others = make_table([_join_lines(row.get(column, ())) for column in columns] for row in grid)
+    first, *others = build_table([_join_lines(row.get(column, ())) for column in columns] for row in grid)
     return [*above, replace(first, gap=True), *others]
 
 
@@ -61,7 +63,7 @@ def _place_cells(rows: Sequence[Sequence[Cell]]) -> list[dict[int, Lines]]:
 
 def _is_label(cell: Cell) -> bool:
     """A label belongs to each of its rows. A figure that is repeated would be counted twice."""
-    words = " ".join(line.words for line in cell.lines).strip()
+    words = " ".join(line.plain_text for line in cell.lines).strip()
     return len(words) <= LONGEST_LABEL and words[:1].isalpha() and not words[-1:].isdigit()
 
 
@@ -70,6 +72,6 @@ def _join_lines(lines: Lines) -> tuple[Run, ...]:
     runs: list[Run] = []
     for line in lines:
         marker = "" if line.marker in ("", BULLET) else f"{line.marker} "
-        separator = " " if line.words[:1].islower() and not line.marker else " · "
-        runs += (Run(separator if runs else ""), Run(marker), *line.inline)
+        separator = " " if line.plain_text[:1].islower() and not line.marker else " · "
+        runs += (Run(separator if runs else ""), Run(marker), *line.inline_runs)
     return tuple(runs)

@@ -10,7 +10,17 @@ from html.parser import HTMLParser
 
 from adapters.teams.html_tables import Cell, lay_out_table
 from adapters.text.prose import is_followable
-from bot.domain.prose import BOX, BULLET, DEEPEST, TICKED, Lines, ProseLine, Run, join_lines, split_runs
+from bot.domain.prose import (
+    BULLET,
+    EMPTY_CHECKBOX,
+    MAX_LIST_DEPTH,
+    TICKED_CHECKBOX,
+    Lines,
+    ProseLine,
+    Run,
+    normalise_lines,
+    split_into_lines,
+)
 
 MOST_OPEN = 100
 """Levels of elements. Deeper ones give only their words."""
@@ -18,7 +28,7 @@ MOST_OPEN = 100
 _NO_MARKUP = re.compile(r"&(?!#?\w+;)|<(?![^<>]*>)")
 """Python's parser would read “&region=” as “®ion=”, and is slow with tags that never end."""
 _BLANKS = re.compile(r"[ \t\r\n]+")
-_BOX = re.compile(f"\\s*([{BOX}{TICKED}☒])\ufe0f?\\s*")
+_BOX = re.compile(f"\\s*([{EMPTY_CHECKBOX}{TICKED_CHECKBOX}☒])\ufe0f?\\s*")
 _RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
 _CODE = frozenset({"codeblock", "pre"})
@@ -98,7 +108,7 @@ class _Reader(HTMLParser):
         while self._tables:
             self._end_table()
         self._end_line()
-        return replace(self._reading, lines=join_lines(self._lines))
+        return replace(self._reading, lines=normalise_lines(self._lines))
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         attributes = {name: value or "" for name, value in attrs}
@@ -152,7 +162,7 @@ class _Reader(HTMLParser):
         elif tag in _EMBEDDED or _get_kind(attributes) in _EMBEDDED_KINDS:
             self._reading.embedded += 1
         elif tag == "input" and attributes.get("type") == "checkbox":
-            self._runs.append(Run(f"{TICKED if 'checked' in attributes else BOX} "))
+            self._runs.append(Run(f"{TICKED_CHECKBOX if 'checked' in attributes else EMPTY_CHECKBOX} "))
         elif tag in _STRUCK:
             self.handle_data("~")  # unmarked, struck words would look valid
 
@@ -166,7 +176,9 @@ class _Reader(HTMLParser):
         kind, attributes = lists[-1]
         number = _read_number(attributes.get("start", ""))
         attributes["start"] = str(number + 1)
-        self._item = ProseLine((), f"{number}." if kind == "ol" else BULLET, min(len(lists), DEEPEST) - 1)
+        self._item = ProseLine(
+            (), f"{number}." if kind == "ol" else BULLET, min(len(lists), MAX_LIST_DEPTH) - 1
+        )
 
     def _end_element(self, tag: str, attributes: Mapping[str, str]) -> None:
         if tag in _STRUCK:
@@ -211,7 +223,7 @@ class _Reader(HTMLParser):
         self._end_words()
         self._item = ProseLine(())
         table = self._tables[-1]
-        lines = join_lines(self._lines)
+        lines = normalise_lines(self._lines)
         if table.cell:
             table.rows[-1].append(replace(table.cell, lines=lines))
             del self._open[table.level :]
@@ -232,7 +244,7 @@ class _Reader(HTMLParser):
         self._runs = []
 
     def _end_line(self) -> None:
-        first, *others = split_runs(self._runs)
+        first, *others = split_into_lines(self._runs)
         is_heading = any(tag in _HEADINGS for tag, _ in self._open) and not self._item.marker
         line = replace(self._item, runs=_trim(first.runs), is_heading=is_heading)
         self._lines += [_read_box(line), *others]
@@ -247,10 +259,14 @@ def _trim(runs: tuple[Run, ...]) -> tuple[Run, ...]:
 
 
 def _read_box(line: ProseLine) -> ProseLine:
-    box = _BOX.match(line.words)
-    if not box or line.number or line.is_heading or box.end() == len(line.words):
+    box = _BOX.match(line.plain_text)
+    if not box or line.number or line.is_heading or box.end() == len(line.plain_text):
         return line
-    return replace(line, runs=_drop_start(line.runs, box.end()), marker=BOX if box[1] == BOX else TICKED)
+    return replace(
+        line,
+        runs=_drop_start(line.runs, box.end()),
+        marker=EMPTY_CHECKBOX if box[1] == EMPTY_CHECKBOX else TICKED_CHECKBOX,
+    )
 
 
 def _drop_start(runs: tuple[Run, ...], length: int) -> tuple[Run, ...]:

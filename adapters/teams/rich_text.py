@@ -16,7 +16,7 @@ from adapters.teams.files import read_document, read_picture
 from adapters.teams.html_text import Reading, read_html
 from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions, write_tag
 from adapters.text.prose import LONGEST_URL, name_file
-from bot.domain.prose import Lines, ProseLine, Run, read_plain
+from bot.domain.prose import Lines, ProseLine, Run, parse_plain_text
 from bot.requests import MAX_LINE_LENGTH, Download, Written
 from bot.views import Prose
 
@@ -68,10 +68,10 @@ def read_chosen_message(message: Json, bot: TeamsConnection, mentioned: Iterable
     if body.get("contentType") == "html":
         shape = _read_shape(content, attachments, {name: write_tag(name) for name in mentioned}, bot)
     else:
-        shape = Shape(read_plain(content), tuple(_list_files(attachments, Reading(), bot)))
+        shape = Shape(parse_plain_text(content), tuple(_list_files(attachments, Reading(), bot)))
     subject = " ".join(as_text(message.get("subject"), MAX_LINE_LENGTH).split())
     lines = (ProseLine((Run(subject),), is_heading=True), *shape.lines) if subject else shape.lines
-    return add_attached(Written("\n".join(line.words for line in lines), lines), shape.files)
+    return add_attached(Written("\n".join(line.plain_text for line in lines), lines), shape.files)
 
 
 def _read_shape(
@@ -158,5 +158,5 @@ def _name_attachment(kind: str, attachment: Json, bot: TeamsConnection) -> Itera
 
 def _name_quote(words: str) -> Run:
     """Names a quoted message by its first words, because Teams does not send all of it."""
-    excerpt = Prose(read_plain(words), "").excerpt(LONGEST_QUOTE)
+    excerpt = Prose(parse_plain_text(words), "").excerpt(LONGEST_QUOTE)
     return Run(f"“{excerpt}”" if excerpt else "")

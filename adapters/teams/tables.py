@@ -8,7 +8,7 @@ from dataclasses import replace
 from adapters.teams.lines import Block, render_line
 from adapters.teams.markdown import can_escape, write_line
 from adapters.teams.spans import SpanWriter
-from bot.domain.prose import Cells, Run, find_figures, join_words
+from bot.domain.prose import Cells, Run, detect_numeric_columns, join_run_texts
 from bot.views import Table
 
 LINE = 34  # characters in the width of a phone
@@ -36,14 +36,17 @@ def fits_phone(rows: Sequence[Cells]) -> bool:
 
 def render_grid(header: Cells, rows: Sequence[Cells]) -> Block:
     cells = [tuple(map(_make_bold, header)), *rows]
-    sides = ({"horizontalCellContentAlignment": "Right"} if right else {} for right in find_figures(cells))
+    sides = (
+        {"horizontalCellContentAlignment": "Right"} if right else {}
+        for right in detect_numeric_columns(cells)
+    )
     columns = [{"width": width, **side} for width, side in zip(_measure_widths(cells), sides, strict=True)]
     return {"type": "Table", "columns": columns, "rows": [*map(_render_row, cells)]}
 
 
 def render_facts(header: Cells, row: Cells) -> list[Block]:
     """Each filled cell after its label. Facts are Markdown, so some rows must be lines instead."""
-    pairs = [(label, cell) for label, cell in zip(header, row, strict=True) if join_words(cell).strip()]
+    pairs = [(label, cell) for label, cell in zip(header, row, strict=True) if join_run_texts(cell).strip()]
     if not pairs:
         return []
     if all(can_escape(label) and can_escape(cell) for label, cell in pairs):
@@ -56,7 +59,7 @@ def render_facts(header: Cells, row: Cells) -> list[Block]:
 
 def _measure_widths(rows: Sequence[Cells]) -> list[int]:
     """Gives each column space for its longest word, and the rest of the line to columns that would wrap."""
-    columns = [[*map(join_words, cells)] for cells in zip(*rows, strict=True)]
+    columns = [[*map(join_run_texts, cells)] for cells in zip(*rows, strict=True)]
     widths = [max(map(len, " ".join(texts).split()), default=1) + GAP for texts in columns]
     left = LINE - sum(widths)
     for at, texts in enumerate(columns):

@@ -26,7 +26,13 @@ from adapters.teams.reference import THREAD, Posted
 from adapters.teams.rich_text import read_activity_shape, read_chosen_message
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
-from bot.domain.prose import LONGEST_SHAPE, Lines, join_lines, mend_paste, write_markdown
+from bot.domain.prose import (
+    MAX_RICH_TEXT_LENGTH,
+    Lines,
+    normalise_lines,
+    normalise_pasted_text,
+    write_markdown,
+)
 from bot.requests import MAX_LINE_LENGTH, Written
 
 log = logging.getLogger("plenary.teams")
@@ -78,26 +84,26 @@ def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
     shape = read_activity_shape(arrival.raw, arrival.connection)
     lines = _name_people(shape.lines, _list_people(arrival), known)
     if shape.replaces_text:
-        line = "\n".join(row.words for row in lines).strip()
+        line = "\n".join(row.plain_text for row in lines).strip()
     else:
         text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
         line = _insert_names(text, _list_people(arrival), known, is_escaped=True).strip()
         if _has_same_words(line, lines):
             line = _restore_line_breaks(line, lines)
             lines = lines if shape.is_formatted else ()  # the words may be Markdown
-    if len(line) > LONGEST_SHAPE:
+    if len(line) > MAX_RICH_TEXT_LENGTH:
         return add_attached(Written(line, ()), shape.files)
     return add_attached(Written(line, lines or _read_formatting(line)), shape.files)
 
 
 def _has_same_words(text: str, lines: Lines) -> bool:
     """Whether the text and the lines of the HTML differ only in blanks and line breaks."""
-    return "".join(text.split()) == "".join(word for line in lines for word in line.words.split())
+    return "".join(text.split()) == "".join(word for line in lines for word in line.plain_text.split())
 
 
 def _restore_line_breaks(text: str, lines: Lines) -> str:
     """The text of an activity may have a blank between paragraphs, or nothing."""
-    shown = "\n".join(f"\n{line.words}" if line.gap else line.words for line in lines).strip()
+    shown = "\n".join(f"\n{line.plain_text}" if line.gap else line.plain_text for line in lines).strip()
     return shown if len(shown.splitlines()) > len(text.splitlines()) else text
 
 
@@ -109,7 +115,7 @@ def read_chosen(arrival: Arrival, message: Json) -> Written:
         people.setdefault(write_tag(name), []).append(person)
     chosen = read_chosen_message(message, arrival.connection, (name for name, _ in mentioned))
     lines = _name_people(chosen.lines, people, {})
-    return replace_mentions(replace(chosen, line="\n".join(line.words for line in lines), lines=lines))
+    return replace_mentions(replace(chosen, line="\n".join(line.plain_text for line in lines), lines=lines))
 
 
 def _list_chosen_mentions(message: Json, bot: str) -> Iterator[tuple[str, Json]]:
@@ -126,7 +132,7 @@ def _list_chosen_mentions(message: Json, bot: str) -> Iterator[tuple[str, Json]]
 def _read_formatting(line: str) -> Lines:
     """If the parser fails, the plain line still reaches the command handler, so its writer gets an answer."""
     try:
-        return read_markdown(mend_paste(line))
+        return read_markdown(normalise_pasted_text(line))
     except Exception:
         log.exception("the formatting of a message could not be read")
         return ()
@@ -145,7 +151,7 @@ def _name_people(lines: Lines, people: dict[str, list[Json]], known: Mapping[str
     for line in lines:
         runs = (replace(run, text=_insert_names(run.text, people, known)) for run in line.runs)
         named.append(replace(line, runs=tuple(runs)))
-    return join_lines(named)
+    return normalise_lines(named)
 
 
 def _insert_names(

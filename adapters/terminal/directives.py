@@ -11,7 +11,7 @@ from adapters.demo.cast import CAST, CHANNELS, Persona
 from adapters.demo.stage import YEAR
 from adapters.terminal.entries import Completions
 from bot.commands.command import Command
-from bot.domain.instants import read_instant
+from bot.domain.instants import parse_instant
 from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
@@ -90,7 +90,7 @@ def find_conversation(words: str, person: Persona) -> ConversationKey:
 
 
 def read_end_of_wait(words: str, now: datetime, zone: str) -> datetime:
-    end = read_instant(words, now, zone)
+    end = parse_instant(words, now, zone)
     if end - now > YEAR:
         raise Refusal("You can move the clock forward by up to one year at a time.")
     return end

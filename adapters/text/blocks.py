@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
 from adapters.text.directions import is_right_to_left
-from bot.domain.prose import BOX, BULLET, TICKED, Cells, Lines, ProseLine, Run
+from bot.domain.prose import BULLET, EMPTY_CHECKBOX, TICKED_CHECKBOX, Cells, Lines, ProseLine, Run
 
 SHORT_CELL = 16
 """Characters of a cell that stays in one line, such as a figure, a date or a name."""
@@ -39,7 +39,7 @@ def draw_lines(lines: Lines) -> Iterator[tuple[Run, ...]]:
         if at and line.gap:
             yield ()
         marker = WIDE_SPACE * line.depth + ("◦" if line.depth and line.marker == BULLET else line.marker)
-        yield (Run(f"{marker} "), *line.runs) if marker else line.inline
+        yield (Run(f"{marker} "), *line.runs) if marker else line.inline_runs
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ class Item:
     """0 for a bullet or a box"""
     inner: tuple[Block, ...]
     box: str = ""
-    """`BOX` or `TICKED`, which takes the place of the bullet"""
+    """`EMPTY_CHECKBOX` or `TICKED_CHECKBOX`, which takes the place of the bullet"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,14 +73,16 @@ def nest_blocks(lines: Sequence[ProseLine]) -> tuple[Block, ...]:
         end = at + 1
         while end < len(lines) and _continues(lines[at], lines[end]):
             end += 1
-        blocks.append(replace(_make_block(lines[at:end]), is_leftwards=is_right_to_left(lines[at].words)))
+        blocks.append(
+            replace(_make_block(lines[at:end]), is_leftwards=is_right_to_left(lines[at].plain_text))
+        )
         at = end
     return tuple(blocks)
 
 
 def _continues(first: ProseLine, line: ProseLine) -> bool:
     """A paragraph or list also ends where the direction of writing changes."""
-    keeps_direction = is_right_to_left(line.words) == is_right_to_left(first.words)
+    keeps_direction = is_right_to_left(line.plain_text) == is_right_to_left(first.plain_text)
     if first.marker:
         is_alike = bool(line.number) == bool(first.number) and keeps_direction
         return bool(line.marker) and (line.depth > first.depth or is_alike)
@@ -103,7 +105,7 @@ def _make_block(lines: Sequence[ProseLine]) -> Block:
         end = at + 1
         while end < len(lines) and lines[end].depth > line.depth:
             end += 1
-        box = line.marker if line.marker in (BOX, TICKED) else ""
+        box = line.marker if line.marker in (EMPTY_CHECKBOX, TICKED_CHECKBOX) else ""
         items.append(Item(show_hosts(line.runs), line.number, nest_blocks(lines[at + 1 : end]), box))
         at = end
     return Block(items=tuple(items))

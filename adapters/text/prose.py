@@ -13,7 +13,17 @@ from functools import cache, lru_cache
 from typing import TYPE_CHECKING
 
 from adapters.text.tables import find_table
-from bot.domain.prose import BOX, BULLET, DEEPEST, TICKED, Lines, ProseLine, Run, join_lines, make_table
+from bot.domain.prose import (
+    BULLET,
+    EMPTY_CHECKBOX,
+    MAX_LIST_DEPTH,
+    TICKED_CHECKBOX,
+    Lines,
+    ProseLine,
+    Run,
+    build_table,
+    normalise_lines,
+)
 
 if TYPE_CHECKING:
     from linkify_it import LinkifyIt
@@ -108,22 +118,22 @@ def read_markdown(markdown: str) -> Lines:
         if item:
             indent = len(item[1].expandtabs(4))
             indents = [*(outer for outer in indents if outer < indent), indent]
-            lines.append(_read_item(item, min(len(indents), DEEPEST) - 1))
+            lines.append(_read_item(item, min(len(indents), MAX_LIST_DEPTH) - 1))
         else:
             indents = [] if sources[at].strip() else indents
-            table = make_table([_read_runs(cell.strip()) for cell in row] for row in rows)
+            table = build_table([_read_runs(cell.strip()) for cell in row] for row in rows)
             if table and lines and lines[-1].is_row:
                 lines.append(ProseLine(()))
             lines += table or [_read_line(sources[at].strip())]
         at += length or 1
-    return join_lines(lines)
+    return normalise_lines(lines)
 
 
 def _read_item(item: re.Match[str], depth: int) -> ProseLine:
     source = item.string[item.end() :].strip()
     box = ""
     if marks := _BOX.match(source):
-        box = TICKED if any(marks.groups()) else BOX
+        box = TICKED_CHECKBOX if any(marks.groups()) else EMPTY_CHECKBOX
         source = source[marks.end() :]
     if item[2]:
         return ProseLine(_read_runs(f"{box} {source}".lstrip()), f"{item[2]}.", depth)
@@ -143,7 +153,7 @@ def _read_runs(source: str) -> tuple[Run, ...]:
     if source.strip() and not _MARKUP.search(source) and "://" not in source:
         return (Run(source),)
     runs = parse_runs(source) if _MARKUP.search(source) else (Run(source),)
-    return tuple(piece for line in join_lines([ProseLine(runs)]) for piece in _link_addresses(line.runs))
+    return tuple(piece for line in normalise_lines([ProseLine(runs)]) for piece in _link_addresses(line.runs))
 
 
 def parse_runs(source: str) -> tuple[Run, ...]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from html import escape
 
 from adapters.text.blocks import SHORT_CELL, WIDE_SPACE, Block, Item, nest_blocks
-from bot.domain.prose import Cells, Lines, Run, find_figures, join_words
+from bot.domain.prose import Cells, Lines, Run, detect_numeric_columns, join_run_texts
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,20 +52,20 @@ def _write_item(item: Item, look: Look) -> str:
 
 
 def _write_table(rows: Sequence[Cells], look: Look) -> str:
-    looks = [look.figure if has_figures else look.cell for has_figures in find_figures(rows)]
+    looks = [look.figure if has_figures else look.cell for has_figures in detect_numeric_columns(rows)]
 
     def write_row(cells: Cells, tag: str) -> str:
         written = (_write_cell(cell, tag, own) for cell, own in zip(cells, looks, strict=True))
         return f"<tr>{''.join(written)}</tr>"
 
-    label = escape(", ".join(filter(None, map(join_words, rows[0]))))
+    label = escape(", ".join(filter(None, map(join_run_texts, rows[0]))))
     body = "".join(write_row(row, "td") for row in rows[1:])
     table = f"<table{look.table}><thead>{write_row(rows[0], 'th')}</thead><tbody>{body}</tbody></table>"
     return f'<div dir="auto" role="group" tabindex="0" aria-label="{label}"{look.frame}>{table}</div>'
 
 
 def _write_cell(runs: Sequence[Run], tag: str, attributes: str) -> str:
-    words = join_words(runs)
+    words = join_run_texts(runs)
     is_unbroken = tag == "td" and len(words) <= SHORT_CELL and not words.isalnum()
     return f"<{tag}{attributes}{' nowrap' if is_unbroken else ''}>{_write_line(runs)}</{tag}>"
 

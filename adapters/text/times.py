@@ -14,7 +14,7 @@ from babel.core import get_global
 from babel.dates import format_date, format_interval, format_skeleton, format_timedelta
 
 from bot.domain.spelling import fold_text
-from bot.domain.zones import name_zone
+from bot.domain.zones import describe_zone
 from bot.views import Language
 
 # For “en” alone, Babel writes dates as in the United States.
@@ -43,7 +43,7 @@ def format_moment(at: datetime, zone: str, language: Language, *, year: int = 0)
 def name_place(zone: str, language: Language) -> str:
     """The place of an IANA zone in a language: "Roma"."""
     names = _find_locale(language).time_zones.get(zone, {})
-    return str(names.get("city") or name_zone(zone))
+    return str(names.get("city") or describe_zone(zone))
 
 
 def format_near(at: datetime, zone: str, language: Language, now: datetime | None = None) -> str:

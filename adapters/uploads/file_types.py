@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.domain.files import clean_name, split_extension
+from bot.domain.files import clean_file_name, split_extension
 
 _OFFICE = "application/vnd.openxmlformats-officedocument"
 _OPEN_DOCUMENT = "application/vnd.oasis.opendocument"
@@ -70,4 +70,4 @@ def correct_extension(name: str, kind: FileType) -> str:
         return name
     start = stem if extension in _PICTURE_EXTENSIONS else name
     nameless = "image" if kind in PICTURES else "file"
-    return clean_name(f"{start or nameless}.{kind.extensions[0]}")
+    return clean_file_name(f"{start or nameless}.{kind.extensions[0]}")

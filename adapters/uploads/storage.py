@@ -19,7 +19,7 @@ from tempfile import TemporaryFile
 
 from adapters.uploads.inspection import inspect
 from adapters.uploads.recognition import HEAD, check_head
-from bot.domain.files import KILOBYTE, LARGEST_FILE, MEGABYTE, FileProblem, StoredFile
+from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, MEGABYTE, FileProblem, StoredFile
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import Content, FileNotKept
 from bot.sending import RetryingStore
@@ -107,7 +107,7 @@ class DatabaseFiles:
         """Copies the content, and stops as soon as its size or its first bytes show a problem."""
         head = b""
         async for piece in content:
-            if spool.tell() + len(piece) > LARGEST_FILE:
+            if spool.tell() + len(piece) > MAX_FILE_BYTES:
                 raise FileNotKept(FileProblem.TOO_LARGE)
             if len(head) < HEAD:
                 head += piece[: HEAD - len(head)]

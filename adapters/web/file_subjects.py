@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass
 
 from adapters.web.visits import Visit
-from bot.domain.files import MOST_FILES
+from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.keys import Key, split_key
 from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import locate_background, was_discarded_unseen
@@ -26,7 +26,7 @@ class FileSubject:
     """such as "update:12". An item for a vote has the key of that vote"""
     title: str
     page: str
-    most: int = MOST_FILES
+    most: int = MAX_ATTACHED_FILES
 
     @property
     def kind(self) -> str:

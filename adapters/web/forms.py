@@ -12,7 +12,7 @@ from adapters.chat.asgi import Refused, decode_form, read_body
 from adapters.chat.form_values import read_values
 from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.spelling import hash_text
-from bot.domain.text_limits import cut_text
+from bot.domain.text_limits import truncate_refused_text
 from bot.requests import Args, split_command
 
 LARGEST = 512 * 1024
@@ -33,7 +33,11 @@ def is_too_long(request: HttpRequest) -> bool:
 
 def list_texts(form: Mapping[str, str]) -> list[str]:
     """What somebody has written into a form. Long texts are cut."""
-    return [cut_text(value) for name, value in form.items() if name.startswith(_WRITTEN) and value.strip()]
+    return [
+        truncate_refused_text(value)
+        for name, value in form.items()
+        if name.startswith(_WRITTEN) and value.strip()
+    ]
 
 
 async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, str]:

@@ -68,7 +68,7 @@ def _draw_desk(tx: Transaction, visit: Visit, last: PageState) -> PageState | No
         return None
     sendings = share(tx, count_recent_sendings)
     keys = [key for key, _ in describe_progress(sendings, visit.l10n)]
-    return PageState(last.shown, keys, is_eager=True, is_sending=any(one.under_way for one in sendings))
+    return PageState(last.shown, keys, is_eager=True, is_sending=any(one.is_under_way for one in sendings))
 
 
 def _draw_home(tx: Transaction, visit: Visit, _: PageState) -> PageState:

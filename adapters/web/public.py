@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
-from bot.domain.meetings.search import PieceKind, Wanted
+from bot.domain.meetings.search import PieceKind, SearchCriteria
 from bot.domain.profiles import Body
 from bot.domain.votes.endorsements import SubjectKind
 from bot.domain.votes.history import is_final
@@ -36,7 +36,9 @@ def is_settled(vote: Vote) -> bool:
 
 def list_public_pieces(tx: Transaction) -> Numbers:
     """What visitors may see: results of the global meeting except elections, and endorsed outputs."""
-    pieces = tx.archive.find(Wanted(kinds=(PieceKind.VOTE,), groups=(tx.groups.plenary.id,)), SEARCHED_VOTES)
+    pieces = tx.archive.find(
+        SearchCriteria(kinds=(PieceKind.VOTE,), groups=(tx.groups.plenary.id,)), SEARCHED_VOTES
+    )
     votes = (tx.votes.get(piece.number) for piece in pieces)
     ended = [v.id for v in votes if v and v.state not in LIVE_STATES and is_for_all(tx, v)]
     return {PieceKind.VOTE: ended, PieceKind.OUTPUT: list_endorsed_pieces(tx)[PieceKind.OUTPUT]}

@@ -13,7 +13,7 @@ from starlette.responses import Response
 from adapters.chat.asgi import Refused
 from adapters.web import forms
 from adapters.web.site import Site
-from bot.domain.text_limits import LONGEST_VALUE, cut_text
+from bot.domain.text_limits import MAX_VALUE_LENGTH, truncate_refused_text
 
 COOKIE = "plenary-draft"
 LIFETIME = 3600
@@ -32,8 +32,8 @@ def keep_form(site: Site, form: Mapping[str, str]) -> Response:
     response = site.redirect("/sign-in")
     texts = [name for name in fields if name.startswith(("text", "field-"))]
     for name in texts:
-        if len(fields[name]) > LONGEST_VALUE:  # otherwise it would be packed again and again
-            fields[name] = cut_text(fields[name])
+        if len(fields[name]) > MAX_VALUE_LENGTH:  # otherwise it would be packed again and again
+            fields[name] = truncate_refused_text(fields[name])
             fields[SHORTENED] = "yes"
     while len(packed := _pack_form(fields)) > LARGEST:
         longest = max(texts, key=lambda name: len(fields[name]), default="")

@@ -15,7 +15,14 @@ from adapters.web.multipart_body import MultipartBody
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
-from bot.domain.files import FileProblem, FileState, StoredFile, clean_name, predict_problem, write_ids
+from bot.domain.files import (
+    FileProblem,
+    FileState,
+    StoredFile,
+    clean_file_name,
+    format_file_ids,
+    predict_file_problem,
+)
 from bot.home.commands.files import ADD_FILE
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
@@ -66,13 +73,13 @@ class Upload:
         """Stores the files of a form. The page's script replaces a file with a problem by its name."""
         while part := await body.read_part():
             if part.filename:
-                self.files.append(await self._save(clean_name(part.filename), body))
+                self.files.append(await self._save(clean_file_name(part.filename), body))
             elif part.name in _PROBLEMS:
                 self.files.append(self._describe_refused(await body.read_text(), _PROBLEMS[part.name]))
 
     async def _save(self, name: str, body: MultipartBody) -> StoredFile:
         is_full = len({file.sha256 for file in self.files if file.is_kept}) >= self.subject.most
-        if problem := predict_problem(name, 0) or (FileProblem.TOO_MANY if is_full else None):
+        if problem := predict_file_problem(name, 0) or (FileProblem.TOO_MANY if is_full else None):
             return self._describe_refused(name, problem)
         member_id = expect(self.visit.member).id
         file = await self.site.store.run(lambda tx: tx.files.add(member_id, name))
@@ -87,7 +94,7 @@ class Upload:
         """A file that has no row."""
         member_id = expect(self.visit.member).id
         now = expect(self.visit.now)
-        return StoredFile(0, member_id, clean_name(name), FileState.NOT_KEPT, now, problem=problem)
+        return StoredFile(0, member_id, clean_file_name(name), FileState.NOT_KEPT, now, problem=problem)
 
     async def attach(self) -> Reply | None:
         """Attaches the files that are kept. Returns the refusal, if the member may no longer add any."""
@@ -96,7 +103,7 @@ class Upload:
             new = [file.id for file in self.files if file.id in self._added]
             if not new:
                 return None
-            args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: write_ids(new)})
+            args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: format_file_ids(new)})
             reply = await self.site.dispatch(self.visit.request(secrets.token_hex(16), ADD_FILE, args))
         by_id = {file.id: file for file in await self._list_attached()}
         if not by_id.keys() >= set(new):
@@ -140,8 +147,8 @@ async def predict_problems(body: MultipartBody) -> list[FileProblem | None]:
     problems = []
     while part := await body.read_part():
         if part.filename:
-            name = clean_name(part.filename)
-            problems.append(predict_problem(name, 0) or await _check_beginning(name, body))
+            name = clean_file_name(part.filename)
+            problems.append(predict_file_problem(name, 0) or await _check_beginning(name, body))
     return problems
 
 

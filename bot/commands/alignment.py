@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 from operator import attrgetter
 
-from bot.domain.prose import Lines, ProseLine, Run, join_lines
+from bot.domain.prose import Lines, ProseLine, Run, normalise_lines
 from bot.domain.titled_links import TITLED_LINK
 from bot.requests import Written
 
@@ -131,11 +131,11 @@ def slice_formatted_lines(written: Written, pieces: list[AlignedPiece], plain_sp
         lines[after.line :] = [_slice_line(lines[after.line], 0, after.formatted_range.start)]
     for before in pieces[: inside[0]][-1:]:
         line = lines[before.line]
-        rest = _slice_line(line, before.formatted_range.stop, len(line.words))
-        if line.is_row and rest.words.strip():
+        rest = _slice_line(line, before.formatted_range.stop, len(line.plain_text))
+        if line.is_row and rest.plain_text.strip():
             return ()
         lines[: before.line + 1] = [ProseLine(rest.runs)]
-    return join_lines(lines)
+    return normalise_lines(lines)
 
 
 def _slice_line(line: ProseLine, start: int, stop: int) -> ProseLine:

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Required, TypedDict
 
 from bot.domain.policy import Action, Actor, can_be_allowed, depends_on_group, depends_on_people
 from bot.domain.refusal import Refusal
-from bot.domain.text_limits import LIMIT
+from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.requests import Reply
 from bot.views import Form
 
@@ -141,10 +141,10 @@ class Param:
     """
     is_rich_text: bool = False
     """Whether the handler gets the text as Markdown, with its lines, lists, tables, links and files."""
-    limit: int = LIMIT
+    limit: int = MAX_TEXT_LENGTH
     """The maximum number of characters that a form accepts for this text.
 
-    It may exceed the general limit, `LONGEST_VALUE`.
+    It may exceed the general limit, `MAX_VALUE_LENGTH`.
     """
     explain_length: ExplainLength | None = None
     """Builds the refusal for a text that is far longer than `limit`."""

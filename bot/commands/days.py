@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from bot.domain.date_grammar import ISO_DATE
-from bot.domain.dates import read_date
-from bot.domain.typed_words import split_texts
+from bot.domain.dates import find_dates_and_remark
+from bot.domain.typed_words import split_normalised
 
 if TYPE_CHECKING:
     from bot.commands.context import Context
@@ -21,12 +21,12 @@ def find_days(ctx: Context, text: str) -> list[str]:
     The list is empty if the text says more than a day, as in “to Friday”.
     """
     vocabulary = ctx.l10n.vocabulary
-    tokens = split_texts(text)
+    tokens = split_normalised(text)
     # Neither the first nor the last word may be a filler word such as “on” or “the”.
     edges = (vocabulary.find_number("around", token) for token in (*tokens[:1], *tokens[-1:]))
     if set(edges) != {None} or vocabulary.words("ending").intersection(tokens):
         return []
-    dates, remark = read_date(text, ctx.now, ctx.member.zone, vocabulary, ctx.l10n.zones_of, None)
+    dates, remark = find_dates_and_remark(text, ctx.now, ctx.member.zone, vocabulary, ctx.l10n.zones_of, None)
     return [day for day in dates if ISO_DATE.fullmatch(day) and not remark]
 
 

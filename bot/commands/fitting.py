@@ -22,13 +22,13 @@ from bot.commands.registry import Registry
 from bot.commands.rhythms import REPEAT_PARAM_NAME
 from bot.commands.unused_words import split_leftovers
 from bot.commands.values import build_name_matchers
-from bot.domain.dates import find_dates, read_hours
+from bot.domain.dates import find_dates, normalise_time_range
 from bot.domain.groups.groups import find_group
-from bot.domain.instants import is_exact, spell_minutes
+from bot.domain.instants import expand_minutes_unit, is_exact_time
 from bot.domain.spelling import fold_text
-from bot.domain.text_limits import LONGEST_PHRASE
-from bot.domain.titled_links import keep_titles
-from bot.domain.typed_words import split_texts
+from bot.domain.text_limits import MAX_PHRASE_LENGTH
+from bot.domain.titled_links import replace_links_with_titles
+from bot.domain.typed_words import split_normalised
 from bot.domain.zones import find_zones
 from bot.requests import Args, split_command
 
@@ -150,7 +150,7 @@ class Fitter:
 
     def accepts(self, command: Command, param: Param, text: str) -> bool:
         """Whether `text` is a valid value for the parameter, for example a group or a date."""
-        text = keep_titles(text)
+        text = replace_links_with_titles(text)
         has_rest = split_leftovers(self.ctx, command, {param.name: text}, ())[1]
         return not has_rest and self._matches_type(command, param, text)
 
@@ -177,13 +177,17 @@ class Fitter:
             case Takes.PERSON:
                 return self._is_person(text)
             case Takes.TEXT if param.is_rich_text:  # “update training please” has no text
-                courtesy = ctx.l10n.vocabulary.blank_phrases("courtesy", split_texts(text[:LONGEST_PHRASE]))
+                courtesy = ctx.l10n.vocabulary.mask_phrases(
+                    "courtesy", split_normalised(text[:MAX_PHRASE_LENGTH])
+                )
                 # The words of polite phrases have become None, so any other entry is real text.
                 return any(courtesy) or not courtesy
             case Takes.HOURS:
-                return bool(read_hours(text, ctx.l10n.vocabulary))
+                return bool(normalise_time_range(text, ctx.l10n.vocabulary))
             case Takes.ZONE:
-                is_zone = len(text) <= LONGEST_PHRASE and bool(find_zones(text, ctx.now, ctx.l10n.zones_of))
+                is_zone = len(text) <= MAX_PHRASE_LENGTH and bool(
+                    find_zones(text, ctx.now, ctx.l10n.zones_of)
+                )
                 return is_zone and not any(map(self.find_dates, text.split()))  # “I'm in Paris tomorrow”
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.keyword)):
                 # An option can be typed in any language of the community.
@@ -202,7 +206,7 @@ class Fitter:
                 is_close = len(words.split()) <= _MAX_INVALID_DATE_WORDS
             case _ if not param.keyword and self.is_start_date(words):
                 return False
-            case _ if param.is_deadline and self.is_date(spell_minutes(words)):
+            case _ if param.is_deadline and self.is_date(expand_minutes_unit(words)):
                 return True
             case _:
                 is_close = self.ctx.is_word_for("choice", "back", words)
@@ -210,7 +214,7 @@ class Fitter:
 
     def is_start_date(self, words: str) -> bool:
         """Whether the words give a start and no end: “from Friday”."""
-        texts = split_texts(words)
+        texts = split_normalised(words)
         vocabulary = self.ctx.l10n.vocabulary
         return not vocabulary.words("beginning").isdisjoint(texts) and vocabulary.words("ending").isdisjoint(
             texts
@@ -222,8 +226,8 @@ class Fitter:
             return True
         match = find_group(words.split(), self.ctx.tx.groups.all())
         has_text = any(param.takes in FREE_TEXT_TYPES for param in command.params)
-        is_slight = self.ctx.l10n.vocabulary.is_slight(fold_text(words), in_text=has_text)
-        return " " not in words and not is_slight and bool(match.group or match.several)
+        is_slight = self.ctx.l10n.vocabulary.is_too_common(fold_text(words), in_text=has_text)
+        return " " not in words and not is_slight and bool(match.group or match.candidates)
 
     def _is_person(self, words: str) -> bool:
         """Whether it can be a person's name.
@@ -237,7 +241,7 @@ class Fitter:
         return not (is_sentence or any(map(str.isdecimal, tokens)))
 
     def is_date(self, words: str, *, moves: bool = False) -> bool:
-        return is_exact(words) or bool(self.find_dates(words, moves=moves))
+        return is_exact_time(words) or bool(self.find_dates(words, moves=moves))
 
     def find_dates(self, words: str, *, moves: bool = False) -> tuple[str, ...]:
         """Returns the dates that the words can mean. “A week earlier” counts only if it `moves` something."""

@@ -20,7 +20,7 @@ from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD, format_seen_digests
 from bot.commands.values import replace_mentions, resolve_values
 from bot.domain.groups.groups import Group
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes import stamps
 from bot.phrases import Localizer
@@ -53,7 +53,7 @@ def read_option(ctx: Context, menu: Param) -> str:
     """Returns the value of a menu. Refuses one that is not among its options."""
     options = dict(_list_options(ctx, menu))
     if ctx.text(menu.name) not in options:
-        with name_parameter(menu.name):
+        with blame_parameter(menu.name):
             raise Refusal("Choose one of: {names}.", names=" · ".join(options.values()))
     return ctx.text(menu.name)
 
@@ -120,7 +120,7 @@ def build_form(
         tuple(_build_input(ctx, param, prefilled.get(param.name, "")) for param in params),
         ctx.l10n.words("Continue") if has_second_form else format_submit_label(command, ctx.l10n),
         ctx.language,
-        args=(*hidden, *([(stamps.FIELD, vote)] if vote != prefilled["vote"] else ())),
+        args=(*hidden, *([(stamps.STAMP_FIELD, vote)] if vote != prefilled["vote"] else ())),
         intro=intro,
         folded=tuple(param.name for param in params if param.is_rare and not values.get(param.name)),
     )

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from bot.commands.command import Command, Param, Takes
 from bot.commands.urls import find_url_index
 from bot.domain.instants import find_instant_start
-from bot.domain.item_lists import announces_items, drop_marks
+from bot.domain.item_lists import is_list_heading, strip_markers
 from bot.domain.spelling import fold_text
 from bot.requests import Args
 
@@ -181,7 +181,7 @@ def quote_items(
     if first_item:
         question_lines = [args.raw_text(row) for row in (question, *lines[:first_item])]
         # A longer line may be a question.
-        is_heading = announces_items(question_lines[-1]) and len(question_lines[-1].split()) < 3
+        is_heading = is_list_heading(question_lines[-1]) and len(question_lines[-1].split()) < 3
         passages[question.start] = " ".join(
             question_lines[:-1] if is_heading and question_lines[0] else question_lines
         )
@@ -210,7 +210,7 @@ def _find_first_item(args: Args, question: range, rows: Sequence[range]) -> int 
         return None
     if len(question) == 1 and args.is_quoted(question.start):
         return 0
-    first_bulleted = next((index for index in range(len(lines) - 1) if drop_marks(lines[index:])), None)
+    first_bulleted = next((index for index in range(len(lines) - 1) if strip_markers(lines[index:])), None)
     if first_bulleted is not None:
         return first_bulleted
     bare = (line.rstrip(_CLOSING_CHARACTERS) for line in (args.raw_text(question), *lines))

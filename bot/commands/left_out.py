@@ -15,7 +15,7 @@ from bot.commands.context import Context
 from bot.commands.proposals import LEFT_OUT_FIELD
 from bot.commands.unused_words import ReadTracker
 from bot.domain.prose import Lines
-from bot.domain.titled_links import has_title, spell_out
+from bot.domain.titled_links import has_title, spell_out_run
 from bot.requests import Reply, Written
 from bot.views import Card, Form, Line, Paragraph, Prose, Style, Text, join_sentences
 
@@ -152,7 +152,7 @@ def _describe_lost_texts(ctx: Context, written: Written, kept_text: str) -> Iter
     parts = (part for line in written.lines for _, part in split_at_links(line))
     for link in dict.fromkeys(filter(has_title, parts)):
         if link.url.removeprefix("mailto:") not in kept_text:
-            yield ctx.l10n.words("the link {link}", link=spell_out(link))
+            yield ctx.l10n.words("the link {link}", link=spell_out_run(link))
     added = list_trailing_lines(written, align_message(written)) if len(written.lines) > 1 else ()
     rows = tuple(line for line in written.lines if line.is_row)
     others = tuple(line for line in added if not line.is_row)
@@ -164,7 +164,7 @@ def _describe_lost_texts(ctx: Context, written: Written, kept_text: str) -> Iter
 
 def _contains_all_words(text: str, lines: Lines) -> bool:
     return not lines or set(_WORD.findall(text)).issuperset(
-        w for line in lines for w in _WORD.findall(line.words)
+        w for line in lines for w in _WORD.findall(line.plain_text)
     )
 
 

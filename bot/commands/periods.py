@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.date_grammar import to_24_hours
 from bot.domain.expecting import expect
-from bot.domain.instants import LONGEST, to_local, write_moment
+from bot.domain.instants import MAX_DURATION, format_local_time, to_local
 
 _HALF = (
     r"(?P<am>a\.? ?m\b\.?|du matin|de la (?:ma[ñn]ana|madrugada))"
@@ -54,7 +54,7 @@ _WORDED_RANGES = tuple(
 A bare number usually needs a word before it, because “le 7 à 15h” and “May 7 - 3pm” are a day and a time.
 """
 _TIME_PARTS = re.compile(rf"(?P<hour>\d+)(?:[:h.](?P<minute>\d\d))?.*?(?:{_HALF})?", re.IGNORECASE)
-_HALF_DAY = LONGEST / 2
+_HALF_DAY = MAX_DURATION / 2
 _HOUR_AND_MINUTE = re.compile(r"(?<![\dT:+-])(\d\d?):(\d\d)")
 
 
@@ -79,7 +79,7 @@ class _TimeOfDay:
 
 def format_period(starts_at: datetime, ends_at: datetime, zone: str) -> str:
     """Formats a period in a time zone: “2027-05-14 15:00-16:30”."""
-    return f"{write_moment(starts_at, zone)}-{to_local(ends_at, zone):%H:%M}"
+    return f"{format_local_time(starts_at, zone)}-{to_local(ends_at, zone):%H:%M}"
 
 
 def split_period(text: str, *, moves: bool = False, is_date: Callable[[str], object] = bool) -> ParsedPeriod:
@@ -98,11 +98,13 @@ def split_period(text: str, *, moves: bool = False, is_date: Callable[[str], obj
     start = _parse_time(span["start"])
     end = _parse_time(span["end"])
     end_may_be_pm = not end.has_half and (start.has_half or end.has_one_digit_hour)  # “11:00-1:00”
-    length = (end.time - start.time) % (_HALF_DAY if end_may_be_pm and end.time < start.time else LONGEST)
+    length = (end.time - start.time) % (
+        _HALF_DAY if end_may_be_pm and end.time < start.time else MAX_DURATION
+    )
     start_time = start.time
     if end.has_half and not start.has_half and start.time < _HALF_DAY + timedelta(hours=1):  # “2-3pm”
         length %= _HALF_DAY
-        start_time = (end.time - length) % LONGEST
+        start_time = (end.time - length) % MAX_DURATION
     hour = _format_time(start_time)
     if start.has_one_digit_hour and not (
         start.has_half or end.has_half
@@ -129,5 +131,5 @@ def join_period(start: str, length: timedelta | None) -> str:
     hour = _HOUR_AND_MINUTE.search(start)
     if hour is None or length is None:
         return start
-    end = (timedelta(hours=int(hour[1]), minutes=int(hour[2])) + length) % LONGEST
+    end = (timedelta(hours=int(hour[1]), minutes=int(hour[2])) + length) % MAX_DURATION
     return f"{start[: hour.end()]}-{_format_time(end)}{start[hour.end() :]}"

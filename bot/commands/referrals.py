@@ -6,12 +6,12 @@ from bot.commands.context import Context
 from bot.commands.forms import format_form_title
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 
 
 def offer_secretariat(refusal: Refusal, text: str) -> Refusal:
     """Adds a button that sends `text` to the secretariat. If it is empty or too long, a form opens."""
-    args = (text,) if 0 < len(text) <= LONGEST_ARGUMENT else ()
+    args = (text,) if 0 < len(text) <= MAX_BUTTON_ARGUMENT_LENGTH else ()
     return refusal.offer("Contact the secretariat", "contact", *args)
 
 

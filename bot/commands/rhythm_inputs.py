@@ -8,8 +8,8 @@ from datetime import date
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.forms import read_option
-from bot.domain.rhythm_grammar import Repetition, read_repetition
-from bot.domain.rhythms import Rhythm, find_place, fit_rhythm
+from bot.domain.rhythm_grammar import Repetition, parse_repetition
+from bot.domain.rhythms import Rhythm, compute_weekday_ordinal, fit_rhythm
 from bot.phrases import gettext_noop
 
 _FREQUENCY_LABELS = {
@@ -22,7 +22,7 @@ _FREQUENCY_LABELS = {
     f"{Rhythm.MONTHLY}::4": gettext_noop("Monthly, in the fourth week"),
     Rhythm.MONTHLY_LAST.value: gettext_noop("Monthly, in the last week"),
 }
-"""The keys are the values that `read_repetition` parses."""
+"""The keys are the values that `parse_repetition` parses."""
 
 
 def list_frequency_options(ctx: Context) -> list[tuple[str, str]]:
@@ -41,11 +41,13 @@ WEEKDAY_PARAM = Param("weekday", Takes.WORD, "Day", optional=True, options=_list
 def build_rhythm_values(rhythm: Rhythm, first: date) -> dict[str, str]:
     """Returns the values of both menus for a rhythm that begins on the day `first`."""
     fitted = fit_rhythm(rhythm, first)
-    value = f"{fitted}::{find_place(first, fitted)}" if fitted is Rhythm.MONTHLY else fitted.value
+    value = (
+        f"{fitted}::{compute_weekday_ordinal(first, fitted)}" if fitted is Rhythm.MONTHLY else fitted.value
+    )
     return {FREQUENCY_PARAM.name: value, WEEKDAY_PARAM.name: str(first.weekday())}
 
 
 def read_rhythm(ctx: Context) -> Repetition:
     """Returns the repetition that was chosen in the two menus."""
-    repetition = read_repetition(read_option(ctx, FREQUENCY_PARAM), ctx.l10n.vocabulary)
+    repetition = parse_repetition(read_option(ctx, FREQUENCY_PARAM), ctx.l10n.vocabulary)
     return replace(repetition, weekday=int(read_option(ctx, WEEKDAY_PARAM)))

@@ -16,9 +16,9 @@ from typing import TYPE_CHECKING
 from bot.commands.command import Command, Takes
 from bot.commands.keywords import find_keywords
 from bot.commands.urls import find_url_index
-from bot.domain.date_grammar import WITHIN
-from bot.domain.rhythm_grammar import find_rhythms, names_end
-from bot.domain.typed_words import split_texts
+from bot.domain.date_grammar import FROM_NOW_WORDS
+from bot.domain.rhythm_grammar import find_rhythm_spans, starts_with_end_clause
+from bot.domain.typed_words import split_normalised
 from bot.domain.vocabulary import Vocabulary
 from bot.requests import Args
 
@@ -64,9 +64,9 @@ def extract_rhythm(
             keyword_indexes, default=len(args.tokens)
         )
         is_in_topic = is_in_topic or _begins_title(args, indexes, following, vocabulary)
-        if names_end(tail, vocabulary):
+        if starts_with_end_clause(tail, vocabulary):
             rhythm_indexes += [*indexes, *following]
-        elif is_in_topic and vocabulary.words("rhythm since").intersection(split_texts(tail)[:1]):
+        elif is_in_topic and vocabulary.words("rhythm since").intersection(split_normalised(tail)[:1]):
             rhythm_indexes += indexes
             start_date_indexes += following
         elif not (is_in_topic and _may_be_topic(args, indexes, free.difference(rhythm_indexes))):
@@ -86,7 +86,9 @@ def _begins_title(args: Args, indexes: range, following: Sequence[int], vocabula
     """Whether the rhythm is one capitalised word after the time, with more words: “12:00 Weekly sync”."""
     if len(indexes) > 1 or not following or not _TIME_OF_DAY.search(args.tokens[indexes.start - 1]):
         return False
-    has_start_date = vocabulary.words("rhythm since").intersection(split_texts(args.tokens[following[0]]))
+    has_start_date = vocabulary.words("rhythm since").intersection(
+        split_normalised(args.tokens[following[0]])
+    )
     return args.tokens[indexes.start].istitle() and not has_start_date
 
 
@@ -97,13 +99,13 @@ def _find_separate_end_date(
     for start in sorted(free):
         indexes = [*takewhile(free.__contains__, range(start, len(args.tokens)))]
         words = " ".join(args.tokens[index] for index in indexes)
-        first = split_texts(words)[:1]
+        first = split_normalised(words)[:1]
         is_until = words[0].islower() and not vocabulary.words("rhythm until").isdisjoint(first)
         follows = _TIME_OF_DAY.search(args.tokens[start - 1]) or (start - 1 == link_index and is_until)
         if (
             follows
-            and names_end(words, vocabulary)
-            and WITHIN.isdisjoint(first)
+            and starts_with_end_clause(words, vocabulary)
+            and FROM_NOW_WORDS.isdisjoint(first)
             and not _TIME_OF_DAY.search(words)
         ):
             return indexes
@@ -123,7 +125,7 @@ def _find_phrases(args: Args, free: set[int], vocabulary: Vocabulary) -> Sequenc
             sum(position <= found.start for position in starts) - 1,
             sum(position < found.stop for position in starts),
         )
-        for found in find_rhythms(line, vocabulary)
+        for found in find_rhythm_spans(line, vocabulary)
     ]
 
 

@@ -19,19 +19,19 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.values import replace_mentions
 from bot.domain.files import split_extension
-from bot.domain.prose import ProseLine, Run, mend_paste, write_markdown
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.spelling import replace_ids
+from bot.domain.prose import ProseLine, Run, normalise_pasted_text, write_markdown
+from bot.domain.refusal import Refusal, blame_parameter
+from bot.domain.spelling import spell_out_markup
 from bot.domain.text_limits import check_text
 from bot.domain.titled_links import (
     TITLED_LINK,
-    find_links,
+    decode_link,
+    encode_link,
+    find_titled_links,
     has_title,
-    keep_titles,
-    read_link,
-    spell_out,
+    replace_links_with_titles,
     spell_out_links,
-    write_link,
+    spell_out_run,
 )
 from bot.requests import Args, Request, Written, split_command
 
@@ -55,7 +55,7 @@ def insert_links(request: Request) -> Request:
         return request
     written = replace(request.written, line=line)
     for span, link in reversed(_locate_titled_links(written)):
-        word = spell_out(link) if link.url.startswith("mailto:") else write_link(link)
+        word = spell_out_run(link) if link.url.startswith("mailto:") else encode_link(link)
         line = f"{line[: span.start]}{word}{line[span.stop :]}"
     if line == written.line:
         return request
@@ -101,7 +101,7 @@ def check_lengths(command: Command, values: Mapping[str, str]) -> None:
     """Refuses a rich text above its limit. Handlers check the other values."""
     for param in command.params:
         if param.is_rich_text and values.get(param.name):
-            with name_parameter(param.name):
+            with blame_parameter(param.name):
                 check_text(values[param.name], param.limit)
 
 
@@ -113,7 +113,11 @@ def _format_value(ctx: Context, param: Param, text: str) -> str:
     is_text = param.takes in (Takes.TEXT, Takes.LINE, Takes.LINES) and not (
         param.options or ctx.command.reads
     )
-    return spell_out_links(text) if is_text and param.name not in _NAME_PARAM_NAMES else keep_titles(text)
+    return (
+        spell_out_links(text)
+        if is_text and param.name not in _NAME_PARAM_NAMES
+        else replace_links_with_titles(text)
+    )
 
 
 def _find_implied_values(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]:
@@ -126,7 +130,11 @@ def _find_implied_values(ctx: Context, raw: Mapping[str, str]) -> dict[str, str]
         added = write_markdown(list_trailing_lines(written, align_message(written)))
         return {text_param.name: append_file_links(added, written.files)} if added else {}
     if {"title", "link"} <= {param.name for param in params}:
-        links = [*find_links(raw["link"])] if "link" in raw else [file for file in written.files if file.url]
+        links = (
+            [*find_titled_links(raw["link"])]
+            if "link" in raw
+            else [file for file in written.files if file.url]
+        )
         return (
             {"title": links[0].text, "link": links[0].url} if len(links) == 1 else _take_title_from_file(ctx)
         )
@@ -150,11 +158,11 @@ def convert_to_markdown(ctx: Context, text: str) -> str:
     """
     if written := ctx.request.written:
         text = append_file_links(_find_markdown(written, text), written.files)
-    with_links = TITLED_LINK.sub(lambda word: write_markdown((ProseLine((read_link(word),)),)), text)
+    with_links = TITLED_LINK.sub(lambda word: write_markdown((ProseLine((decode_link(word),)),)), text)
     with_names = _UNNAMED_MENTION.sub(
         lambda mention: f"@{replace_mentions(ctx, f'<@{mention[1]}|…>')}", with_links
     )
-    return replace_ids(mend_paste(with_names)).strip()
+    return spell_out_markup(normalise_pasted_text(with_names)).strip()
 
 
 def _find_markdown(written: Written, text: str) -> str:

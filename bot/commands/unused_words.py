@@ -14,9 +14,9 @@ from typing import TypeVar
 from bot.commands.command import Command, Takes
 from bot.commands.context import Context
 from bot.domain.groups.groups import find_group
-from bot.domain.people.mail import split_address
+from bot.domain.people.mail import split_name_and_email
 from bot.domain.spelling import fold_text
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.domain.zones import find_zones
 
 T = TypeVar("T")
@@ -53,9 +53,9 @@ def split_leftovers(
         if param.takes in _SPLITTERS and values.get(param.name):
             trimmed_values[param.name], rest = _SPLITTERS[param.takes](ctx, values[param.name])
             rests.append(rest)
-    blank_phrases = ctx.l10n.vocabulary.blank_phrases
+    blank_phrases = ctx.l10n.vocabulary.mask_phrases
     return trimmed_values, " ".join(
-        rest for rest in rests if any(blank_phrases("courtesy", split_texts(rest)))
+        rest for rest in rests if any(blank_phrases("courtesy", split_normalised(rest)))
     )
 
 
@@ -83,15 +83,15 @@ def _split_group(ctx: Context, words: str) -> ValueAndRest:
     """Separates a group's name from the words after it, unless those are fillers or part of its names."""
     tokens = words.split()
     match = find_group(tokens, ctx.tx.groups.all())
-    rest = " ".join(tokens[match.taken :])
+    rest = " ".join(tokens[match.word_count :])
     if match.group is None:
         return words, ""
-    names = (word for name in match.group.entry.list_names() for word in split_texts(name))
+    names = (word for name in match.group.entry.list_names() for word in split_normalised(name))
     harmless_words = ctx.l10n.vocabulary.words("group", "small").union(names)
     return (
         (words, "")
-        if harmless_words.issuperset(split_texts(rest))
-        else (" ".join(tokens[: match.taken]), rest)
+        if harmless_words.issuperset(split_normalised(rest))
+        else (" ".join(tokens[: match.word_count]), rest)
     )
 
 
@@ -101,10 +101,10 @@ _DISPLAY_NAME = re.compile(r"^[^<(\[@]*[<(\[](?=[^\s@]+@)")
 
 def _split_person(ctx: Context, words: str) -> ValueAndRest:
     """Separates a member's email address from any words next to it other than their name."""
-    rest, address = split_address(_DISPLAY_NAME.sub("", words))
+    rest, address = split_name_and_email(_DISPLAY_NAME.sub("", words))
     people = ctx.tx.people.find_by_address(address) if address and rest else ()
-    names = {word for person in people for word in split_texts(person.name)}
-    others = [word for word in rest.split() if not names.issuperset(split_texts(word))]
+    names = {word for person in people for word in split_normalised(person.name)}
+    others = [word for word in rest.split() if not names.issuperset(split_normalised(word))]
     return (address, " ".join(others)) if people and others else (words, "")
 
 
@@ -116,7 +116,7 @@ def _split_zone(ctx: Context, words: str) -> ValueAndRest:
     for length in range(1, len(tokens) if len(zones) == 1 else 0):
         city, rest = " ".join(tokens[:length]).rstrip(","), " ".join(tokens[length:]).strip("(). ")
         if find_zones(city, ctx.now, zones_of) == zones:
-            is_time_zone_word = ctx.l10n.vocabulary.words("clock").issuperset(split_texts(rest))
+            is_time_zone_word = ctx.l10n.vocabulary.words("clock").issuperset(split_normalised(rest))
             is_part = is_time_zone_word or zones_of(rest) or rest.casefold() in zones[0].casefold()
             return (words, "") if is_part else (city, rest)
     return words, ""

@@ -1,4 +1,4 @@
-"""What to read about an agenda item, a vote or a meeting: a paragraph, links to papers, and files."""
+"""Background reading for an agenda item, a vote or a meeting: a paragraph, links to papers, and files."""
 
 from __future__ import annotations
 
@@ -13,24 +13,28 @@ from bot.domain.links import check_link
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.text_limits import check_length
 
-LONGEST_BACKGROUND, LONGEST_TITLE = 1500, 200
-"""In code points."""
-MOST_PAPERS = 10
+MAX_BACKGROUND_LENGTH, MAX_PAPER_TITLE_LENGTH = 1500, 200
+"""Maximum lengths of a background's text and of a paper's title, in code points."""
+MAX_PAPERS = 10
 
 
-class About(StrEnum):
+class BackgroundSubject(StrEnum):
+    """The kind of thing that a background belongs to."""
+
     ITEM = "item"
     VOTE = "vote"
     MEETING = "meeting"
-    """the secretariat's words at the top of the briefing"""
+    """A meeting's background is the secretariat's text at the top of the briefing."""
 
-    def of(self, subject_id: int) -> str:
-        """The key to which the files of this background are attached, such as "item:4"."""
+    def build_key(self, subject_id: int) -> str:
+        """Returns the key to which the files of this background are attached, such as "item:4"."""
         return join_key(self, subject_id)
 
 
 @dataclass(frozen=True, slots=True)
 class Paper:
+    """A link to a document, with an optional title."""
+
     url: str
     title: str = ""
 
@@ -40,47 +44,50 @@ class Paper:
 
     @property
     def name(self) -> str:
-        """The title, or else the name of the file."""
+        """The name to show: the title, otherwise the file name in the URL, otherwise the host."""
         return self.title or unquote(urlsplit(self.url).path.rstrip("/").rpartition("/")[2]) or self.host
 
 
 @dataclass(frozen=True, slots=True)
 class Background:
+    """The reading material for one subject. It is falsy if it is empty."""
+
     text: str = ""
-    """Markdown"""
+    """The paragraph, in Markdown."""
     papers: tuple[Paper, ...] = ()
     files: tuple[StoredFile, ...] = ()
-    """those that readers see"""
+    """The attached files that are listed for readers."""
 
     def __bool__(self) -> bool:
         return bool(self.text or self.papers or self.files)
 
     def count_papers(self) -> int:
-        """The links and the files that readers can open."""
+        """Counts the links and the files that readers can open."""
         return len(self.papers) + sum(file.removed_at is None for file in self.files)
 
 
 def check_paper(title: str, link: str) -> Paper:
+    """Returns the paper to store. Refuses an invalid link, and a title that is too long."""
     too_long = phrase("The title is too long ({length} characters, maximum {limit}).")
-    return Paper(check_link(link), check_length(" ".join(title.split()), LONGEST_TITLE, too_long))
+    return Paper(check_link(link), check_length(" ".join(title.split()), MAX_PAPER_TITLE_LENGTH, too_long))
 
 
 def check_papers(papers: Iterable[Paper]) -> tuple[Paper, ...]:
-    """The papers, each address once and with its latest title."""
+    """Returns the papers with each URL once, under its latest title. Refuses too many papers."""
     unique = tuple({paper.url: paper for paper in papers}.values())
-    if len(unique) > MOST_PAPERS:
+    if len(unique) > MAX_PAPERS:
         raise Refusal(
-            "There are too many links ({length}, maximum {limit}).", length=len(unique), limit=MOST_PAPERS
+            "There are too many links ({length}, maximum {limit}).", length=len(unique), limit=MAX_PAPERS
         )
     return unique
 
 
-def read_papers(text: str) -> tuple[Paper, ...]:
-    """Papers as people write them: on each line an address, with a title before or after it."""
-    return check_papers(_read_paper(line) for line in text.splitlines() if line.strip())
+def parse_papers(text: str) -> tuple[Paper, ...]:
+    """Parses typed papers: one per line, each a URL with an optional title before or after it."""
+    return check_papers(_parse_paper(line) for line in text.splitlines() if line.strip())
 
 
-def _read_paper(line: str) -> Paper:
+def _parse_paper(line: str) -> Paper:
     links = [word for word in line.split() if "://" in word]
     if len(links) != 1:
         raise Refusal(
@@ -91,5 +98,6 @@ def _read_paper(line: str) -> Paper:
     return check_paper(line.replace(links[0], "").strip(" :–-"), links[0])
 
 
-def write_papers(papers: Iterable[Paper]) -> str:
+def format_papers(papers: Iterable[Paper]) -> str:
+    """Returns the papers as the text that `parse_papers` accepts."""
     return "\n".join(f"{paper.title} {paper.url}".strip() for paper in papers)

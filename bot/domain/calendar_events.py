@@ -1,4 +1,8 @@
-"""Events for calendar files, and what a person's calendar has got by mail."""
+"""Events for calendar files, and the invitations that each person has received by email.
+
+A `CalendarEntry` remembers what one person was last sent about one event. Comparing it with the event shows
+whether they need a new `Invitation` or a cancellation.
+"""
 
 from __future__ import annotations
 
@@ -16,35 +20,41 @@ class Event:
     title: str
     starts_at: datetime
     ends_at: datetime | None = None
-    """None for a deadline"""
+    """None if the event is a deadline."""
     place: str = ""
-    about: str = ""
+    description: str = ""
+    """The event's description."""
     url: str = ""
     cancelled: bool = False
 
 
-MAILED_AS_FILE = "file"
-"""The `digest` of an event that a version without invitations has mailed. `sequence` is its revision then."""
+EMAILED_FILE_DIGEST = "file"
+"""The `digest` of an entry whose event was emailed as a plain calendar file, by a release of Plenary without
+invitations.
+
+The `sequence` of such an entry is the revision of the event in that file.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class CalendarEntry:
-    """What a person was last sent about a call or a session."""
+    """What a person was last sent about a group's call or a meeting's session."""
 
     member_id: int
     uid: str
+    """The `uid` of the event."""
     group_id: int | None
-    """None for a session"""
+    """The group that holds the call. None for a session."""
     starts_at: datetime
     ends_at: datetime
     sequence: int = -1
-    """rises with every invitation and cancellation"""
+    """Increases with every invitation and cancellation. It is -1 before the first one."""
     digest: str = ""
-    """of the time, place and link that they have; empty if the event is not in their calendar"""
+    """A digest of the time, place and link that were sent. Empty if the event is not in their calendar."""
     is_asked: bool = False
-    """whether they have asked for it without being in its group or signed up"""
+    """Whether they asked for the invitation, although they are not in the group or signed up."""
     invite_at: datetime | None = None
-    """when an invitation replaces the file of an earlier version"""
+    """When to replace a plain calendar file (`EMAILED_FILE_DIGEST`) with an invitation."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,10 +63,11 @@ class Invitation:
 
     event: Event
     attendee: str
-    """the reader's name"""
+    """The recipient's name."""
     entry: CalendarEntry
-    """what to store once it is sent"""
+    """The entry to store once the invitation has been sent."""
 
     @property
     def method(self) -> str:
+        """The value of the iCalendar property METHOD."""
         return "CANCEL" if self.event.cancelled else "REQUEST"

@@ -1,4 +1,9 @@
-"""Learns from example sentences which intention a line has."""
+"""Guesses the intention of a typed sentence, with a classifier that is trained on example sentences.
+
+An intention is a name for what the writer wants, usually a command. Examples are in `bot/locales/examples/`,
+and may contain placeholders: "we support vote {number}". The features of a sentence are its words, their
+prefixes, and pairs of neighbouring words.
+"""
 
 from __future__ import annotations
 
@@ -12,87 +17,110 @@ from itertools import chain, pairwise
 from bot.domain.spelling import fold_text
 
 Example = tuple[str, str]
-"""An intention, and sentences that have it, one per line."""
+"""An intention, and its example sentences, one per line."""
 
 _WORD = re.compile(r"\{\w+\}|[^\W\d_]+|\?")
-_TRUST = 3.0
-"""How much more an intention's own examples say about its words than all the others do."""
-_REPEATED, _FREQUENT = 0.8, 0.35
-"""Exponents: the tenth use of a word, and the hundredth example, count less than the first."""
-_CAUTION = 2.0
-"""The features of a sentence repeat each other, and would make every guess seem certain."""
+_OWN_EXAMPLES_WEIGHT = 3.0
+"""How much more weight an intention's own examples have for its words than all other examples."""
+_FEATURE_COUNT_EXPONENT, _PRIOR_EXPONENT = 0.8, 0.35
+"""Both are below 1, so that the tenth use of a word and the hundredth example count less than the first."""
+_TEMPERATURE = 2.0
+"""Flattens the probabilities. A sentence's features overlap, which would make every guess seem certain."""
 
 
 @lru_cache(4096)
-def _fold_words(written: str) -> list[str]:
-    return _WORD.findall(fold_text(f"x {written} x"))[1:-1]
+def _fold_words(text: str) -> list[str]:
+    """Returns the words, placeholders and question marks in the text, without case and accents."""
+    # The padding stops `fold_text` from stripping a question mark at the end.
+    return _WORD.findall(fold_text(f"x {text} x"))[1:-1]
 
 
 @lru_cache(4096)
-def _list_parts(word: str) -> tuple[str, ...]:
-    """The word and its beginnings, which survive another ending or a spelling mistake."""
+def _list_word_features(word: str) -> tuple[str, ...]:
+    """Returns the word and its prefixes of 3 to 6 letters, which survive another ending or a typo.
+
+    The "!" of a negated word does not count as a letter. A placeholder has no prefixes.
+    """
     shortest = 3 + word.startswith("!")
     sizes = range(shortest, min(shortest + 3, len(word)) + 1) if word[0] != "{" else ()
     return word, *(f"{word[:size]}-" for size in sizes)
 
 
 def _list_features(words: Sequence[str]) -> set[str]:
+    # "^" marks the beginning of the sentence.
     pairs = (f"{first[:4]} {second[:4]}" for first, second in pairwise(("^", *words)))
-    return {*chain.from_iterable(map(_list_parts, words)), *pairs}
+    return {*chain.from_iterable(map(_list_word_features, words)), *pairs}
 
 
-def _weigh(feature: str) -> float:
-    """A pair or a placeholder has no parts that would speak with it."""
+def _weigh_feature(feature: str) -> float:
+    """Returns a feature's weight. Pairs and placeholders weigh more, because no prefixes add to them."""
     return 1.5 if " " in feature else 3 if feature[0] == "{" else 1
 
 
-class Examples:
-    """Naive Bayes: a feature speaks for the intentions whose examples have it more often than the others."""
+class IntentionClassifier:
+    """A naive Bayes classifier: a feature counts for the intentions whose examples have it most often."""
 
-    def __init__(self, examples: Iterable[Example], negating: Collection[str]) -> None:
-        self._negating = negating
-        self._uses: dict[str, Counter[str]] = defaultdict(Counter)
-        self._taught: dict[str, str] = {}
+    def __init__(self, examples: Iterable[Example], negation_words: Collection[str]) -> None:
+        self._negation_words = negation_words
+        self._feature_counts: dict[str, Counter[str]] = defaultdict(Counter)
+        """For each intention, how many of its examples have each feature."""
+        self._intention_by_example: dict[str, str] = {}
         self._first_words: set[tuple[str, str]] = set()
-        sizes = Counter[str]()
+        word_counts = Counter[str]()
         for intention, lines in sorted(examples):
-            for words in map(self._split, lines.splitlines()):
-                self._uses[intention].update(_list_features(words))
-                self._taught[" ".join(words)] = intention
+            for words in map(self._split_sentence, lines.splitlines()):
+                self._feature_counts[intention].update(_list_features(words))
+                self._intention_by_example[" ".join(words)] = intention
                 self._first_words.update((intention, word) for word in words[:1])
-                sizes[intention] += len(words)
-        self._shares = {intention: size / sizes.total() for intention, size in sizes.items()}
+                word_counts[intention] += len(words)
+        self._priors = {intention: size / word_counts.total() for intention, size in word_counts.items()}
+        """Each intention's share of all the words in the examples."""
 
-    def _split(self, sentence: str) -> list[str]:
-        """The words. Two longer ones after a negation are marked: “do not remove me” has no “remove”."""
-        words, left = [*chain.from_iterable(map(_fold_words, sentence.split()))], 0
-        for at, word in enumerate(words):
-            if word in self._negating:
-                left = 2
-            elif left and len(word) > 2:
-                words[at], left = f"!{word}" if word.isalpha() else word, left - 1
+    def _split_sentence(self, sentence: str) -> list[str]:
+        """Splits a sentence into words, and marks the negated ones with "!".
+
+        A negation covers the next two words of three letters or more, so “do not remove me” has "!remove" in
+        place of "remove".
+        """
+        words, left_to_negate = [*chain.from_iterable(map(_fold_words, sentence.split()))], 0
+        for index, word in enumerate(words):
+            if word in self._negation_words:
+                left_to_negate = 2
+            elif left_to_negate and len(word) > 2:
+                words[index], left_to_negate = f"!{word}" if word.isalpha() else word, left_to_negate - 1
         return words
 
     def has_first_word(self, intention: str, sentence: str) -> bool:
         """Whether one of the intention's examples has the same first word as the sentence."""
-        return any((intention, word) in self._first_words for word in self._split(sentence)[:1])
+        return any((intention, word) in self._first_words for word in self._split_sentence(sentence)[:1])
 
     def rank(self, sentence: str) -> list[tuple[str, float]]:
-        """Intentions with their probability, the most likely first. An example has at least 90 %."""
-        words, scores = self._split(sentence), dict.fromkeys(self._shares, 0.0)
+        """Returns all intentions with their probability, the most likely first.
+
+        If the sentence is one of the examples, its intention gets at least 90 %.
+        """
+        words, scores = self._split_sentence(sentence), dict.fromkeys(self._priors, 0.0)
         for feature in sorted(_list_features(words)):
-            users = ((name, uses[feature]) for name, uses in self._uses.items() if feature in uses)
-            counts = {name: count**_REPEATED for name, count in users}
+            raw_counts = (
+                (intention, feature_counts[feature])
+                for intention, feature_counts in self._feature_counts.items()
+                if feature in feature_counts
+            )
+            counts = {intention: count**_FEATURE_COUNT_EXPONENT for intention, count in raw_counts}
             total = sum(counts.values())
-            weight = _weigh(feature) * total / (total + 0.5)  # one example may have it by chance
-            for name, count in counts.items():
-                scores[name] += weight * math.log1p(_TRUST * count / total / self._shares[name])
-        best, caution = max(scores.values()), _CAUTION * math.sqrt(len(words) + 1)
+            weight = _weigh_feature(feature) * total / (total + 0.5)  # one example may have it by chance
+            for intention, count in counts.items():
+                scores[intention] += weight * math.log1p(
+                    _OWN_EXAMPLES_WEIGHT * count / total / self._priors[intention]
+                )
+        best, temperature = max(scores.values()), _TEMPERATURE * math.sqrt(len(words) + 1)
         odds = {
-            name: math.exp((score - best) / caution) * self._shares[name] ** _FREQUENT
-            for name, score in scores.items()
+            intention: math.exp((score - best) / temperature) * self._priors[intention] ** _PRIOR_EXPONENT
+            for intention, score in scores.items()
         }
-        if taught := self._taught.get(" ".join(words)):
-            odds[taught] += 9 * sum(odds.values())
+        if example_intention := self._intention_by_example.get(" ".join(words)):
+            odds[example_intention] += 9 * sum(odds.values())
         total = sum(odds.values())
-        return sorted(((name, odd / total) for name, odd in odds.items()), key=lambda pair: -pair[1])
+        return sorted(
+            ((intention, odd / total) for intention, odd in odds.items()), key=lambda pair: -pair[1]
+        )

@@ -8,7 +8,10 @@ T = TypeVar("T")
 
 
 def expect(value: T | None) -> T:
-    """The value. None is a fault of the program, so never pass what depends on somebody's input."""
+    """Returns the value, and raises AssertionError if it is None.
+
+    None is a bug here, so never pass a value that depends on a user's input.
+    """
     if value is None:
         raise AssertionError("a value that must exist is missing")
     return value

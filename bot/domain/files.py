@@ -1,4 +1,8 @@
-"""Files that members attach to an update, a version of an output, or a background."""
+"""Files that members attach to an update, to a version of a group's output, or to background reading.
+
+A file gets its row first, in the state `WAITING`, and its content is stored afterwards. This module has the
+metadata and the limits; `adapters/uploads` checks and stores the content.
+"""
 
 from __future__ import annotations
 
@@ -12,30 +16,33 @@ from bot.domain.spelling import read_number
 
 KILOBYTE = 1024
 MEGABYTE = 1024 * KILOBYTE
-LARGEST_FILE = 20 * MEGABYTE
-MOST_FILES = 5
-"""For one update or background. A version of an output has one."""
-LONGEST_NAME = 120
-UNPOSTED_FOR = timedelta(weeks=2)
+MAX_FILE_BYTES = 20 * MEGABYTE
+MAX_ATTACHED_FILES = 5
+"""The limit for one update or background. A version of an output has only one file."""
+MAX_FILE_NAME_LENGTH = 120
+UNPOSTED_FILE_LIFETIME = timedelta(weeks=2)
 """A file that is not posted within this time expires."""
 
-_VIDEOS = frozenset({"3gp", "avi", "m4v", "mkv", "mov", "mp4", "mpeg", "mpg", "webm", "wmv"})
+_VIDEO_EXTENSIONS = frozenset({"3gp", "avi", "m4v", "mkv", "mov", "mp4", "mpeg", "mpg", "webm", "wmv"})
 _JOINERS = "\u200c\u200d"
 """Invisible characters that Persian words and emoji need."""
 
 
 class FileState(StrEnum):
+    """Whether Plenary has the content of a file."""
+
     WAITING = "waiting"
-    """its content has not been stored yet"""
+    """The content has not been stored yet."""
     KEPT = "kept"
+    """The content is stored."""
     NOT_KEPT = "not-kept"
-    """because of a `FileProblem`. Its name and its link stay"""
+    """The content is not stored, because of a `FileProblem`. The name and the link remain."""
     REMOVED = "removed"
-    """by a secretary or its author. Only its hash stays"""
+    """A secretary or the author has removed the file. Only its hash remains."""
 
 
 class FileProblem(StrEnum):
-    """Why a file is not kept."""
+    """Why the content of a file is not stored."""
 
     TOO_LARGE = "too-large"
     TOO_MANY = "too-many"
@@ -45,7 +52,7 @@ class FileProblem(StrEnum):
     MACROS = "macros"
     OTHER_TYPE = "other-type"
     MISLABELLED = "mislabelled"
-    """its content is not what its name says"""
+    """The content does not match the file's extension."""
     DAMAGED = "damaged"
     TOO_MANY_PIXELS = "too-many-pixels"
     QUOTA = "quota"
@@ -53,7 +60,7 @@ class FileProblem(StrEnum):
     DOWNLOAD_FAILED = "download-failed"
     EXPIRED = "expired"
     VOTE_OPENED = "vote-opened"
-    """its vote opened while it was still being downloaded"""
+    """The file belongs to a vote that opened while it was still being downloaded."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,20 +73,23 @@ class StoredFile:
     state: FileState
     created_at: datetime
     size: int = 0
-    """bytes of the stored content; before that, what the platform has said, or 0"""
+    """The size of the stored content in bytes.
+
+    Until it is stored, the size that the platform reported, or 0.
+    """
     media_type: str = ""
-    """recognised by the content"""
+    """The media type, as detected from the content."""
     sha256: str = ""
     secret: str = ""
-    """the unguessable part of a picture's URL; empty for every other file"""
+    """The unguessable part of a picture's URL. Empty for every other file."""
     link: str = ""
-    """its URL in Slack or in its sender's drive"""
+    """The file's URL in Slack or in its sender's drive."""
     conversation_id: int | None = None
-    """the conversation in which it was shared"""
+    """The conversation in which the file was shared."""
     problem: FileProblem | None = None
     removed_at: datetime | None = None
     removal_reason: str = ""
-    """empty if its author has removed it"""
+    """Why the secretariat removed the file. Empty if its author removed it."""
 
     @property
     def is_kept(self) -> bool:
@@ -91,7 +101,7 @@ class StoredFile:
 
     @property
     def is_kept_or_waiting(self) -> bool:
-        """Only such a file counts towards `MOST_FILES`."""
+        """Whether the file counts towards `MAX_ATTACHED_FILES`."""
         return self.is_kept or self.is_waiting
 
     @property
@@ -105,45 +115,49 @@ class StoredFile:
 
     @property
     def path(self) -> str:
-        """Where members download it."""
+        """The URL path from which members download the file."""
         return f"/files/{self.id}"
 
     @property
     def picture_path(self) -> str:
-        """Where a chat fetches a picture without signing in."""
+        """The URL path from which a chat platform fetches a picture without signing in."""
         return f"/pictures/{self.secret}"
 
 
 def split_extension(name: str) -> tuple[str, str]:
-    """The name without its extension, and the extension in lower case. That is empty if there is none."""
+    """Returns the name without its extension, and the extension in lower case, or "" if there is none."""
     stem, _, extension = name.rpartition(".")
     is_extension = bool(stem) and extension.isalnum() and len(extension) <= 5
     return (stem, extension.lower()) if is_extension else (name, "")
 
 
-def clean_name(name: str) -> str:
-    """A name without folders and invisible characters, which could disguise its extension."""
+def clean_file_name(name: str) -> str:
+    """Removes folders from a file name, and invisible characters, which could disguise its extension.
+
+    A name that is too long is shortened, but keeps its extension.
+    """
     words = unicodedata.normalize("NFC", name).replace("\\", "/").rpartition("/")[2].split()
     visible = "".join(char for char in " ".join(words) if char.isprintable() or char in _JOINERS)
-    if len(visible) <= LONGEST_NAME:
+    if len(visible) <= MAX_FILE_NAME_LENGTH:
         return visible
     stem, extension = split_extension(visible)
     ending = f"….{extension}" if extension else "…"
-    return stem[: LONGEST_NAME - len(ending)] + ending
+    return stem[: MAX_FILE_NAME_LENGTH - len(ending)] + ending
 
 
-def predict_problem(name: str, size: int) -> FileProblem | None:
-    """The problem that a file's name and size already show, so that it need not be transferred."""
+def predict_file_problem(name: str, size: int) -> FileProblem | None:
+    """Returns the problem that a file's name and size already show, so that it need not be transferred."""
     _, extension = split_extension(name)
-    if extension in _VIDEOS:
+    if extension in _VIDEO_EXTENSIONS:
         return FileProblem.VIDEO
-    return FileProblem.TOO_LARGE if size > LARGEST_FILE else None
+    return FileProblem.TOO_LARGE if size > MAX_FILE_BYTES else None
 
 
-def write_ids(file_ids: Iterable[int]) -> str:
-    """The ids of files as one word, for a button, a form or a draft."""
+def format_file_ids(file_ids: Iterable[int]) -> str:
+    """Joins file ids with commas, for a button, a form or a draft."""
     return ",".join(map(str, file_ids))
 
 
-def read_ids(word: str) -> tuple[int, ...]:
-    return tuple(dict.fromkeys(filter(None, map(read_number, word.split(",")))))
+def parse_file_ids(text: str) -> tuple[int, ...]:
+    """Parses the text from `format_file_ids`. Duplicates and invalid ids are skipped."""
+    return tuple(dict.fromkeys(filter(None, map(read_number, text.split(",")))))

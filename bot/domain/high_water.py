@@ -1,4 +1,9 @@
-"""High-water marks: how far a database has come, so that an older copy of it is recognised."""
+"""High-water marks, with which Plenary recognises that its database was replaced by an older copy.
+
+A mark says how far a database has progressed. `adapters/program/highwater.py` saves marks in files outside
+the database, so they survive a restore. They also list erased members and removed texts, which an older copy
+would bring back.
+"""
 
 from __future__ import annotations
 
@@ -9,62 +14,79 @@ from typing import NamedTuple
 
 
 class Removal(NamedTuple):
-    """A text that was withdrawn or hidden. It has no words, because it is kept outside the database."""
+    """Identifies a text that was withdrawn or hidden.
+
+    It omits the text, as it is kept outside the database.
+    """
 
     kind: str
-    """the first part of its key, such as `Key.UPDATE`"""
+    """The first part of the text's key, such as `Key.UPDATE`."""
     number: int
     is_hidden: bool
+    """True if the text was hidden, and False if it was withdrawn."""
 
 
 @dataclass(frozen=True, slots=True)
-class HighWater:
-    """How far a database has come, now or when this was noted."""
+class HighWaterMark:
+    """How far a database has progressed, either now or when the mark was saved."""
 
-    life: str
-    """the same in every copy, and new after each restore; empty while the record is empty"""
-    entries: int
-    """entries of the record, which only grows"""
-    at: datetime | None
-    """time of the last entry"""
-    numbers: Mapping[str, int]
-    """the highest id of each table"""
-    birth: str = ""
-    """the same in every copy and in everything restored from one"""
-    forgotten: frozenset[int] = frozenset()
-    """ids of members who stay erased, whatever a copy or backup contains"""
-    removed: frozenset[Removal] = frozenset()
-    """texts that stay removed in the same way"""
+    life_id: str
+    """Identifies the period between two restores: it is the same in every copy, and new after each restore.
+
+    Empty while the record has no entries.
+    """
+    entry_count: int
+    """The number of entries in the record, which is the append-only log."""
+    last_entry_at: datetime | None
+    """The time of the record's last entry."""
+    highest_ids: Mapping[str, int]
+    """The highest id of each table."""
+    origin_id: str = ""
+    """Identifies the original database: it is the same in every copy, and also after a restore."""
+    erased_member_ids: frozenset[int] = frozenset()
+    """The ids of members who stay erased, whatever a copy or backup contains."""
+    removals: frozenset[Removal] = frozenset()
+    """The texts that stay removed, whatever a copy or backup contains."""
 
 
-def find_highest(several: Iterable[HighWater]) -> Mapping[str, int]:
-    """The highest id of each table in any of these."""
+def merge_highest_ids(marks: Iterable[HighWaterMark]) -> Mapping[str, int]:
+    """Returns the highest id of each table in any of the marks."""
     highest: dict[str, int] = {}
-    for reached in several:
-        for name, number in reached.numbers.items():
-            highest[name] = max(number, highest.get(name, 0))
+    for mark in marks:
+        for table, number in mark.highest_ids.items():
+            highest[table] = max(number, highest.get(table, 0))
     return highest
 
 
-def list_forgotten(several: Iterable[HighWater], birth: str) -> frozenset[int]:
-    """The members who were erased in any life of this database."""
+def list_erased_member_ids(marks: Iterable[HighWaterMark], origin_id: str) -> frozenset[int]:
+    """Returns the members who are erased in any mark of the database with this `origin_id`."""
     return frozenset(
-        number for reached in several if birth and reached.birth == birth for number in reached.forgotten
+        member_id
+        for mark in marks
+        if origin_id and mark.origin_id == origin_id
+        for member_id in mark.erased_member_ids
     )
 
 
-def list_removed(several: Iterable[HighWater], birth: str) -> frozenset[Removal]:
-    """The texts that were removed in any life of this database."""
-    return frozenset(removal for reached in several if reached.birth == birth for removal in reached.removed)
+def list_removals(marks: Iterable[HighWaterMark], origin_id: str) -> frozenset[Removal]:
+    """Returns the texts that are removed in any mark of the database with this `origin_id`."""
+    return frozenset(removal for mark in marks if mark.origin_id == origin_id for removal in mark.removals)
 
 
-def join_marks(one: HighWater, other: HighWater) -> HighWater:
-    """Joins two notes, because either of two replicas may have noted more."""
-    newest = max(one, other, key=lambda reached: reached.entries)
-    gone = one.forgotten | other.forgotten
-    return replace(newest, numbers=find_highest((one, other)), forgotten=gone)
+def merge_marks(first: HighWaterMark, second: HighWaterMark) -> HighWaterMark:
+    """Merges two marks, because either of two replicas may have seen more.
+
+    The highest ids and the erased members come from both, and everything else from the mark with more
+    entries.
+    """
+    newest = max(first, second, key=lambda mark: mark.entry_count)
+    erased_ids = first.erased_member_ids | second.erased_member_ids
+    return replace(newest, highest_ids=merge_highest_ids((first, second)), erased_member_ids=erased_ids)
 
 
-def is_older(database: HighWater, before: HighWater) -> bool:
-    """Whether the database lacks entries that it had before. Clocks are ignored: they may be set back."""
-    return database.entries < before.entries
+def is_older_copy(database: HighWaterMark, saved_mark: HighWaterMark) -> bool:
+    """Whether the database has fewer entries than its saved mark.
+
+    Times are ignored: clocks may be set back.
+    """
+    return database.entry_count < saved_mark.entry_count

@@ -1,4 +1,8 @@
-"""Instants as members type them: "in 5d", "72h", "2027-05-14 17:00 Europe/Rome"."""
+"""Parses times in their exact forms ("in 5d", "2027-05-14 17:00 Europe/Rome"), and converts local times.
+
+An instant is an aware `datetime` in UTC. Freer wording, such as “next Friday at 3”, first goes through
+`bot.domain.dates`, which produces these forms.
+"""
 
 from __future__ import annotations
 
@@ -10,19 +14,24 @@ from zoneinfo import ZoneInfo
 
 from bot.domain.expecting import expect
 from bot.domain.refusal import Refusal
-from bot.domain.zones import find_abbreviated_zones, is_known, load_zone, read_offset
+from bot.domain.zones import find_abbreviated_zones, is_iana_zone, load_zone, parse_utc_offset
 
-_SPAN = re.compile(
+_DURATION = re.compile(
     r"(?:in|dans|by)?\s*((?:(?<=by )-)?\d{1,4})\s*"
     r"(min(?:ute)?s?|h(?:ours?|eures?)?|d(?:ays?)?|j(?:ours?)?|w(?:eeks?)?|s(?:em(?:aines?)?)?|mo(?:nths?|is)?)",
     re.IGNORECASE,
 )
+"""A duration such as “in 5d”, “72h” or “by -2 days”. The groups are the number and the unit."""
 _DATE = re.compile(
     r"(\d{4}-\d{2}-\d{2})(?:(?: |(T))(\d{1,2}):(\d{2})(?::\d{2}(?:\.\d+)?)?)?"
     r"(?:(?:\s+(?!-)|(?=[Z+])|(?(2)(?=-)|(?!)))([A-Za-z+\-][A-Za-z_+\-/0-9:]*))?"
 )
-"""“2027-05-14T17:00-05:00” has hours behind UTC, but “2027-05-14 17:00-19:00” has two hours."""
-# By their first letter; "j" is French "jour", "s" French "semaine".
+"""An ISO date with an optional time and zone. The groups are date, "T", hour, minute and zone.
+
+A minus directly after the time begins an offset only if there is a "T": “2027-05-14T17:00-05:00” is behind
+UTC, but “2027-05-14 17:00-19:00” is a range of times.
+"""
+# The units by their first letter; "j" is French "jour", and "s" is French "semaine".
 _UNITS = {
     "m": timedelta(minutes=1),
     "h": timedelta(hours=1),
@@ -33,46 +42,49 @@ _UNITS = {
 }
 
 
-END_OF_DAY = time(17)
-LONGEST = timedelta(days=1)
-"""The longest time that `read_length` accepts."""
+END_OF_WORKING_DAY = time(17)
+"""The time that a date without a time stands for."""
+MAX_DURATION = timedelta(days=1)
+"""The longest duration that `parse_duration` accepts."""
 
 
 def from_local(local: datetime, zone: str) -> datetime:
-    """The instant (aware UTC) at which the clocks of an IANA zone show `local`, which has no zone.
+    """Converts a naive `local` time in `zone` to an instant.
 
-    A time that the clocks skip becomes later by the skipped hour. If they show a time twice, the first is
-    meant, unless `fold` is set in `local`.
+    A time that is skipped when the clocks change becomes later by the skipped hour. Of a time that occurs
+    twice, the first is meant, unless `fold` is set in `local`.
     """
     return local.replace(tzinfo=load_zone(zone)).astimezone(UTC)
 
 
 def to_local(at: datetime, zone: str) -> datetime:
-    """The local time in an IANA zone at an instant, without the zone."""
+    """Converts an instant to the naive local time in an IANA zone."""
     return at.astimezone(ZoneInfo(zone)).replace(tzinfo=None)
 
 
-def add_by_clock(at: datetime, later: timedelta, zone: str) -> datetime:
-    """A later instant by the clocks of a zone: whole days keep the hour, even if the clocks change."""
-    return from_local(to_local(at, zone) + later, zone)
+def add_in_local_time(at: datetime, duration: timedelta, zone: str) -> datetime:
+    """Adds `duration` in local time, so that whole days keep the time of day even if the clocks change."""
+    return from_local(to_local(at, zone) + duration, zone)
 
 
-def write_moment(at: datetime, zone: str) -> str:
-    """An instant as somebody in the zone would type it."""
+def format_local_time(at: datetime, zone: str) -> str:
+    """Formats an instant as a member in `zone` would type it: "2027-05-14 17:00"."""
     return f"{to_local(at, zone):%Y-%m-%d %H:%M}"
 
 
-def read_instant(words: str, now: datetime, zone: str, hour: time | None = None) -> datetime:
-    """The instant (aware UTC) that `words` mean to somebody in `zone`.
+def parse_instant(text: str, now: datetime, zone: str, default_time: time | None = None) -> datetime:
+    """Returns the instant that `text` means to a writer in `zone`. Refuses invalid text and past times.
 
-    A date alone, or a number of whole days, means that `hour` there. Without an `hour`, a date means five
-    o'clock, and whole days keep the time of `now`. Refuses words that it does not understand, and the past.
+    A date without a time, or a number of whole days, gets `default_time`. If that is None, a date means
+    17:00, and whole days keep the time of `now`.
     """
-    moment = _span(words, now, zone, hour) or _date(words, zone, hour or END_OF_DAY)
+    moment = _add_typed_duration(text, now, zone, default_time) or _parse_date(
+        text, zone, default_time or END_OF_WORKING_DAY
+    )
     if moment is None:
         raise Refusal(
             "“{words}” is not a valid date or time.",
-            words=words,
+            words=text,
             remedy="Enter “in 5d”, “in 72h” or a date such as 2027-05-14 17:00 Europe/Rome.",
         )
     return _refuse_past(moment, now)
@@ -86,82 +98,93 @@ def _refuse_past(at: datetime, now: datetime) -> datetime:
     return at
 
 
-def is_exact(words: str) -> bool:
-    """Whether `words` have a form that `read_instant` understands."""
-    dated = _DATE.fullmatch(words.strip())
-    zone = dated and (dated[5] or "UTC")
-    is_clear = zone and (
-        len(find_abbreviated_zones(zone)) == 1 or is_known(zone) or read_offset(zone) is not None
+def is_exact_time(text: str) -> bool:
+    """Whether `text` has a form that `parse_instant` understands."""
+    match = _DATE.fullmatch(text.strip())
+    zone = match and (match[5] or "UTC")
+    has_clear_zone = zone and (
+        len(find_abbreviated_zones(zone)) == 1 or is_iana_zone(zone) or parse_utc_offset(zone) is not None
     )
-    return bool(is_clear or _SPAN.fullmatch(words.strip()))
+    return bool(has_clear_zone or _DURATION.fullmatch(text.strip()))
 
 
-def spell_minutes(words: str) -> str:
-    """Writes “in 10m” as “in 10min”."""
-    return re.sub(r"(?<=\d) ?m$", "min", words)
+def expand_minutes_unit(text: str) -> str:
+    """Rewrites “in 10m” as “in 10min”."""
+    return re.sub(r"(?<=\d) ?m$", "min", text)
 
 
-def is_by(words: str) -> bool:
-    """Whether `words` move something by a length of time: “by 2 days”, or “by -2 days” to an earlier time."""
-    return bool(_SPAN.fullmatch(words.strip())) and words.split(maxsplit=1)[0].casefold() == "by"
+def is_shift(text: str) -> bool:
+    """Whether `text` shifts a time by a duration: “by 2 days”, or “by -2 days” for an earlier time."""
+    return bool(_DURATION.fullmatch(text.strip())) and text.split(maxsplit=1)[0].casefold() == "by"
 
 
-def shift(words: str, planned: datetime, now: datetime, zone: str, hour: time | None = None) -> datetime:
-    """The new time of something `planned`: “by 2 days” counts from that time, everything else from now."""
-    if not is_by(words):
-        return read_instant(words, now, zone, hour)
-    moved = expect(_span(words, planned, zone))
-    return _refuse_past(moved, now)
+def parse_new_time(
+    text: str, planned: datetime, now: datetime, zone: str, default_time: time | None = None
+) -> datetime:
+    """Returns the new time of an event. “by 2 days” counts from `planned`, and everything else from now."""
+    if not is_shift(text):
+        return parse_instant(text, now, zone, default_time)
+    new_time = expect(_add_typed_duration(text, planned, zone))
+    return _refuse_past(new_time, now)
 
 
-def put_off(words: str, planned: datetime, now: datetime, zone: str, hour: time | None = None) -> datetime:
-    """The same, but “2 days” counts from `planned` too. “In 2 days” still counts from now.
+def parse_postponement(
+    text: str, planned: datetime, now: datetime, zone: str, default_time: time | None = None
+) -> datetime:
+    """Like `parse_new_time`, but “2 days” also counts from `planned`. “In 2 days” still counts from now.
 
-    Other words before the length or the date, such as “by” or “to” in any language, are ignored.
+    Other words before the duration or the date, such as “by” or “to” in any language, are ignored.
     """
-    if is_by(words):
-        return shift(words, planned, now, zone, hour)
-    tokens = words.split()
+    if is_shift(text):
+        return parse_new_time(text, planned, now, zone, default_time)
+    tokens = text.split()
     rest = " ".join(tokens[find_instant_start(tokens) :])
-    return shift(f"by {rest}" if is_by(f"by {rest}") else rest or words, planned, now, zone, hour)
+    return parse_new_time(
+        f"by {rest}" if is_shift(f"by {rest}") else rest or text, planned, now, zone, default_time
+    )
 
 
-def read_length(words: str) -> timedelta:
-    """Reads a length of time, such as "4h" or "90 min", up to a day. Refuses anything else."""
-    match = _SPAN.fullmatch(words.strip())
+def parse_duration(text: str) -> timedelta:
+    """Parses a duration of up to one day, such as "4h" or "90 min". Refuses anything else."""
+    match = _DURATION.fullmatch(text.strip())
     is_short = match is not None and not _is_month(match[2])
     duration = int(match[1]) * _UNITS[match[2][0].casefold()] if match and is_short else timedelta(0)
-    if not timedelta(0) < duration <= LONGEST:
+    if not timedelta(0) < duration <= MAX_DURATION:
         raise Refusal(
             "“{words}” is not a valid duration.",
-            words=words,
+            words=text,
             remedy="Enter a duration of up to one day, such as “4h” or “90 min”.",
         )
     return duration
 
 
 def find_instant_start(words: Sequence[str]) -> int:
-    """The index of the word with which an instant begins; the number of words if there is none."""
+    """Returns the index of the word that begins a date or a duration, or `len(words)` if there is none."""
     for index, word in enumerate(words):
-        if word[0].isdecimal() or _SPAN.match(word):
+        if word[0].isdecimal() or _DURATION.match(word):
             return index - 1 if index and words[index - 1].casefold() in ("in", "dans") else index
     return len(words)
 
 
-def _span(words: str, start: datetime, zone: str, hour: time | None = None) -> datetime | None:
-    """The end of a length of time. Whole days keep the hour by the clocks of `zone`, or end at `hour`."""
-    match = _SPAN.fullmatch(words.strip())
+def _add_typed_duration(
+    text: str, start: datetime, zone: str, default_time: time | None = None
+) -> datetime | None:
+    """Returns `start` plus the duration in `text`, or None if the text is not a duration.
+
+    Days, weeks and months keep the local time of day in `zone`, or end at `default_time` if it is given.
+    """
+    match = _DURATION.fullmatch(text.strip())
     if match is None:
         return None
-    lasts, unit = int(match[1]), _UNITS[match[2][0].casefold()]
-    there = start.astimezone(load_zone(zone)).replace(tzinfo=None)
+    count, unit = int(match[1]), _UNITS[match[2][0].casefold()]
+    local_time = start.astimezone(load_zone(zone)).replace(tzinfo=None)
     if _is_month(match[2]):
-        there = datetime.combine(add_months(there.date(), lasts), there.time())
-    elif unit < LONGEST or not lasts:
-        return start + lasts * unit
+        local_time = datetime.combine(add_months(local_time.date(), count), local_time.time())
+    elif unit < MAX_DURATION or not count:
+        return start + count * unit
     else:
-        there += lasts * unit
-    return from_local(datetime.combine(there.date(), hour) if hour else there, zone)
+        local_time += count * unit
+    return from_local(datetime.combine(local_time.date(), default_time) if default_time else local_time, zone)
 
 
 def _is_month(unit: str) -> bool:
@@ -169,29 +192,30 @@ def _is_month(unit: str) -> bool:
 
 
 def add_months(day: date, months: int) -> date:
-    """The same day some months later, or the last day of a shorter month."""
+    """Returns the same day some months later, or the last day of that month if it is too short."""
     years, month = divmod(day.month - 1 + months, 12)
     first = date(day.year + years, month + 1, 1)
     return first.replace(day=min(day.day, monthrange(first.year, first.month)[1]))
 
 
-def _date(words: str, zone: str, usual: time) -> datetime | None:
-    match = _DATE.fullmatch(words.strip())
+def _parse_date(text: str, zone: str, default_time: time) -> datetime | None:
+    """Parses an ISO date with an optional time and zone. Returns None if it is invalid or ambiguous."""
+    match = _DATE.fullmatch(text.strip())
     if match is None:
         return None
-    day, _, hour, minute, named = match.groups()
+    day, _, hour, minute, zone_name = match.groups()
     try:
-        at = time(int(hour), int(minute)) if hour else usual
-        places = find_abbreviated_zones(named, zone) if named else ()
-        if len(places) > 1:
+        time_of_day = time(int(hour), int(minute)) if hour else default_time
+        zones = find_abbreviated_zones(zone_name, zone) if zone_name else ()
+        if len(zones) > 1:
             return None
-        there = places[0] if places else named or zone
-        return from_local(datetime.combine(date.fromisoformat(day), at), there)
-    except (ValueError, KeyError, OSError, OverflowError):  # a folder of zones is an OSError
+        chosen_zone = zones[0] if zones else zone_name or zone
+        return from_local(datetime.combine(date.fromisoformat(day), time_of_day), chosen_zone)
+    except (ValueError, KeyError, OSError, OverflowError):  # a region without a city is an OSError
         return None
 
 
 def find_end_of_day(day: date, zone: str) -> datetime:
-    """The end of a day in an IANA zone. Raises OverflowError for the last day of the calendar."""
+    """Returns the midnight that ends `day` in an IANA zone. Raises OverflowError for `date.max`."""
     midnight = datetime.combine(day + timedelta(days=1), time(), ZoneInfo(zone))
     return midnight.astimezone(UTC)

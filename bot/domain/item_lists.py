@@ -1,4 +1,8 @@
-"""Lists as people write them: one item per line, with or without bullets, numbers or letters."""
+"""Parses typed or pasted lists, such as a poll's options: one item per line, with or without markers.
+
+A marker is the bullet, number or letter before an item. Markers are removed only if every line has one, and
+they are all alike or count up, because otherwise they may be part of the items.
+"""
 
 from __future__ import annotations
 
@@ -8,46 +12,67 @@ from collections.abc import Iterable, Sequence
 from itertools import count, islice
 from string import ascii_lowercase
 
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.typed_words import split_texts
+from bot.domain.refusal import Refusal, blame_parameter
+from bot.domain.typed_words import split_normalised
 
 _BULLET = re.compile(
     r"([-–—−*+·•‣⁃∙◦○●▪▫■□◆◇►▸▶→>✓✔☐☑o\ue000-\uf8ff]|->|\[[ xX]?\])(?:\s+(?=\S)|(?<=[-–•])(?=[^\W\d]))"
 )
-"""What editors and mail programs put before the items. Word's own symbols are in the private use area."""
-_NUMBER = re.compile(
+"""The bullets of editors and email programs. Word's own symbols are in Unicode's private use area."""
+_NUMBER_MARKER = re.compile(
     r"\(?(\d{1,2}|[a-z]|[ivx]{1,5})°?(?:[.):/]\s+|\)|\.(?=[^\W\d])|\.?\s*[-–—]\s+(?=\D))(?=\S)", re.IGNORECASE
 )
-"""“1. Dakar”, “(b) Dakar”, “3 - Dakar”, but not “2 - 3 days”"""
-_IN_A_SIGN = re.compile(r"(\d)\ufe0f?\u20e3\s*|([①-⑳❶-❿➀-➓])\s*")
-"""“1️⃣ Dakar”, “① Dakar”"""
-_ROMAN = ("i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x", "xi", "xii", "xiii", "xiv", "xv")
+"""The marker in “1. Dakar”, “(b) Dakar” or “3 - Dakar”, but not in “2 - 3 days”."""
+_ENCLOSED_NUMBER = re.compile(r"(\d)\ufe0f?\u20e3\s*|([①-⑳❶-❿➀-➓])\s*")
+"""A number in a keycap or a circle: “1️⃣ Dakar”, “① Dakar”."""
+_ROMAN_NUMERALS = (
+    "i",
+    "ii",
+    "iii",
+    "iv",
+    "v",
+    "vi",
+    "vii",
+    "viii",
+    "ix",
+    "x",
+    "xi",
+    "xii",
+    "xiii",
+    "xiv",
+    "xv",
+)
 _QUOTED = re.compile(r"“([^“”]+)”|\"([^\"]+)\"|«\s*([^«»]+?)\s*»|„([^„“”]+)[“”]")
 _HEADING = re.compile(r".*[:：][*_]*")
-_ANNOUNCING = frozenset(
-    split_texts("""options choices alternatives answers candidates choose pick choix réponses candidats
+_LIST_HEADING_WORDS = frozenset(
+    split_normalised("""options choices alternatives answers candidates choose pick choix réponses candidats
     choisissez opciones alternativas respuestas candidatos elija elige""")
 )
 """Words of a heading that only announces the list."""
-_DAY = re.compile(r"\d{1,2}\.\s*([^\W\d]+)")
-"""“1. Mai”, if the word is a month"""
+_DAY_AND_WORD = re.compile(r"\d{1,2}\.\s*([^\W\d]+)")
+"""A number with a dot, and a word. It is a date if the word is a month: “1. Mai”."""
 _MONTHS = frozenset(
-    split_texts("""januar jänner februar märz april mai juni juli august september oktober november dezember
-    january february march may june july october december jan feb mar apr jun jul aug sep sept okt oct nov dez
+    split_normalised("""januar jänner februar märz april mai juni juli august september oktober november
+    dezember january february march may june july october december
+    jan feb mar apr jun jul aug sep sept okt oct nov dez
     dec janvier février mars avril juin juillet août septembre octobre novembre décembre enero febrero marzo
     abril mayo junio julio agosto septiembre octubre noviembre diciembre""")
 )
-"""German has no catalogue, but its speakers write a dot after the day, in other languages too."""
+"""Names of months.
+
+Plenary has no German translation, but German is included because its speakers write a dot after the day, in
+other languages too.
+"""
 
 
-@name_parameter("options")
+@blame_parameter("options")
 def split_items(text: str) -> tuple[str, ...]:
-    """The items of a text with one per line, without the marks before them and without “Options:”.
+    """Returns the items of a text with one per line, without markers and without a heading like “Options:”.
 
-    Refuses other headings, because the items may mean something else without them: “Monday:”.
+    Refuses other headings, such as “Monday:”, because the items may mean something else without them.
     """
     items = tuple(filter(None, map(_strip_ends, text.splitlines())))
-    if items and announces_items(items[0]):
+    if items and is_list_heading(items[0]):
         items = items[1:]
     headings = [*filter(_HEADING.fullmatch, items)]
     if 0 < len(headings) < len(items):
@@ -56,57 +81,61 @@ def split_items(text: str) -> tuple[str, ...]:
             line=headings[0],
             remedy="Remove this line, or make it part of the question or the options.",
         )
-    while not are_days(items) and (bare := drop_marks(items)):
-        items = bare
+    while not all_begin_with_date(items) and (unmarked_items := strip_markers(items)):
+        items = unmarked_items
     return items
 
 
-def announces_items(line: str) -> bool:
+def is_list_heading(line: str) -> bool:
     """Whether a line is a heading such as “Options:”."""
-    return bool(_HEADING.fullmatch(line)) and not _ANNOUNCING.isdisjoint(split_texts(line))
+    return bool(_HEADING.fullmatch(line)) and not _LIST_HEADING_WORDS.isdisjoint(split_normalised(line))
 
 
-def are_days(items: Iterable[str]) -> bool:
-    """Whether every item begins with a day and a month, so that its number is no mark: “1. Mai”."""
-    days = map(_DAY.match, items)
-    return all(day and _MONTHS.issuperset(split_texts(day[1])) for day in days)
+def all_begin_with_date(items: Iterable[str]) -> bool:
+    """Whether every item begins with a day and a month (“1. Mai”), so that its number is not a marker."""
+    days = map(_DAY_AND_WORD.match, items)
+    return all(day and _MONTHS.issuperset(split_normalised(day[1])) for day in days)
 
 
-def drop_marks(lines: Sequence[str]) -> tuple[str, ...] | None:
-    """The lines without their bullets, numbers or letters. None if they are no list of that kind.
+def strip_markers(lines: Sequence[str]) -> tuple[str, ...] | None:
+    """Returns the lines without their bullets, numbers or letters, or None if they are not such a list.
 
-    Lines that differ only in such a mark keep it: “1. May” and “2. May”.
+    It also returns None if lines differ only in their marker: “1. May” and “2. May”.
     """
     if len(lines) < 2:
         return None
-    signed = [_IN_A_SIGN.sub(_write_number, line, count=1) for line in lines]
-    for pattern, belong in ((_BULLET, _are_alike), (_NUMBER, _count_up)):
-        marks = [match for line in signed if (match := pattern.match(line))]
-        if len(marks) == len(lines) and belong([mark[1].casefold() for mark in marks]):
-            bare = tuple(_strip_ends(mark.string[mark.end() :]) for mark in marks)
-            return bare if all(bare) and len({*map(str.casefold, bare)}) == len(lines) else None
+    normalised_lines = [_ENCLOSED_NUMBER.sub(_replace_enclosed_number, line, count=1) for line in lines]
+    for pattern, form_a_list in ((_BULLET, _are_same_bullet), (_NUMBER_MARKER, _are_consecutive)):
+        markers = [match for line in normalised_lines if (match := pattern.match(line))]
+        if len(markers) == len(lines) and form_a_list([marker[1].casefold() for marker in markers]):
+            items = tuple(_strip_ends(marker.string[marker.end() :]) for marker in markers)
+            return items if all(items) and len({*map(str.casefold, items)}) == len(lines) else None
     return None
 
 
-def _write_number(sign: re.Match[str]) -> str:
-    if sign.start():
-        return sign[0]
-    return f"{sign[1] or int(unicodedata.numeric(sign[2]))}) "
+def _replace_enclosed_number(match: re.Match[str]) -> str:
+    """Turns “①” at the beginning of a line into “1) ”. Elsewhere it stays as it is."""
+    if match.start():
+        return match[0]
+    return f"{match[1] or int(unicodedata.numeric(match[2]))}) "
 
 
 def _strip_ends(item: str) -> str:
-    """The item without blanks, a comma at its end and quotation marks around all of it."""
+    """Removes spaces and quotation marks around an item, and a comma or semicolon at its end."""
     bare = item.strip().rstrip(",;").strip()
     quoted = _QUOTED.fullmatch(bare)
     return next(filter(None, quoted.groups()), "").strip() if quoted else bare
 
 
-def _are_alike(marks: Iterable[str]) -> bool:
-    return len({"[]" if mark[0] == "[" else mark for mark in marks}) == 1
+def _are_same_bullet(markers: Iterable[str]) -> bool:
+    """Whether all bullets are the same. Ticked and empty checkboxes count as one kind."""
+    return len({"[]" if marker[0] == "[" else marker for marker in markers}) == 1
 
 
-def _count_up(marks: Sequence[str]) -> bool:
-    """Whether they are 1, 2, 3…, a, b, c… or i, ii, iii and so on."""
-    if all(mark.isdecimal() for mark in marks):
-        return [int(mark) for mark in marks] == list(islice(count(1), len(marks)))
-    return any(tuple(marks) == tuple(known[: len(marks)]) for known in (ascii_lowercase, _ROMAN))
+def _are_consecutive(markers: Sequence[str]) -> bool:
+    """Whether the markers are 1, 2, 3…, or a, b, c…, or i, ii, iii and so on."""
+    if all(marker.isdecimal() for marker in markers):
+        return [int(marker) for marker in markers] == list(islice(count(1), len(markers)))
+    return any(
+        tuple(markers) == tuple(sequence[: len(markers)]) for sequence in (ascii_lowercase, _ROMAN_NUMERALS)
+    )

@@ -1,4 +1,4 @@
-"""Web addresses that members type: which are accepted, and how they are stored."""
+"""Validates and normalises the URLs that members type."""
 
 from __future__ import annotations
 
@@ -7,16 +7,19 @@ from urllib.parse import urlsplit
 
 from bot.domain.refusal import Phrase, Refusal, phrase
 
-LONGEST_LINK = 2000
+MAX_LINK_LENGTH = 2000
 """In code points."""
-_NOT_IN_A_LINK = re.compile(r"""[\s<>"'`\\^{}|]""")
+_FORBIDDEN_CHARACTER = re.compile(r"""[\s<>"'`\\^{}|]""")
 
 
 def check_link(text: str, remedy: Phrase | None = None) -> str:
-    """The link as it will be stored, or "". Refuses anything except a public web address."""
-    scheme, mark, rest = text.strip().partition("://")
-    link = f"{scheme.casefold()}{mark}{rest}"  # phones write the first letter as a capital
-    if link and not is_public(link):
+    """Returns the link to store, or "" for an empty text. Refuses anything that fails `is_web_url`.
+
+    `remedy` replaces the refusal's usual advice.
+    """
+    scheme, separator, rest = text.strip().partition("://")
+    link = f"{scheme.casefold()}{separator}{rest}"  # phones write the first letter as a capital
+    if link and not is_web_url(link):
         raise Refusal(
             "“{link}” is not a link that members can open.",
             link=text.strip()[:80],
@@ -25,9 +28,9 @@ def check_link(text: str, remedy: Phrase | None = None) -> str:
     return link
 
 
-def is_public(link: str) -> bool:
-    """Whether a link is an http(s) address with a host and without user name and password."""
-    if len(link) > LONGEST_LINK or _NOT_IN_A_LINK.search(link) or not link.isprintable():
+def is_web_url(link: str) -> bool:
+    """Whether a link is an http(s) URL with a host, and without a user name or password."""
+    if len(link) > MAX_LINK_LENGTH or _FORBIDDEN_CHARACTER.search(link) or not link.isprintable():
         return False
     try:
         parts = urlsplit(link)

@@ -6,17 +6,20 @@ import re
 
 from bot.domain.refusal import Refusal
 
-MOST_NAMES = 300
+MAX_NAMES = 300
 _NAME = re.compile(r"(?:\([^()\n]*\)|[^,;\n])+")
-_AROUND_NAME = ' "“”«»•-'
+_STRIPPED_CHARACTERS = ' "“”«»•-'
 
 
 def split_names(text: str) -> list[str]:
-    """The names between commas, semicolons and line breaks. A comma in brackets is part of the name."""
-    parts = (" ".join(part.split()).strip(_AROUND_NAME) for part in _NAME.findall(text))
+    """Splits a text at commas, semicolons and line breaks. A comma in brackets is part of the name.
+
+    Refuses a text with no names or too many.
+    """
+    parts = (" ".join(part.split()).strip(_STRIPPED_CHARACTERS) for part in _NAME.findall(text))
     names = [part for part in parts if part]
     if not names:
         raise Refusal("Enter at least one name.")
-    if len(names) > MOST_NAMES:
-        raise Refusal("You can enter up to {limit} names at a time.", limit=MOST_NAMES)
+    if len(names) > MAX_NAMES:
+        raise Refusal("You can enter up to {limit} names at a time.", limit=MAX_NAMES)
     return names

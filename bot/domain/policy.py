@@ -1,4 +1,12 @@
-"""Decides who may do what, by the table of RULES §7. Everything that is not listed is refused."""
+"""Decides who may do what, by the table of RULES §7. Everything that is not listed is refused.
+
+`is_allowed` takes an `Actor` (the person), an `Action`, and a `Target` (what the action is about).
+`_ALLOWED_RELATIONS` lists the relations that allow each action, such as “lead of the group” or “author”, and
+`_RELATION_TESTS` checks each relation. One of them is enough.
+
+A unit is what has one vote, such as an organisation together with its related organisations. The roll of a
+vote lists the units that may vote in it.
+"""
 
 from __future__ import annotations
 
@@ -9,142 +17,154 @@ from types import MappingProxyType
 from typing import Protocol
 
 
-class Who(StrEnum):
+class Relation(StrEnum):
     """A relation between a person and what an action is about."""
 
     EVERYONE = "everyone"
     ADMITTED = "admitted"
-    """anybody from an admitted tenant or signed in on the web"""
+    """Anybody who is signed in on the web, or comes from an admitted Slack workspace or Teams tenant."""
     MEMBER = "member"
-    """see `Member.is_in_community`"""
+    """A person who belongs to the community; see `Member.is_in_community`."""
     CONFIRMED = "confirmed"
+    """A person whose organisation is confirmed."""
     VOTER = "voter"
-    """delegate or alternate of the unit, or holder or stand-in of the seat"""
+    """The delegate or alternate of the unit, or the holder or alternate of the seat."""
     ON_ROLL = "on-roll"
-    """delegate, alternate or representative of a unit on the roll"""
+    """A delegate, alternate or representative of a unit on the roll."""
     CONCERNED = "concerned"
-    """people who vote, who moved the vote, or who are in its group"""
+    """A person who can vote in the vote, who proposed it, or who is in its group."""
     OBJECTOR = "objector"
     UNIT_DELEGATE = "unit-delegate"
-    """the person whose ballot counts for the unit"""
+    """The person whose ballot counts for the unit."""
     LEAD = "lead"
-    """lead or co-lead of the group"""
+    """A lead or co-lead of the group."""
     ANY_LEAD = "any-lead"
     ANY_DELEGATE = "any-delegate"
     FOCAL_POINT = "focal-point"
-    """of the group"""
+    """The focal point of the group."""
     SELF = "self"
+    """The person whom the action is about."""
     AUTHOR = "author"
-    """the confirmed person who posted the update or remark"""
+    """The confirmed person who posted the update or remark."""
     OWNER = "owner"
-    """the member who has to do the action"""
+    """The member to whom the action item is assigned."""
     RELATED = "related"
-    """a confirmed person of the voting unit"""
+    """A confirmed person from any organisation of the unit."""
     OWN_DELEGATE = "own-delegate"
-    """the delegate of the organisation"""
+    """The delegate of the organisation."""
     RELATED_DELEGATE = "related-delegate"
-    """the delegate of a related organisation, while the voting unit has no delegate"""
+    """The delegate of a related organisation, while the unit has no delegate."""
     SECRETARY = "secretary"
     CHAIR = "chair"
     BODY_CHAIR = "body-chair"
-    """the person in the chair's seat of the body that votes (the SAG chair)"""
+    """The person in the chair's seat of the body that votes, such as an advisory group."""
 
 
 class Action(StrEnum):
-    """What somebody wants to do. Every command names the actions that it may need."""
+    """Something that needs permission. Every command declares the actions that it may need."""
 
     HELP = "help"
     BASICS = "basics"
+    """What a newcomer can already do, such as listing the groups or asking to join one."""
     SEE = "see"
-    """read what members write. Commands, pages, feeds, private messages and tools all depend on it"""
+    """Read what members write. Commands, pages, feeds, private messages and tools all depend on it."""
     OWN_SETTINGS = "own-settings"
     TAKE_PART = "take-part"
     EDIT_UPDATE = "edit-update"
     REPORT = "report"
-    """write a group's report, and ask its members for news"""
+    """Write a group's report, and ask its members for updates."""
     CAST = "cast"
+    """Cast a ballot."""
     OBJECT = "object"
+    """Object in a consensus call."""
     RETRACT = "retract"
+    """Withdraw an objection."""
     COMMENT = "comment"
     EDIT_REMARK = "edit-remark"
     RUN_GROUP = "run-group"
     PROPOSE_GROUP = "propose-group"
     REST_GROUP = "rest-group"
-    """make it dormant, which the bot proposes to both"""
+    """Make a group dormant. Plenary proposes this to both the focal point and the secretariat."""
     DRAFT_GROUP_VOTE = "draft-group-vote"
     OPEN_GROUP_VOTE = "open-group-vote"
     SIGN_OFF = "sign-off"
+    """Cancel an organisation's sign-up for a meeting."""
     CONFIRM_CLAIM = "confirm-claim"
+    """Confirm that a person belongs to an organisation."""
     NAME_DELEGATE = "name-delegate"
     SEE_DELEGATES = "see-delegates"
     SAY_LEFT = "say-left"
+    """Report that a person has left their organisation."""
     ADMINISTER = "administer"
     NAME_FOCAL_POINT = "name-focal-point"
     DRAFT_PLENARY_MOTION = "draft-plenary-motion"
     OPEN_PLENARY_VOTE = "open-plenary-vote"
     DECIDE = "decide"
-    """record decisions of a meeting, and give actions"""
+    """Record the decisions of a meeting, and assign action items."""
     FINISH = "finish"
+    """Mark an action item as done."""
     DRAFT_BODY_VOTE = "draft-body-vote"
     OPEN_BODY_VOTE = "open-body-vote"
     BREAK_TIE = "break-tie"
     DRAW_LOT = "draw-lot"
+    """Run the random draw that settles a tie."""
     DRAW_LOT_AS_CHAIR = "draw-lot-as-chair"
-    """if the body has no chair"""
+    """Run the random draw if the body has no chair of its own."""
     RULE_ON_CHALLENGE = "rule-on-challenge"
-    """by the advisory group; its chair records the ruling"""
+    """Record the advisory group's ruling on a challenge to a result."""
     RULE_AS_CHAIR = "rule-as-chair"
-    """if no advisory group has a chair who may; never by the person who moved the motion"""
+    """Rule on a challenge if no advisory group has a chair who may. The motion's proposer never may."""
     CERTIFY = "certify"
+    """Make the result of a vote final."""
     CERTIFY_AS_CHAIR = "certify-as-chair"
-    """if there is no secretary"""
+    """Make a result final if there is no secretary."""
 
 
-_TABLE: Mapping[Action, tuple[Who, ...]] = MappingProxyType(
+_ALLOWED_RELATIONS: Mapping[Action, tuple[Relation, ...]] = MappingProxyType(
     {
-        Action.HELP: (Who.EVERYONE,),
-        Action.BASICS: (Who.ADMITTED,),
-        Action.SEE: (Who.MEMBER,),
-        Action.OWN_SETTINGS: (Who.MEMBER,),
-        Action.TAKE_PART: (Who.CONFIRMED,),
-        Action.EDIT_UPDATE: (Who.AUTHOR,),
-        Action.REPORT: (Who.LEAD, Who.FOCAL_POINT, Who.SECRETARY),
-        Action.CAST: (Who.VOTER,),
-        Action.OBJECT: (Who.ON_ROLL,),
-        Action.RETRACT: (Who.OBJECTOR, Who.UNIT_DELEGATE),
-        Action.COMMENT: (Who.CONCERNED, Who.SECRETARY, Who.CHAIR),
-        Action.EDIT_REMARK: (Who.AUTHOR,),
-        Action.RUN_GROUP: (Who.LEAD, Who.SECRETARY),
-        Action.PROPOSE_GROUP: (Who.ANY_DELEGATE,),
-        Action.REST_GROUP: (Who.FOCAL_POINT, Who.SECRETARY),
-        Action.DRAFT_GROUP_VOTE: (Who.LEAD, Who.SECRETARY),
-        Action.OPEN_GROUP_VOTE: (Who.LEAD, Who.SECRETARY),
-        Action.SIGN_OFF: (Who.VOTER, Who.SECRETARY),
-        Action.CONFIRM_CLAIM: (Who.OWN_DELEGATE, Who.SECRETARY),
-        Action.NAME_DELEGATE: (Who.OWN_DELEGATE, Who.RELATED_DELEGATE, Who.SECRETARY),
-        Action.SEE_DELEGATES: (Who.RELATED, Who.SECRETARY),
-        Action.SAY_LEFT: (Who.SELF, Who.OWN_DELEGATE, Who.SECRETARY),
-        Action.ADMINISTER: (Who.SECRETARY,),
-        Action.NAME_FOCAL_POINT: (Who.BODY_CHAIR, Who.SECRETARY),
-        Action.DRAFT_PLENARY_MOTION: (Who.ANY_LEAD, Who.CHAIR, Who.SECRETARY),
-        Action.OPEN_PLENARY_VOTE: (Who.CHAIR, Who.SECRETARY),
-        Action.DECIDE: (Who.CHAIR, Who.SECRETARY),
-        Action.FINISH: (Who.OWNER, Who.SECRETARY),
-        Action.DRAFT_BODY_VOTE: (Who.BODY_CHAIR, Who.SECRETARY),
-        Action.OPEN_BODY_VOTE: (Who.BODY_CHAIR,),
-        Action.BREAK_TIE: (Who.BODY_CHAIR,),
-        Action.DRAW_LOT: (Who.BODY_CHAIR,),
-        Action.DRAW_LOT_AS_CHAIR: (Who.CHAIR,),
-        Action.RULE_ON_CHALLENGE: (Who.BODY_CHAIR,),
-        Action.RULE_AS_CHAIR: (Who.CHAIR,),
-        Action.CERTIFY: (Who.SECRETARY,),
-        Action.CERTIFY_AS_CHAIR: (Who.CHAIR,),
+        Action.HELP: (Relation.EVERYONE,),
+        Action.BASICS: (Relation.ADMITTED,),
+        Action.SEE: (Relation.MEMBER,),
+        Action.OWN_SETTINGS: (Relation.MEMBER,),
+        Action.TAKE_PART: (Relation.CONFIRMED,),
+        Action.EDIT_UPDATE: (Relation.AUTHOR,),
+        Action.REPORT: (Relation.LEAD, Relation.FOCAL_POINT, Relation.SECRETARY),
+        Action.CAST: (Relation.VOTER,),
+        Action.OBJECT: (Relation.ON_ROLL,),
+        Action.RETRACT: (Relation.OBJECTOR, Relation.UNIT_DELEGATE),
+        Action.COMMENT: (Relation.CONCERNED, Relation.SECRETARY, Relation.CHAIR),
+        Action.EDIT_REMARK: (Relation.AUTHOR,),
+        Action.RUN_GROUP: (Relation.LEAD, Relation.SECRETARY),
+        Action.PROPOSE_GROUP: (Relation.ANY_DELEGATE,),
+        Action.REST_GROUP: (Relation.FOCAL_POINT, Relation.SECRETARY),
+        Action.DRAFT_GROUP_VOTE: (Relation.LEAD, Relation.SECRETARY),
+        Action.OPEN_GROUP_VOTE: (Relation.LEAD, Relation.SECRETARY),
+        Action.SIGN_OFF: (Relation.VOTER, Relation.SECRETARY),
+        Action.CONFIRM_CLAIM: (Relation.OWN_DELEGATE, Relation.SECRETARY),
+        Action.NAME_DELEGATE: (Relation.OWN_DELEGATE, Relation.RELATED_DELEGATE, Relation.SECRETARY),
+        Action.SEE_DELEGATES: (Relation.RELATED, Relation.SECRETARY),
+        Action.SAY_LEFT: (Relation.SELF, Relation.OWN_DELEGATE, Relation.SECRETARY),
+        Action.ADMINISTER: (Relation.SECRETARY,),
+        Action.NAME_FOCAL_POINT: (Relation.BODY_CHAIR, Relation.SECRETARY),
+        Action.DRAFT_PLENARY_MOTION: (Relation.ANY_LEAD, Relation.CHAIR, Relation.SECRETARY),
+        Action.OPEN_PLENARY_VOTE: (Relation.CHAIR, Relation.SECRETARY),
+        Action.DECIDE: (Relation.CHAIR, Relation.SECRETARY),
+        Action.FINISH: (Relation.OWNER, Relation.SECRETARY),
+        Action.DRAFT_BODY_VOTE: (Relation.BODY_CHAIR, Relation.SECRETARY),
+        Action.OPEN_BODY_VOTE: (Relation.BODY_CHAIR,),
+        Action.BREAK_TIE: (Relation.BODY_CHAIR,),
+        Action.DRAW_LOT: (Relation.BODY_CHAIR,),
+        Action.DRAW_LOT_AS_CHAIR: (Relation.CHAIR,),
+        Action.RULE_ON_CHALLENGE: (Relation.BODY_CHAIR,),
+        Action.RULE_AS_CHAIR: (Relation.CHAIR,),
+        Action.CERTIFY: (Relation.SECRETARY,),
+        Action.CERTIFY_AS_CHAIR: (Relation.CHAIR,),
     }
 )
 
 
 class Actor(Protocol):
-    """The person who asks. Their offices may be looked up only when needed."""
+    """The person who wants to act. An implementation may look up their roles only when they are needed."""
 
     @property
     def admitted(self) -> bool:
@@ -156,88 +176,107 @@ class Actor(Protocol):
     def is_in_community(self) -> bool: ...
     @property
     def organisation_id(self) -> int | None:
-        """None until it is confirmed."""
+        """Their organisation. None until it is confirmed."""
 
     @property
-    def has_only_seat(self) -> bool: ...
+    def has_only_seat(self) -> bool:
+        """Whether they hold a seat, or are its alternate, without being confirmed for an organisation."""
+        ...
+
     @property
     def leads(self) -> frozenset[int]:
-        """Groups that this person leads or co-leads."""
+        """The ids of the groups that this person leads or co-leads."""
 
     @property
     def focal_of(self) -> frozenset[int]:
-        """Groups of which this person is the focal point."""
+        """The ids of the groups whose focal point this person is."""
 
     @property
     def delegate_of(self) -> frozenset[int]:
-        """Organisations whose delegate for the plenary this person is."""
+        """The ids of the organisations whose delegate in the plenary this person is."""
 
     @property
     def chairs(self) -> frozenset[int]:
-        """Bodies whose chair's seat this person holds."""
+        """The ids of the bodies (groups with seats) whose chair's seat this person holds."""
 
     @property
-    def community_roles(self) -> frozenset[str]: ...
+    def community_roles(self) -> frozenset[str]:
+        """Their roles in the whole community, such as "secretary" and "chair"."""
+        ...
 
 
 @dataclass(frozen=True, slots=True)
 class Target:
+    """What an action is about. Callers fill in only the fields that the action's relations need."""
+
     group_id: int | None = None
     organisation_id: int | None = None
     voters: frozenset[int] = frozenset()
-    """members who may vote, object or comment in the vote"""
+    """The ids of the members who may vote, object or comment in the vote."""
     member_id: int | None = None
-    unit: frozenset[int] = frozenset()
-    vacant: bool = False
+    """The person concerned: the author, the objector, the assignee, or whom the action is about."""
+    unit_organisation_ids: frozenset[int] = frozenset()
+    """The ids of the organisations that form the unit."""
+    lacks_delegate: bool = False
+    """Whether the unit lacks a delegate, so that the delegate of a related organisation may act."""
 
 
-ANYTHING = Target()
+NO_TARGET = Target()
+"""The target of an action that is not about a particular group, organisation or person."""
 
 
-def list_allowed(action: Action) -> tuple[Who, ...]:
-    """The relations that allow `action`, in the order of the table."""
-    return _TABLE[action]
+def list_allowed_relations(action: Action) -> tuple[Relation, ...]:
+    """Returns the relations that allow `action`, in the order of the table."""
+    return _ALLOWED_RELATIONS[action]
 
 
-def is_allowed(actor: Actor, action: Action, target: Target = ANYTHING) -> bool:
+def is_allowed(actor: Actor, action: Action, target: Target = NO_TARGET) -> bool:
     """Whether `actor` may do `action`. People from a tenant that is not admitted can only read the help."""
-    return any(_applies(who, actor, target) for who in _list_possible(actor, action))
+    return any(_has_relation(relation, actor, target) for relation in _list_possible_relations(actor, action))
 
 
 def depends_on_group(action: Action) -> bool:
-    """Whether an office in a group allows `action`."""
-    return not _OFFICES.isdisjoint(_TABLE[action])
+    """Whether a role in a group allows `action`, so that the target needs a `group_id`."""
+    return not _GROUP_ROLES.isdisjoint(_ALLOWED_RELATIONS[action])
 
 
 def depends_on_people(action: Action) -> bool:
-    """Whether it matters who votes in, wrote or belongs to what `action` is about."""
-    return not _PERSONAL.isdisjoint(_TABLE[action])
+    """Whether the permission depends on the target's voters, author or organisation."""
+    return not _PERSONAL_RELATIONS.isdisjoint(_ALLOWED_RELATIONS[action])
 
 
 def can_be_allowed(actor: Actor, action: Action) -> bool:
-    """Whether `actor` may do `action` in some case. False if they lack the office that it needs."""
-    return any(_can_apply(who, actor) for who in _list_possible(actor, action))
+    """Whether `actor` may do `action` for some target. False if they lack the role that it needs."""
+    return any(_can_apply(relation, actor) for relation in _list_possible_relations(actor, action))
 
 
-def _can_apply(who: Who, actor: Actor) -> bool:
-    if who in _HELD:
-        return bool(_HELD[who](actor))
-    if who in _PERSONAL:
-        return _can_vote(actor) or who not in _FOR_A_UNIT
-    return _applies(who, actor, ANYTHING)
+def _can_apply(relation: Relation, actor: Actor) -> bool:
+    """Whether the actor could have this relation to some target."""
+    if relation in _IDS_BY_ROLE:
+        return bool(_IDS_BY_ROLE[relation](actor))
+    if relation in _PERSONAL_RELATIONS:
+        return _can_vote(actor) or relation not in _VOTING_RELATIONS
+    return _has_relation(relation, actor, NO_TARGET)
 
 
-def _list_possible(actor: Actor, action: Action) -> Iterator[Who]:
-    """Leaving ends every relation, also that to one's own earlier texts and tasks."""
-    return (who for who in _TABLE[action] if actor.is_in_community or who in _OF_ANYBODY)
+def _list_possible_relations(actor: Actor, action: Action) -> Iterator[Relation]:
+    """Returns the relations that allow `action`, and that this actor can have at all.
+
+    Leaving the community ends nearly every relation, including that to one's own earlier texts and tasks.
+    """
+    return (
+        relation
+        for relation in _ALLOWED_RELATIONS[action]
+        if actor.is_in_community or relation in _OUTSIDER_RELATIONS
+    )
 
 
-def _applies(who: Who, actor: Actor, target: Target) -> bool:
-    return who is Who.EVERYONE or (actor.admitted and _RELATIONS[who](actor, target))
+def _has_relation(relation: Relation, actor: Actor, target: Target) -> bool:
+    return relation is Relation.EVERYONE or (actor.admitted and _RELATION_TESTS[relation](actor, target))
 
 
 def _can_write(actor: Actor) -> bool:
-    """A secretary needs no organisation to make an announcement."""
+    """Whether the actor can be an author. A secretary needs no organisation to make an announcement."""
     return _can_vote(actor) or "secretary" in actor.community_roles
 
 
@@ -253,59 +292,64 @@ def _is_same_person(actor: Actor, target: Target) -> bool:
     return actor.member_id is not None and actor.member_id == target.member_id
 
 
-_PERSONAL = frozenset(
+_PERSONAL_RELATIONS = frozenset(
     {
-        Who.VOTER,
-        Who.ON_ROLL,
-        Who.CONCERNED,
-        Who.UNIT_DELEGATE,
-        Who.OBJECTOR,
-        Who.SELF,
-        Who.AUTHOR,
-        Who.OWNER,
-        Who.RELATED,
-        Who.OWN_DELEGATE,
-        Who.RELATED_DELEGATE,
+        Relation.VOTER,
+        Relation.ON_ROLL,
+        Relation.CONCERNED,
+        Relation.UNIT_DELEGATE,
+        Relation.OBJECTOR,
+        Relation.SELF,
+        Relation.AUTHOR,
+        Relation.OWNER,
+        Relation.RELATED,
+        Relation.OWN_DELEGATE,
+        Relation.RELATED_DELEGATE,
     }
 )
+"""The relations that depend on the target's voters, author or organisation."""
 
-_OF_ANYBODY = frozenset({Who.EVERYONE, Who.ADMITTED, Who.SELF})
+_OUTSIDER_RELATIONS = frozenset({Relation.EVERYONE, Relation.ADMITTED, Relation.SELF})
+"""The relations that a person can have without belonging to the community."""
 
-_OFFICES = frozenset({Who.LEAD, Who.FOCAL_POINT, Who.BODY_CHAIR})
+_GROUP_ROLES = frozenset({Relation.LEAD, Relation.FOCAL_POINT, Relation.BODY_CHAIR})
 
-_HELD: Mapping[Who, Callable[[Actor], frozenset[int]]] = MappingProxyType(
+_IDS_BY_ROLE: Mapping[Relation, Callable[[Actor], frozenset[int]]] = MappingProxyType(
     {
-        Who.LEAD: lambda actor: actor.leads,
-        Who.FOCAL_POINT: lambda actor: actor.focal_of,
-        Who.BODY_CHAIR: lambda actor: actor.chairs,
-        Who.OWN_DELEGATE: lambda actor: actor.delegate_of,
+        Relation.LEAD: lambda actor: actor.leads,
+        Relation.FOCAL_POINT: lambda actor: actor.focal_of,
+        Relation.BODY_CHAIR: lambda actor: actor.chairs,
+        Relation.OWN_DELEGATE: lambda actor: actor.delegate_of,
     }
 )
+"""For each role, returns the ids of the groups or organisations in which an actor holds it."""
 
-_FOR_A_UNIT = frozenset({Who.VOTER, Who.ON_ROLL, Who.UNIT_DELEGATE})
+_VOTING_RELATIONS = frozenset({Relation.VOTER, Relation.ON_ROLL, Relation.UNIT_DELEGATE})
 
-_RELATIONS: Mapping[Who, Callable[[Actor, Target], bool]] = MappingProxyType(
+_RELATION_TESTS: Mapping[Relation, Callable[[Actor, Target], bool]] = MappingProxyType(
     {
-        Who.ADMITTED: lambda actor, _: actor.admitted,
-        Who.CONFIRMED: lambda actor, _: actor.organisation_id is not None,
-        Who.MEMBER: lambda actor, _: actor.is_in_community,
-        Who.VOTER: _is_voter,
-        Who.ON_ROLL: _is_voter,
-        Who.CONCERNED: _is_voter,
-        Who.UNIT_DELEGATE: _is_voter,
-        Who.OBJECTOR: _is_same_person,
-        Who.LEAD: lambda actor, target: target.group_id in actor.leads,
-        Who.FOCAL_POINT: lambda actor, target: target.group_id in actor.focal_of,
-        Who.ANY_DELEGATE: lambda actor, _: bool(actor.delegate_of),
-        Who.ANY_LEAD: lambda actor, _: bool(actor.leads),
-        Who.SELF: _is_same_person,
-        Who.AUTHOR: lambda actor, target: _can_write(actor) and _is_same_person(actor, target),
-        Who.OWNER: _is_same_person,
-        Who.RELATED: lambda actor, target: actor.organisation_id in target.unit,
-        Who.OWN_DELEGATE: lambda actor, target: target.organisation_id in actor.delegate_of,
-        Who.RELATED_DELEGATE: lambda actor, target: target.vacant and bool(actor.delegate_of & target.unit),
-        Who.SECRETARY: lambda actor, _: "secretary" in actor.community_roles,
-        Who.CHAIR: lambda actor, _: "chair" in actor.community_roles,
-        Who.BODY_CHAIR: lambda actor, target: target.group_id in actor.chairs,
+        Relation.ADMITTED: lambda actor, _: actor.admitted,
+        Relation.CONFIRMED: lambda actor, _: actor.organisation_id is not None,
+        Relation.MEMBER: lambda actor, _: actor.is_in_community,
+        Relation.VOTER: _is_voter,
+        Relation.ON_ROLL: _is_voter,
+        Relation.CONCERNED: _is_voter,
+        Relation.UNIT_DELEGATE: _is_voter,
+        Relation.OBJECTOR: _is_same_person,
+        Relation.LEAD: lambda actor, target: target.group_id in actor.leads,
+        Relation.FOCAL_POINT: lambda actor, target: target.group_id in actor.focal_of,
+        Relation.ANY_DELEGATE: lambda actor, _: bool(actor.delegate_of),
+        Relation.ANY_LEAD: lambda actor, _: bool(actor.leads),
+        Relation.SELF: _is_same_person,
+        Relation.AUTHOR: lambda actor, target: _can_write(actor) and _is_same_person(actor, target),
+        Relation.OWNER: _is_same_person,
+        Relation.RELATED: lambda actor, target: actor.organisation_id in target.unit_organisation_ids,
+        Relation.OWN_DELEGATE: lambda actor, target: target.organisation_id in actor.delegate_of,
+        Relation.RELATED_DELEGATE: lambda actor, target: (
+            target.lacks_delegate and bool(actor.delegate_of & target.unit_organisation_ids)
+        ),
+        Relation.SECRETARY: lambda actor, _: "secretary" in actor.community_roles,
+        Relation.CHAIR: lambda actor, _: "chair" in actor.community_roles,
+        Relation.BODY_CHAIR: lambda actor, target: target.group_id in actor.chairs,
     }
 )

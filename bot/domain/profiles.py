@@ -1,4 +1,9 @@
-"""Vote profiles: the rules for each kind of vote, from the community's file (RULES §4)."""
+"""Vote profiles: the rules for each kind of vote, from the community's file (RULES §4).
+
+A profile is a named template, such as "plenary-motion", that says who votes, how long for, and which quorum
+and majority apply. A unit is what has one vote: an organisation, a person or a seat. The roll of a vote lists
+the units that may vote in it.
+"""
 
 from __future__ import annotations
 
@@ -15,51 +20,56 @@ class Body(StrEnum):
 
     PLENARY = "plenary"
     GROUP = "group"
+    """The organisations that have a representative in the group."""
     SEATS = "seats"
+    """The holders of the seats on a board, council or committee."""
     PERSONS = "persons"
-    """each representative votes for themselves"""
+    """The representatives in the group, each for themselves."""
 
 
 class Roll(StrEnum):
     """Which members are on the roll of a vote of the plenary."""
 
     SIGNED_UP = "signed-up"
-    """those who have signed up for its meeting"""
+    """Those who have signed up for the vote's meeting."""
     EVERYBODY = "everybody"
     PRESENT = "present"
-    """those who are at the meeting when it opens; everybody if nobody is known to be there"""
+    """Those who are present when the vote opens, or everybody if nobody is known to be present."""
 
 
 class BallotForm(StrEnum):
-    """What a ballot says about the options."""
+    """How a voter chooses among the options."""
 
     ONE = "one"
+    """The ballot names one option."""
     ANY = "any"
-    """all options that it approves"""
+    """The ballot names all options that the voter approves."""
     ORDER = "order"
+    """The ballot ranks the options."""
     NOTHING = "nothing"
-    """there are no ballots"""
+    """There are no ballots, as in a consensus call."""
 
 
 class Kind(StrEnum):
-    """A kind of vote. Only `domain.counting` knows more about each."""
+    """A kind of vote. The details of each are in `bot.domain.counting`, and nowhere else."""
 
     MOTION = "motion"
-    """yes, no or abstain"""
+    """Voters answer yes or no, or abstain."""
     PLURALITY = "plurality"
-    """one of several options; with several seats, those with the most votes win"""
+    """Voters choose one option. With several seats, the options with the most votes win."""
     APPROVAL = "approval"
-    """any number of options"""
+    """Voters choose any number of options."""
     IRV = "irv"
+    """Instant-runoff voting: a ranking for one seat."""
     SCHULZE = "schulze"
     STV = "stv"
+    """Single transferable vote: a ranking for several seats."""
     STV_SCOTTISH = "stv-scottish"
     CONSENSUS = "consensus"
-    """agreed if nobody objects"""
+    """The proposal is agreed if nobody objects."""
 
     @property
     def ballot_form(self) -> BallotForm:
-        """What its ballots say."""
         match self:
             case Kind.MOTION | Kind.PLURALITY:
                 return BallotForm.ONE
@@ -71,29 +81,32 @@ class Kind(StrEnum):
                 return BallotForm.ORDER
 
     @property
-    def draws_lots(self) -> bool:
-        """Whether the count may need a drawn lot (RULES §5)."""
+    def may_need_draw(self) -> bool:
+        """Whether the count may need a random draw to settle a tie (RULES §5)."""
         return self in (Kind.IRV, Kind.STV, Kind.STV_SCOTTISH)
 
 
 class QuorumOf(StrEnum):
+    """Which units count towards the quorum."""
+
     NONE = "none"
     CAST = "cast"
-    """units with any ballot, abstentions included"""
+    """Units with any ballot, including abstentions."""
     DECIDED = "decided"
-    """units with a yes or no"""
+    """Units that voted yes or no."""
     NUMBER = "number"
-    """a fixed number of units with any ballot"""
+    """Units with any ballot, of which a fixed number is needed."""
     PRESENT = "present"
-    """units that are at the meeting, in the room or online"""
+    """Units that are at the meeting, in the room or online."""
 
 
 class Base(StrEnum):
     """What a threshold is a share of."""
 
     DECIDED = "decided"
+    """The yes and no votes."""
     CAST = "cast"
-    """yes, no and abstentions"""
+    """The yes and no votes, and the abstentions."""
     PRESENT = "present"
     ELIGIBLE = "eligible"
 
@@ -102,8 +115,11 @@ class Secrecy(StrEnum):
     """Who can see a ballot. The ballot shows a sentence for each level."""
 
     OPEN = "open"
+    """Members see each choice after the vote closes."""
     CONFIDENTIAL = "confidential"
+    """No member sees a choice, but the people who run the server could."""
     SEALED = "sealed"
+    """Choices are encrypted until the vote closes, and are then kept without names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,6 +127,7 @@ class Share:
     """A share that must be reached (`at_least`) or exceeded. It is exact, so 2/3 is never 0.66."""
 
     of: Fraction
+    """The fraction itself, such as 2/3."""
     at_least: bool
 
     def is_met(self, part: int, whole: int) -> bool:
@@ -121,16 +138,17 @@ class Share:
         return share >= self.of if self.at_least else share > self.of
 
     def count_needed(self, whole: int) -> int:
-        """The smallest part of `whole` that is enough. It may be larger than `whole`."""
+        """Returns the smallest part of `whole` that is enough. It may be larger than `whole`."""
         exact = self.of * whole
         if self.at_least:
+            # Division that rounds up.
             return -(-exact.numerator // exact.denominator)
         return exact.numerator // exact.denominator + 1
 
 
 @dataclass(frozen=True, slots=True)
 class Quorum:
-    """How many units must vote for a valid result."""
+    """How many units must take part for a valid result: a `share` of them, or a fixed `number`."""
 
     of: QuorumOf
     share: Share | None = None
@@ -144,10 +162,13 @@ class Threshold:
     share: Share
     base: Base = Base.DECIDED
     unanimous: bool = False
+    """Whether everybody in the base must vote yes."""
     at_most_against: Share | None = None
-    """the largest share of eligible units that may vote no"""
+    """The largest share of the eligible units that may vote no."""
     minimum_for: int = 0
+    """The minimum number of yes votes."""
     veto: bool = False
+    """Whether a single no rejects the motion."""
 
 
 MAJORITY = Threshold(Share(Fraction(1, 2), at_least=False))
@@ -158,15 +179,17 @@ class Unopposed(StrEnum):
     """What happens if there are no more candidates than seats."""
 
     DECLARED = "declared"
-    """they are elected without a vote"""
+    """The candidates are elected without a vote."""
     CONFIRMED = "confirmed"
-    """each needs a vote for or against"""
+    """Each candidate must be confirmed in a yes-or-no vote."""
 
 
 class Electorate(StrEnum):
+    """Who votes in the election for a seat."""
+
     ALL = "all"
     CONSTITUENCY = "constituency"
-    """those in the constituency of the seat"""
+    """Only those in the seat's constituency."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,9 +197,9 @@ class ElectionRules:
     """Further rules for an election of seats (RULES §5)."""
 
     seconders: int = 0
-    """how many other organisations must second a candidate"""
+    """How many other organisations must second a candidate."""
     cap: int = 0
-    """most elected seats for one organisation; zero for no limit"""
+    """The most elected seats that one organisation may hold. 0 means no limit."""
     unopposed: Unopposed = Unopposed.DECLARED
     voters: Electorate = Electorate.ALL
 
@@ -187,48 +210,62 @@ class Profile:
 
     slug: str
     names: tuple[tuple[str, str], ...]
-    """(language, name)"""
+    """The profile's name, as (language, name) pairs."""
     body: Body
     group_kinds: tuple[str, ...]
+    """The kinds of group that can use this profile."""
     kind: Kind
     quorum: Quorum
     threshold: Threshold
     secrecy: Secrecy
     window: timedelta
-    """from opening to close"""
+    """How long a vote is open by default."""
     shortest: timedelta
-    """the shortest window that a mover can choose"""
+    """The shortest `window` that the vote's proposer can choose."""
     from_meeting: bool = False
-    """whether it waits for the meeting's first session if somebody opens it earlier"""
+    """Whether a vote that is opened early only begins with the meeting's first session."""
     challenge: timedelta = timedelta(0)
-    """time for challenges after the close; zero if the result is final"""
+    """How long the result can be challenged after the vote closes. Zero if it is final at once."""
     certified: bool = False
+    """Whether the secretariat has to make the result final."""
     tie_break: bool = False
+    """Whether the chair decides a tie."""
     early_close: bool = False
+    """Whether a vote can be closed early once everybody has voted."""
     recorded: bool = False
+    """Whether the secretariat can enter ballots on behalf of organisations."""
     entered_in_room: bool = False
-    """whether a club's secretary can enter ballots during a meeting, unless it is secret or `recorded`"""
+    """Whether a club's secretary can enter ballots during a meeting, unless the vote is secret or
+    `recorded`.
+    """
     endorses: bool = False
+    """Whether a vote that passes is an endorsement."""
     joined_for: timedelta = timedelta(days=14)
-    """how long a unit must be represented in the group before it is on the roll"""
+    """How long a unit must be represented in the group before it is on the roll."""
     seats: int = 1
-    """how many options win, unless the mover says otherwise"""
+    """How many options win, unless the vote's proposer says otherwise."""
     straw: bool = False
-    """whether it is a straw poll: no decision, and interim results are shown"""
+    """Whether it is a straw poll, which decides nothing and shows interim results."""
     recusal: bool = True
+    """Whether voters can recuse themselves because of a conflict of interest."""
     election: ElectionRules | None = None
-    """for elections of seats"""
+    """Further rules, if the vote fills seats."""
     people: bool = False
-    """whether the members who vote are people, and not organisations"""
+    """Whether the members who vote are people, and not organisations."""
     roll: Roll = Roll.SIGNED_UP
-    """only for the plenary"""
+    """Who is on the roll. It applies only to votes of the plenary."""
     closes_when_all_voted: bool = False
     binds_meeting: bool = True
-    """whether `shortest` also holds at an item of a meeting. In a club it does only if the file sets it"""
+    """Whether `shortest` also applies to a vote on a meeting's agenda item.
+
+    In a club, it does only if the file sets it.
+    """
 
     @property
     def needs_meeting(self) -> bool:
+        """Whether a vote must belong to a meeting, because its roll or its start depends on one."""
         return self.body is Body.PLENARY and (self.roll is not Roll.EVERYBODY or self.from_meeting)
 
-    def is_called(self, words: str) -> bool:
-        return fold_text(words) in map(fold_text, (self.slug, *dict(self.names).values()))
+    def has_name(self, text: str) -> bool:
+        """Whether `text` is the profile's slug or one of its names, ignoring case and accents."""
+        return fold_text(text) in map(fold_text, (self.slug, *dict(self.names).values()))

@@ -1,6 +1,8 @@
-"""Text that keeps its shape: lines, headings, lists, tables, emphasis and links. It is stored as Markdown.
+"""Rich text that members write: lines, headings, lists, tables, emphasis and links.
 
-This module writes that Markdown and shortens the lines. `Localizer.prose` reads it.
+A text is a tuple of `ProseLine`s, and each line consists of `Run`s, which are pieces with one style. Texts
+are stored as Markdown. This module writes that Markdown, tidies pasted text, and shortens texts to excerpts.
+`Localizer.prose` parses the Markdown again.
 """
 
 from __future__ import annotations
@@ -12,35 +14,37 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 BULLET = "•"
-BOX = "☐"
-TICKED = "☑"
-DEEPEST = 3
-"""Levels of lists. Deeper items join the last level."""
+EMPTY_CHECKBOX = "☐"
+TICKED_CHECKBOX = "☑"
+MAX_LIST_DEPTH = 3
+"""The most levels of nested lists. Deeper items join the last level."""
 INDENT = "    "
-LONGEST_SHAPE = 20_000
-"""Characters of a message whose shape is read. No command takes a longer text."""
-MOST_COLUMNS = 60
-MOST_PADDED = 4
-"""A table may grow to this many times its cells when its short rows are filled up."""
-SHORTEST_PART = 80
-"""Characters of a later line that are worth showing in an excerpt."""
-LONGEST_WORD = 30
-"""An excerpt may end inside anything longer, because some languages have no spaces."""
+MAX_RICH_TEXT_LENGTH = 20_000
+"""The longest message whose formatting is parsed, in characters. No command takes a longer text."""
+MAX_TABLE_COLUMNS = 60
+MAX_PADDING_FACTOR = 4
+"""Padding the short rows of a table may multiply its number of cells by at most this factor."""
+MIN_PARTIAL_LINE_LENGTH = 80
+"""An excerpt shows part of a later line only if there is room for this many characters."""
+MAX_UNBROKEN_WORD_LENGTH = 30
+"""An excerpt may end inside a longer word, because some languages have no spaces."""
 
 _MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
-_ADDRESSES = re.compile(r"https?://\S+", re.IGNORECASE)
-"""An address, and any others that follow it without a space."""
-_SIMPLE_ADDRESS = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
-_ENDS_ADDRESS = re.compile(r"[.,;:!?]?(?:\s|$)")
+"""The characters that Markdown would read as inline markup. An underscore inside a word is harmless."""
+_URLS = re.compile(r"https?://\S+", re.IGNORECASE)
+"""A URL, and any others that follow it without a space."""
+_SIMPLE_URL = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
+_AFTER_URL = re.compile(r"[.,;:!?]?(?:\s|$)")
 _ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
 _HEADING_MARK = re.compile(r"^[ \t]*+(?=#+[ \t])", re.MULTILINE)
 _TABLE_RULE = re.compile(r"^(?=.*[-–—])((?:[-–—:]|[^\S\n])*+)\|(?=(?:[-–—|:]|[^\S\n])*+$)", re.MULTILINE)
-_FIGURE = re.compile(r"(?:[A-Z]{3}\b(?!-))?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
+"""The beginning of a line such as “---|---”, which would make a table of the line above it."""
+_NUMERIC_CELL = re.compile(r"(?:[A-Z]{3}\b(?!-))?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
 """A number, perhaps with a sign, a currency or a short unit."""
 _QUOTED_CELL = re.compile(r'(?<![^\t\n])"((?:[^"\t]|"")*+)"(?![^\t\n])')
-_WRITTEN_MARKERS = {BULLET: "-", BOX: "- [ ]", TICKED: "- [x]"}
+_MARKDOWN_MARKERS = {BULLET: "-", EMPTY_CHECKBOX: "- [ ]", TICKED_CHECKBOX: "- [x]"}
 _SPACES = re.compile("[ \t\r\n\v\f\x85\u2028\u2029]+")
-_BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
+_LINE_BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
 # Word writes the bullets of its second and third level as “o” and “§”, or as characters of a symbol font.
 _PASTED_BULLET = re.compile(
     "^([ \t]*)(?:([◦▪■\uf0a7]|[o§](?=\t| {2}|\xa0{2}))|[•·●‣\uf0b7\uf0d8\uf0fc]|[–—](?=\t[^\t\n]*$))"
@@ -51,7 +55,7 @@ _PASTED_BULLET = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """Words with one look. With a `url` they are a link."""
+    """A piece of text with one style. With a `url` it is a link."""
 
     text: str
     bold: bool = False
@@ -60,32 +64,39 @@ class Run:
 
 
 Cells = tuple[tuple[Run, ...], ...]
+"""One row of a table: the runs of each cell."""
 
 
-def join_words(runs: Iterable[Run]) -> str:
+def join_run_texts(runs: Iterable[Run]) -> str:
     return "".join(run.text for run in runs)
 
 
 @dataclass(frozen=True, slots=True)
 class ProseLine:
+    """One line of rich text: an ordinary line, a list item, a heading or a row of a table."""
+
     runs: tuple[Run, ...]
     marker: str = ""
-    """`BULLET`, `BOX`, `TICKED` or a number such as "2." for an item of a list"""
+    """For a list item, `BULLET`, `EMPTY_CHECKBOX`, `TICKED_CHECKBOX` or a number such as "2.".
+
+    Otherwise empty.
+    """
     depth: int = 0
-    """how many lists are around the item's own list"""
+    """How deeply a list item is nested. 0 is the outermost list."""
     gap: bool = False
-    """whether an empty line comes before it"""
+    """Whether an empty line precedes this one."""
     is_heading: bool = False
     is_row: bool = False
-    """whether it is a row of a table, with a tab between its cells. The first row is the header"""
+    """Whether it is a row of a table, with tabs between its cells. The first row is the header."""
 
     @property
-    def words(self) -> str:
-        return join_words(self.runs)
+    def plain_text(self) -> str:
+        """The line as plain text, without its marker."""
+        return join_run_texts(self.runs)
 
     @property
     def number(self) -> int:
-        """The number of an item; 0 if it has none."""
+        """The number of a list item, or 0 if it has none."""
         return int(self.marker[:-1]) if self.marker.endswith(".") else 0
 
     @property
@@ -95,11 +106,11 @@ class ProseLine:
             first, *others = run.text.split("\t")
             cells[-1].append(replace(run, text=first))
             cells += [[replace(run, text=other)] for other in others]
-        return tuple(map(_join_runs, cells))
+        return tuple(map(_merge_runs, cells))
 
     @property
-    def inline(self) -> tuple[Run, ...]:
-        """The runs for a place without tables and headings."""
+    def inline_runs(self) -> tuple[Run, ...]:
+        """The runs to show where tables and headings are not available: cells get “|”, headings are bold."""
         if self.is_row:
             return _join_cells(self.cells, " | ")
         return tuple(replace(run, bold=True) for run in self.runs) if self.is_heading else self.runs
@@ -108,49 +119,55 @@ class ProseLine:
 Lines = tuple[ProseLine, ...]
 
 
-def make_table(rows: Iterable[Sequence[Iterable[Run]]]) -> Lines:
-    """Rows of equal length, without empty rows and columns. Line breaks and tabs in a cell become spaces.
+def build_table(rows: Iterable[Sequence[Iterable[Run]]]) -> Lines:
+    """Builds a table whose rows have equal length, without empty rows and columns.
 
-    Rows that are too wide or too ragged for a table become ordinary lines.
+    Line breaks and tabs in a cell become spaces. If the rows are too wide or too ragged for a table, they
+    become ordinary lines.
     """
-    tidy = ([_tidy_cell(cell) for cell in row] for row in rows)
-    filled = [row for row in tidy if any(row)]
-    columns = sorted({at for row in filled for at, cell in enumerate(row) if cell})
-    if len(columns) > MOST_COLUMNS or len(columns) * len(filled) > MOST_PADDED * sum(map(len, filled)):
-        return tuple(ProseLine(_join_cells(row, " | ")) for row in filled)
-    padded = ([row[at] if at < len(row) else () for at in columns] for row in filled)
-    return tuple(ProseLine(_join_cells(row, "\t"), is_row=True) for row in padded)
+    tidy_rows = ([_tidy_cell(cell) for cell in row] for row in rows)
+    filled_rows = [row for row in tidy_rows if any(row)]
+    columns = sorted({index for row in filled_rows for index, cell in enumerate(row) if cell})
+    if len(columns) > MAX_TABLE_COLUMNS or len(columns) * len(filled_rows) > MAX_PADDING_FACTOR * sum(
+        map(len, filled_rows)
+    ):
+        return tuple(ProseLine(_join_cells(row, " | ")) for row in filled_rows)
+    padded_rows = ([row[index] if index < len(row) else () for index in columns] for row in filled_rows)
+    return tuple(ProseLine(_join_cells(row, "\t"), is_row=True) for row in padded_rows)
 
 
-def find_figures(rows: Sequence[Cells]) -> tuple[bool, ...]:
-    """For each column of a table, whether it is aligned to the right: most of its cells are figures."""
+def detect_numeric_columns(rows: Sequence[Cells]) -> tuple[bool, ...]:
+    """Returns for each column whether most cells below the header are numbers, so that it is
+    right-aligned.
+    """
 
-    def has_figures(cells: Iterable[tuple[Run, ...]]) -> bool:
-        texts = [text for text in map(join_words, cells) if any(map(str.isalnum, text))]
-        return 2 * sum(1 for text in texts if _FIGURE.fullmatch(text)) > len(texts)
+    def is_numeric(cells: Iterable[tuple[Run, ...]]) -> bool:
+        texts = [text for text in map(join_run_texts, cells) if any(map(str.isalnum, text))]
+        return 2 * sum(1 for text in texts if _NUMERIC_CELL.fullmatch(text)) > len(texts)
 
-    return tuple(has_figures(column[1:]) for column in zip(*rows, strict=True))
+    return tuple(is_numeric(column[1:]) for column in zip(*rows, strict=True))
 
 
 def _join_cells(cells: Iterable[Iterable[Run]], separator: str) -> tuple[Run, ...]:
-    return _join_runs([run for cell in cells for run in (Run(separator), *cell)][1:])
+    return _merge_runs([run for cell in cells for run in (Run(separator), *cell)][1:])
 
 
 def _tidy_cell(runs: Iterable[Run]) -> tuple[Run, ...]:
-    cell = [replace(run, text=_SPACES.sub(" ", run.text)) for run in _join_runs(runs)]
+    """Collapses the whitespace in a cell, and strips it from both ends."""
+    cell = [replace(run, text=_SPACES.sub(" ", run.text)) for run in _merge_runs(runs)]
     if cell:
         cell[0] = replace(cell[0], text=cell[0].text.lstrip())
         cell[-1] = replace(cell[-1], text=cell[-1].text.rstrip())
-    return _join_runs(cell)
+    return _merge_runs(cell)
 
 
-def read_plain(text: str) -> Lines:
-    """The lines of a text without any markup."""
-    return join_lines(split_runs([Run(text)]))
+def parse_plain_text(text: str) -> Lines:
+    """Splits a text into lines, without interpreting any markup."""
+    return normalise_lines(split_into_lines([Run(text)]))
 
 
 def split_tables(lines: Lines) -> list[Lines]:
-    """Each table, and each passage of other lines."""
+    """Splits the lines into passages, each of which is either one table or contains no table."""
     passages: list[list[ProseLine]] = []
     for line in lines:
         if not passages or line.is_row != passages[-1][0].is_row or (line.is_row and line.gap):
@@ -159,90 +176,101 @@ def split_tables(lines: Lines) -> list[Lines]:
     return [tuple(passage) for passage in passages]
 
 
-def split_runs(runs: Iterable[Run]) -> list[ProseLine]:
-    """A line for each line break in the runs, and one more."""
+def split_into_lines(runs: Iterable[Run]) -> list[ProseLine]:
+    """Splits runs into lines at their line breaks. Empty lines are kept."""
     lines: list[list[Run]] = [[]]
     for run in runs:
-        first, *others = _BREAK.sub("\n", run.text).split("\n")
+        first, *others = _LINE_BREAK.sub("\n", run.text).split("\n")
         lines[-1].append(replace(run, text=first))
         lines += [[replace(run, text=other)] for other in others]
     return [ProseLine(tuple(line)) for line in lines]
 
 
-def join_lines(lines: Iterable[ProseLine]) -> Lines:
-    """The lines with a gap instead of empty ones, and with one run for neighbours that look alike."""
+def normalise_lines(lines: Iterable[ProseLine]) -> Lines:
+    """Replaces empty lines with a `gap` on the next line, and merges neighbouring runs of the same style."""
     joined: list[ProseLine] = []
     gap = False
     for line in lines:
-        if is_filled := bool(line.words.strip()):
-            gap = bool(joined) and (gap or line.gap or _is_other_table(joined[-1], line))
-            joined.append(replace(line, runs=_join_runs(line.runs), gap=gap))
+        if is_filled := bool(line.plain_text.strip()):
+            gap = bool(joined) and (gap or line.gap or _starts_new_table(joined[-1], line))
+            joined.append(replace(line, runs=_merge_runs(line.runs), gap=gap))
         gap = not is_filled
     return tuple(joined)
 
 
-def _is_other_table(before: ProseLine, line: ProseLine) -> bool:
-    return before.is_row and line.is_row and before.words.count("\t") != line.words.count("\t")
+def _starts_new_table(previous: ProseLine, line: ProseLine) -> bool:
+    """Whether two neighbouring rows have different numbers of cells."""
+    return previous.is_row and line.is_row and previous.plain_text.count("\t") != line.plain_text.count("\t")
 
 
-def _join_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
-    alike = groupby((run for run in runs if run.text), lambda run: (run.bold, run.italic, run.url))
-    return tuple(Run(join_words(same), *look) for look, same in alike)
+def _merge_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
+    """Drops empty runs, and merges neighbours that have the same style."""
+    groups = groupby((run for run in runs if run.text), lambda run: (run.bold, run.italic, run.url))
+    return tuple(Run(join_run_texts(group), *style) for style, group in groups)
 
 
-def quote_plain(text: str) -> str:
-    """Markdown that shows exactly this text, such as one that an earlier version has stored."""
-    escaped = _ITEM_MARK.sub(r"\1\\\2", _escape(_BREAK.sub("\n", text)))
+def escape_plain_text(text: str) -> str:
+    """Returns Markdown that shows exactly this text, such as plain text that an earlier release stored."""
+    escaped = _ITEM_MARK.sub(r"\1\\\2", _escape(_LINE_BREAK.sub("\n", text)))
     return _TABLE_RULE.sub(r"\1\\|", _HEADING_MARK.sub(r"\\", escaped))
 
 
 def _escape(text: str, *, is_followed: bool = False) -> str:
-    """An address would take in a backslash, or a mark that follows it, unless its colon is escaped too."""
+    """Escapes inline markup. `is_followed` says that more Markdown comes directly after the text.
+
+    A bare URL would swallow a backslash, or the markup that follows it, so its colon is then escaped too.
+    """
     escaped = _MARKUP.sub(r"\\\g<0>", text)
     end = len(escaped.rstrip()) if is_followed else None
 
-    def escape_colons(addresses: re.Match[str]) -> str:
-        is_at_risk = "\\" in addresses[0] or addresses.end() == end
-        return addresses[0].replace("://", "\\://") if is_at_risk else addresses[0]
+    def escape_colons(match: re.Match[str]) -> str:
+        is_at_risk = "\\" in match[0] or match.end() == end
+        return match[0].replace("://", "\\://") if is_at_risk else match[0]
 
-    return _ADDRESSES.sub(escape_colons, escaped)
+    return _URLS.sub(escape_colons, escaped)
 
 
-def mend_paste(markdown: str) -> str:
+def normalise_pasted_text(markdown: str) -> str:
     """Turns the line breaks, bullets and cells of other programs into those of Markdown."""
 
     def write_bullet(bullet: re.Match[str]) -> str:
+        # Keep the line's own indentation. Without any, a bullet of a deeper level gets one indent.
         return f"{bullet[1] or (INDENT if bullet[2] else '')}- "
 
-    joined = _QUOTED_CELL.sub(_join_quoted_cell, _BREAK.sub("\n", markdown))
+    joined = _QUOTED_CELL.sub(_join_quoted_cell, _LINE_BREAK.sub("\n", markdown))
     return _PASTED_BULLET.sub(write_bullet, joined)
 
 
 def _join_quoted_cell(quoted: re.Match[str]) -> str:
-    """A spreadsheet puts a cell with several lines in quotation marks."""
+    """Unquotes a cell with several lines, which spreadsheets put in quotation marks, and joins its lines."""
     is_cell = quoted.string.endswith("\t", 0, quoted.start()) or quoted.string.startswith("\t", quoted.end())
     has_lines = "\n" in quoted[1].strip()
     return quoted[1].replace('""', '"').replace("\n", " ") if is_cell and has_lines else quoted[0]
 
 
 def write_markdown(lines: Lines) -> str:
-    """The Markdown to store. Lists, headings and tables that people have typed as text get their shape."""
-    written: list[str] = []
-    for before, line in zip((None, *lines), lines, strict=False):
-        if written and line.gap:
-            written.append("")
+    """Returns the Markdown to store.
+
+    List, heading and table syntax that people have typed as text is not escaped, so it becomes formatting.
+    """
+    markdown_lines: list[str] = []
+    for previous, line in zip((None, *lines), lines, strict=False):
+        if markdown_lines and line.gap:
+            markdown_lines.append("")
         if not line.is_row:
-            written.append(_write_marker(line) + _write_line(_unlink_addresses(line.runs)).rstrip(" "))
+            markdown_lines.append(
+                _write_marker(line) + _write_line(_unlink_simple_urls(line.runs)).rstrip(" ")
+            )
             continue
-        written.append(_write_row(_write_line(_unlink_addresses(cell)) for cell in line.cells))
-        if line.gap or before is None or not before.is_row:
-            written.append(_write_row("---" for _ in line.cells))
-    return "\n".join(written)
+        markdown_lines.append(_write_row(_write_line(_unlink_simple_urls(cell)) for cell in line.cells))
+        if line.gap or previous is None or not previous.is_row:
+            markdown_lines.append(_write_row("---" for _ in line.cells))
+    return "\n".join(markdown_lines)
 
 
 def _write_marker(line: ProseLine) -> str:
     if line.marker:
-        return f"{INDENT * line.depth}{_WRITTEN_MARKERS.get(line.marker, line.marker)} "
+        return f"{INDENT * line.depth}{_MARKDOWN_MARKERS.get(line.marker, line.marker)} "
     return "## " if line.is_heading else ""
 
 
@@ -251,16 +279,18 @@ def _write_row(cells: Iterable[str]) -> str:
     return f"| {' | '.join(escaped)} |"
 
 
-def _unlink_addresses(runs: Sequence[Run]) -> tuple[Run, ...]:
-    """Makes text of the addresses that every reader of Markdown recognises, because people edit it."""
-    plain = list(runs)
-    for at, run in enumerate(runs):
-        before = runs[at - 1].text[-1:] if at else ""
-        after = "".join(r.text for r in runs[at + 1 : at + 3])
-        is_apart = not before.strip() and _ENDS_ADDRESS.match(after)
-        if run == Run(run.url, url=run.url) and is_apart and _SIMPLE_ADDRESS.fullmatch(run.url):
-            plain[at] = Run(run.url)
-    return _join_runs(plain)
+def _unlink_simple_urls(runs: Sequence[Run]) -> tuple[Run, ...]:
+    """Turns links into bare URLs where every Markdown parser recognises them, because people edit
+    the text.
+    """
+    new_runs = list(runs)
+    for index, run in enumerate(runs):
+        before = runs[index - 1].text[-1:] if index else ""
+        after = "".join(r.text for r in runs[index + 1 : index + 3])
+        stands_alone = not before.strip() and _AFTER_URL.match(after)
+        if run == Run(run.url, url=run.url) and stands_alone and _SIMPLE_URL.fullmatch(run.url):
+            new_runs[index] = Run(run.url)
+    return _merge_runs(new_runs)
 
 
 def _write_line(runs: Sequence[Run]) -> str:
@@ -271,6 +301,7 @@ def _write_line(runs: Sequence[Run]) -> str:
 
 
 def _write_link(run: Run) -> str:
+    """Returns the run as a Markdown link, or "" if it is not a link."""
     if not (run.url and run.text.strip()):
         return ""
     url = run.url.replace("<", "%3C").replace(">", "%3E").replace(" ", "%20").replace("\\", "%5C")
@@ -280,90 +311,105 @@ def _write_link(run: Run) -> str:
 
 
 def write_runs(runs: Sequence[Run], write: Callable[[Run], str]) -> str:
-    """One line of Markdown with its bold and italics. `write` escapes the words and writes the links."""
+    """Returns one line of Markdown with bold and italics.
+
+    `write` escapes a run's text, or writes its link.
+    """
 
     def write_italics(part: Sequence[Run], before: str, after: str) -> str:
         return "".join(
-            _emphasise("_" * same[0].italic, "".join(map(write, same)), left or before, right or after)
-            for same, left, right in _group_runs(part, lambda run: run.italic)
+            _emphasise("_" * group[0].italic, "".join(map(write, group)), left or before, right or after)
+            for group, left, right in _group_runs(part, lambda run: run.italic)
         )
 
     return "".join(
-        _emphasise("**" * same[0].bold, write_italics(same, left, right), left, right)
-        for same, left, right in _group_runs(runs, lambda run: run.bold)
+        _emphasise("**" * group[0].bold, write_italics(group, left, right), left, right)
+        for group, left, right in _group_runs(runs, lambda run: run.bold)
     )
 
 
 def _group_runs(runs: Sequence[Run], key: Callable[[Run], bool]) -> Iterator[tuple[list[Run], str, str]]:
-    """Groups of runs, each with the characters before and after it."""
-    groups = [list(same) for _, same in groupby(runs, key)]
-    for at, same in enumerate(groups):
-        following = groups[at + 1][0].text[:1] if at + 1 < len(groups) else ""
-        yield same, groups[at - 1][-1].text[-1:] if at else "", following
+    """Groups neighbouring runs by `key`, and yields each group with the character before and after it."""
+    groups = [list(group) for _, group in groupby(runs, key)]
+    for index, group in enumerate(groups):
+        following = groups[index + 1][0].text[:1] if index + 1 < len(groups) else ""
+        yield group, groups[index - 1][-1].text[-1:] if index else "", following
 
 
-def _emphasise(mark: str, written: str, before: str, after: str) -> str:
-    """Puts marks around the words. Where Markdown would show the marks themselves, the words stay plain."""
-    core = written.strip()
+def _emphasise(mark: str, text: str, before: str, after: str) -> str:
+    """Wraps `text` in `mark`, unless Markdown would show the marks literally at this position.
+
+    `before` and `after` are the neighbouring characters.
+    """
+    core = text.strip()
     if not mark or not core:
-        return written
-    start, _, end = written.partition(core)
-    edges = ((start or before)[-1:], core[0]), ((end or after)[:1], core[-1])
-    is_read = all(_is_apart(outer) or (mark == "**" and inner.isalnum()) for outer, inner in edges)
-    return f"{start}{mark}{core}{mark}{end}" if is_read else written
+        return text
+    leading_space, _, trailing_space = text.partition(core)
+    edges = ((leading_space or before)[-1:], core[0]), ((trailing_space or after)[:1], core[-1])
+    is_recognised = all(_is_boundary(outer) or (mark == "**" and inner.isalnum()) for outer, inner in edges)
+    return f"{leading_space}{mark}{core}{mark}{trailing_space}" if is_recognised else text
 
 
-def _is_apart(character: str) -> bool:
+def _is_boundary(character: str) -> bool:
+    """Whether the character is punctuation or a space, or is missing because the line ends there."""
     return not character or unicodedata.category(character)[0] in "PZ"
 
 
 def flatten_lines(lines: Lines) -> Lines:
-    """All lines as one, for a place that has no more room."""
+    """Joins all lines into one, for places that have room for only one line."""
     runs: list[Run] = []
-    for before, line in zip((*lines[:1], *lines), lines, strict=False):
-        is_apart = any(one.marker or one.is_row or one.is_heading for one in (before, line))
-        separator = " · " if is_apart and not before.words.endswith((":", ",")) else " "
+    for previous, line in zip((*lines[:1], *lines), lines, strict=False):
+        is_separate_item = any(
+            neighbour.marker or neighbour.is_row or neighbour.is_heading for neighbour in (previous, line)
+        )
+        separator = " · " if is_separate_item and not previous.plain_text.endswith((":", ",")) else " "
         marker = "" if line.marker in ("", BULLET) else f"{line.marker} "
-        runs += (Run(separator if runs else ""), Run(marker), *line.inline)
-    return join_lines([ProseLine(tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs))])
+        runs += (Run(separator if runs else ""), Run(marker), *line.inline_runs)
+    return normalise_lines([ProseLine(tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs))])
 
 
-def cut_lines(lines: Lines, most: int, characters: int) -> Lines:
-    """The first whole lines and an ellipsis.
+def shorten_lines(lines: Lines, max_lines: int, max_characters: int) -> Lines:
+    """Returns an excerpt within both limits, which ends with an ellipsis if anything was left out.
 
-    A long line ends after a word or a link if it is the first, or if most of the room would stay empty.
+    Whole lines are preferred. A long line is cut after a word or a link only if it is the first, or if at
+    least half of the room would otherwise stay empty.
     """
-    kept: list[ProseLine] = []
-    room = characters
-    for line in lines[:most]:
-        if len(line.words) > room:
-            start = replace(line, runs=_cut_runs(line.inline, room), is_row=False)
-            has_room = room >= max(SHORTEST_PART, characters // 2, len(start.words))
-            if not kept or (has_room and not line.is_row):
-                kept.append(start)
+    excerpt: list[ProseLine] = []
+    room = max_characters
+    for line in lines[:max_lines]:
+        if len(line.plain_text) > room:
+            partial_line = replace(line, runs=_cut_runs(line.inline_runs, room), is_row=False)
+            has_room = room >= max(MIN_PARTIAL_LINE_LENGTH, max_characters // 2, len(partial_line.plain_text))
+            if not excerpt or (has_room and not line.is_row):
+                excerpt.append(partial_line)
             break
-        kept.append(line)
-        room -= len(line.words)
-    if tuple(kept) == lines or not kept:
-        return tuple(kept)
-    if kept[-1].is_row:  # in a cell, it would look like a part of the figure
-        return (*kept, ProseLine((Run("…"),)))
-    ellipsis = Run("…" if kept[-1].words.endswith(" ") else " …")
-    return (*kept[:-1], replace(kept[-1], runs=_join_runs((*kept[-1].runs, ellipsis))))
+        excerpt.append(line)
+        room -= len(line.plain_text)
+    if tuple(excerpt) == lines or not excerpt:
+        return tuple(excerpt)
+    if excerpt[-1].is_row:  # in a cell, it would look like a part of the figure
+        return (*excerpt, ProseLine((Run("…"),)))
+    ellipsis = Run("…" if excerpt[-1].plain_text.endswith(" ") else " …")
+    return (*excerpt[:-1], replace(excerpt[-1], runs=_merge_runs((*excerpt[-1].runs, ellipsis))))
 
 
 def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:
-    kept: list[Run] = []
+    """Returns the runs that fit into `room` characters.
+
+    A link is never cut: it is left out, or kept whole if it is the first run.
+    """
+    kept_runs: list[Run] = []
     for run in runs:
         if len(run.text) > room:
-            words = "" if run.url else _cut_words(run.text, room)
-            first = run.text if run.url else run.text[:room]
-            return (*kept, replace(run, text=words if kept else words or first))
-        kept.append(run)
+            whole_words = "" if run.url else _cut_words(run.text, room)
+            fallback = run.text if run.url else run.text[:room]
+            return (*kept_runs, replace(run, text=whole_words if kept_runs else whole_words or fallback))
+        kept_runs.append(run)
         room -= len(run.text)
-    return tuple(kept)
+    return tuple(kept_runs)
 
 
 def _cut_words(text: str, room: int) -> str:
+    """Cuts the text after the last word that fits into `room` characters, or inside a very long word."""
     words, _, rest = text[: room + 1].rpartition(" ")
-    return text[:room] if len(rest) > LONGEST_WORD else words.rstrip(" ·")
+    return text[:room] if len(rest) > MAX_UNBROKEN_WORD_LENGTH else words.rstrip(" ·")

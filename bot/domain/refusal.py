@@ -1,4 +1,8 @@
-"""Refusals: expected answers when a rule forbids something."""
+"""Refusals, which are the expected answers when a rule forbids something, and their translatable texts.
+
+The domain does not know the reader's language. Its messages are therefore `Phrase`s: English templates with
+their values, which are translated when they are shown.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
 
-from bot.domain.spelling import replace_ids
+from bot.domain.spelling import spell_out_markup
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,28 +23,33 @@ class Phrase:
 
 
 def phrase(message: str, **values: Any) -> Phrase:  # noqa: ANN401 - spans belong to a layer above
-    """Makes a `Phrase`. Texts in the domain are found for translation by this name."""
+    """Builds a `Phrase`. The domain's texts are extracted for translation by the name of this function."""
     return Phrase(message, values)
 
 
 @dataclass(frozen=True, slots=True)
-class ToType:
-    """A command in a placeholder, by its English name. Phrases in `rest` are translated."""
+class CommandHint:
+    """A command that a message tells the reader to type, as the value of a placeholder."""
 
     verb: str
+    """The command's English name."""
     rest: tuple[str | int | Phrase, ...] = ()
+    """The command's arguments. Phrases among them are translated."""
 
 
-def to_type(verb: str, *rest: str | int | Phrase) -> ToType:
-    """`phrase("{command} lists them all.", command=to_type("groups"))`."""
-    return ToType(verb, rest)
+def command_hint(verb: str, *rest: str | int | Phrase) -> CommandHint:
+    """Builds the placeholder value for a command that the reader can type.
+
+    phrase("{command} lists them all.", command=command_hint("groups"))
+    """
+    return CommandHint(verb, rest)
 
 
 class Refusal(Exception):
     """A refusal with a message for the reader.
 
-    `remedy` says what to do next, and `buttons` are (label phrase, command, args). Both may be plain English
-    without placeholders. `about` is the name of the parameter that caused it, if any.
+    `message` is an English template, and `values` fill its placeholders. `remedy` says what to do next. A
+    remedy or a button's label without placeholders may be a plain English string.
     """
 
     def __init__(
@@ -52,29 +61,37 @@ class Refusal(Exception):
     ) -> None:
         super().__init__(message)
         placeholders = {
-            name: replace_ids(value) if isinstance(value, str) else value for name, value in values.items()
+            name: spell_out_markup(value) if isinstance(value, str) else value
+            for name, value in values.items()
         }
         self.phrase = Phrase(message, placeholders)
         self.remedy = Phrase(remedy, {}) if isinstance(remedy, str) else remedy
         self.buttons: tuple[tuple[Phrase, str, tuple[str, ...]], ...] = ()
+        """The buttons to show with the message, each as (label, command, arguments)."""
         self.about = ""
-        self.choices: list[str] = []
-        """the labels of the buttons that answer its question, for a form that cannot have them"""
+        """The name of the command's parameter that caused the refusal, or ""."""
+        self.choice_labels: list[str] = []
+        """The labels of the buttons that answer the refusal's question, for a form that cannot show
+        buttons.
+        """
 
     def offer(self, label: Phrase | str, command: str, *args: str) -> Refusal:
         """Adds a button, and returns this refusal."""
-        named = Phrase(label, {}) if isinstance(label, str) else label
-        self.buttons = (*self.buttons, (named, command, args))
+        label_phrase = Phrase(label, {}) if isinstance(label, str) else label
+        self.buttons = (*self.buttons, (label_phrase, command, args))
         return self
 
 
 class NotAllowed(Refusal):
-    """The policy refuses it: somebody else is allowed, or nobody is until something changes."""
+    """A refusal by the permission policy: only other people may do this, or nobody may at present."""
 
 
 @contextmanager
-def name_parameter(param: str) -> Iterator[None]:
-    """Names the parameter that causes refusals in this block. It is also a decorator."""
+def blame_parameter(param: str) -> Iterator[None]:
+    """Sets `about` to `param` on a refusal in this block, unless it is already set.
+
+    Works as a decorator too.
+    """
     try:
         yield
     except Refusal as refusal:

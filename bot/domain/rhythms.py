@@ -1,4 +1,8 @@
-"""The rhythms in which something can repeat, and their days."""
+"""The rhythms in which an event can repeat, such as weekly or monthly, and the dates that they produce.
+
+A monthly rhythm keeps the weekday, and not the day of the month: it means “the second Tuesday” or “the last
+Friday”. The first date decides which.
+"""
 
 from __future__ import annotations
 
@@ -7,13 +11,13 @@ from datetime import date, timedelta
 from enum import StrEnum
 from itertools import count
 
-LAST = 5
-"""The place of a weekday that is the last of its month. Not every month has a fifth."""
+LAST_IN_MONTH = 5
+"""The ordinal for “the last Monday of the month”. It replaces the fifth, which not every month has."""
 _WEEK = timedelta(weeks=1)
 
 
 class Rhythm(StrEnum):
-    """The values are stored, and buttons and forms send them."""
+    """How often an event repeats. The values are stored, and buttons and forms send them."""
 
     WEEKLY = "1-week"
     FORTNIGHTLY = "2-weeks"
@@ -23,29 +27,35 @@ class Rhythm(StrEnum):
 
     @property
     def is_monthly(self) -> bool:
-        return self not in WEEKS
+        return self not in WEEKS_BY_RHYTHM
 
 
-WEEKS = {Rhythm.WEEKLY: 1, Rhythm.FORTNIGHTLY: 2, Rhythm.FOUR_WEEKLY: 4}
+WEEKS_BY_RHYTHM = {Rhythm.WEEKLY: 1, Rhythm.FORTNIGHTLY: 2, Rhythm.FOUR_WEEKLY: 4}
 
 
-def find_place(day: date, rhythm: Rhythm) -> int:
-    """Which of its month's Mondays, Tuesdays and so on a day is: 1 to 4, or `LAST`."""
+def compute_weekday_ordinal(day: date, rhythm: Rhythm) -> int:
+    """Returns which of its month's Mondays, Tuesdays and so on a day is: 1 to 4, or `LAST_IN_MONTH`.
+
+    A fourth one that is also the last counts as the last only if `rhythm` is `MONTHLY_LAST`.
+    """
     is_last = rhythm is Rhythm.MONTHLY_LAST and (day + _WEEK).month != day.month
-    return LAST if is_last else (day.day - 1) // 7 + 1
+    return LAST_IN_MONTH if is_last else (day.day - 1) // 7 + 1
 
 
 def fit_rhythm(rhythm: Rhythm, first: date) -> Rhythm:
-    """The rhythm as it begins on a day. A fifth Monday is the last one, and an early one is not."""
+    """Adjusts a monthly rhythm to its `first` day.
+
+    A fifth Monday makes it `MONTHLY_LAST`, and a Monday that is not the last of its month makes it `MONTHLY`.
+    """
     if not rhythm.is_monthly:
         return rhythm
-    return Rhythm.MONTHLY_LAST if find_place(first, rhythm) == LAST else Rhythm.MONTHLY
+    return Rhythm.MONTHLY_LAST if compute_weekday_ordinal(first, rhythm) == LAST_IN_MONTH else Rhythm.MONTHLY
 
 
 def iterate_days(rhythm: Rhythm, first: date) -> Iterator[date]:
-    """The days of a rhythm from its first one on, without end."""
-    days = (first + weeks * _WEEK for weeks in count(0, WEEKS.get(rhythm, 1)))
+    """Yields the days of a rhythm from `first` on, without end."""
+    days = (first + weeks * _WEEK for weeks in count(0, WEEKS_BY_RHYTHM.get(rhythm, 1)))
     if not rhythm.is_monthly:
         return days
-    place = find_place(first, rhythm)
-    return (day for day in days if find_place(day, fit_rhythm(rhythm, first)) == place)
+    ordinal = compute_weekday_ordinal(first, rhythm)
+    return (day for day in days if compute_weekday_ordinal(day, fit_rhythm(rhythm, first)) == ordinal)

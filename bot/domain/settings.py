@@ -1,4 +1,8 @@
-"""The values of the community file that a secretary can also set in chat, and which of the two holds."""
+"""The values of the community file that a secretary can also set in chat, and which of the two applies.
+
+A value from chat overrides the file. When a new file is loaded, the value is dropped if the file has changed
+that key itself, or if the two are not valid together (`select_surviving_settings`).
+"""
 
 from __future__ import annotations
 
@@ -11,60 +15,66 @@ from bot.domain.meetings.meeting_days import read_meeting_days
 from bot.domain.profiles import Profile, Quorum
 
 Settings = Mapping[Setting, str]
-"""Values in the syntax of the file. An empty one removes its key, and an empty rule the whole calendar."""
+"""Values from chat, in the file's syntax.
+
+An empty value removes its key, and an empty `Setting.RULE` removes the whole calendar.
+"""
 
 DAY = timedelta(days=1)
 MINUTE = timedelta(minutes=1)
-TIMED_PROFILES = ("plenary-motion", "plenary-choice", "plenary-secret-motion", "plenary-secret-choice")
-"""The profiles that `Setting.OPEN_FOR` covers."""
-EVE = "eve"
+OPEN_FOR_PROFILES = ("plenary-motion", "plenary-choice", "plenary-secret-motion", "plenary-secret-choice")
+"""The slugs of the vote profiles whose duration `Setting.OPEN_FOR` sets."""
+DAY_BEFORE_REMINDER = "eve"
 """The kind of reminder that `Setting.DAY_BEFORE` turns on or off."""
-_RHYTHM = frozenset({Setting.RULE, Setting.FIRST})
-"""These two only fit together."""
+_RECURRENCE_SETTINGS = frozenset({Setting.RULE, Setting.FIRST})
+"""The calendar's rule and its first date only make sense together, so they are kept or dropped together."""
 
 
 @dataclass(frozen=True, slots=True)
-class Loading:
-    """A file and the values from chat, checked together and ready to be stored."""
+class LoadPlan:
+    """A community file and the values from chat, checked together and ready to be stored."""
 
     before: Community | None
-    """None at the first start"""
+    """The community that is replaced. None at the first start."""
     after: Community
     source: str
+    """The text of the file."""
     settings: Settings
     instead_of: str
-    """the community in `PLENARY_COMMUNITY` that this file replaces"""
+    """The community in `PLENARY_COMMUNITY` that this file replaces, or ""."""
 
 
 def find_invitation_rule(community: Community) -> PromptRule | None:
-    """The rule that asks people to sign up. None if the file has none or several."""
+    """Returns the reminder rule that asks people to sign up, or None if the file has none or several."""
     rules = [rule for rule in community.prompts if rule.about == "registration"]
     return rules[0] if len(rules) == 1 else None
 
 
 def reminds_on_day_before(community: Community) -> bool:
-    return any(rule.about == EVE for rule in community.prompts)
+    return any(rule.about == DAY_BEFORE_REMINDER for rule in community.prompts)
 
 
-def list_timed_profiles(community: Community) -> list[Profile]:
-    return [profile for profile in community.plenary_profiles if profile.slug in TIMED_PROFILES]
+def list_open_for_profiles(community: Community) -> list[Profile]:
+    return [profile for profile in community.plenary_profiles if profile.slug in OPEN_FOR_PROFILES]
 
 
 def collect_periods(community: Community) -> dict[Setting, timedelta]:
-    """The settings that a form counts in days, as far as the community has them."""
+    """Returns the settings that the form shows as a number of days, if the community has them."""
     periods = {Setting.REPORTS: community.phases.papers, Setting.BRIEFING: community.phases.freeze}
     if rule := find_invitation_rule(community):
         periods[Setting.NOTICE] = max(rule.before)
-    if timed := list_timed_profiles(community):
-        periods[Setting.OPEN_FOR] = timed[0].window
+    if profiles := list_open_for_profiles(community):
+        periods[Setting.OPEN_FOR] = profiles[0].window
     return periods
 
 
-def write_period(period: timedelta) -> str:
+def format_period_setting(period: timedelta) -> str:
+    """Formats a period in the file's syntax: "14d", or "90 min" if it is not whole days."""
     return f"{period // MINUTE} min" if period % DAY else f"{period.days}d"
 
 
-def write_quorum(quorum: Quorum) -> str:
+def format_quorum_setting(quorum: Quorum) -> str:
+    """Formats a quorum in the file's syntax: "none", "10" or "more than 1/2"."""
     if quorum.share is None:
         return str(quorum.number or "none")
     share = quorum.share
@@ -72,58 +82,72 @@ def write_quorum(quorum: Quorum) -> str:
 
 
 def describe_settings(community: Community) -> dict[Setting, str]:
-    """The value of every setting, wherever it comes from."""
+    """Returns the current value of every setting in the file's syntax, or "" where there is none."""
     values = dict.fromkeys(Setting, "")
-    values |= {setting: write_period(period) for setting, period in collect_periods(community).items()}
+    values |= {
+        setting: format_period_setting(period) for setting, period in collect_periods(community).items()
+    }
     values[Setting.DAY_BEFORE] = "yes" if reminds_on_day_before(community) else "no"
     if profiles := community.plenary_profiles:
-        values[Setting.QUORUM] = write_quorum(profiles[0].quorum)
+        values[Setting.QUORUM] = format_quorum_setting(profiles[0].quorum)
     if calendar := community.calendar:
         days = read_meeting_days(calendar.rule)
         values |= {
-            Setting.RULE: days.write_rule() if days else calendar.rule,
+            Setting.RULE: days.to_rrule() if days else calendar.rule,
             Setting.FIRST: calendar.first.isoformat(),
             Setting.AT: calendar.at.isoformat("minutes"),
-            Setting.LASTS: write_period(calendar.lasts),
+            Setting.LASTS: format_period_setting(calendar.lasts),
             Setting.PLACE: calendar.place,
             Setting.LINK: calendar.link,
         }
     return values
 
 
-def list_read_only(community: Community) -> set[Setting]:
-    """The settings for which the file has something that a form cannot express."""
+def list_read_only_settings(community: Community) -> set[Setting]:
+    """Returns the settings whose value a form cannot express, or which a vote profile overrides."""
     periods = collect_periods(community)
-    fixed = {setting for setting, period in periods.items() if period % DAY or not period}
-    fixed |= {Setting.NOTICE, Setting.OPEN_FOR} - periods.keys()
+    read_only = {setting for setting, period in periods.items() if period % DAY or not period}
+    read_only |= {Setting.NOTICE, Setting.OPEN_FOR} - periods.keys()
     if community.calendar and read_meeting_days(community.calendar.rule) is None:
-        fixed.add(Setting.RULE)
-    return fixed | community.overruled
+        read_only.add(Setting.RULE)
+    return read_only | community.overridden_settings
 
 
-def keep_settings(
-    settings: Settings, old_file: Community, new_file: Community, fit: Callable[[Settings], bool]
+def select_surviving_settings(
+    settings: Settings, old_file: Community, new_file: Community, are_valid: Callable[[Settings], bool]
 ) -> Settings:
-    """The values from chat that still hold: the file has not changed their keys, and they `fit` it."""
-    changed = {setting for setting, _ in _list_stated(old_file) ^ _list_stated(new_file)}
-    if changed & _RHYTHM:
-        changed |= _RHYTHM
+    """Returns the values from chat that still apply when `new_file` replaces `old_file`.
+
+    A value survives if the file has not changed its key, and `are_valid` accepts it together with the new
+    file.
+    """
+    changed = {setting for setting, _ in _list_explicit_values(old_file) ^ _list_explicit_values(new_file)}
+    if changed & _RECURRENCE_SETTINGS:
+        changed |= _RECURRENCE_SETTINGS
     unchanged = {setting: value for setting, value in settings.items() if setting not in changed}
-    kept: Settings = {}
-    for part in _list_parts(unchanged):
-        if part.keys() - kept.keys() and fit({**kept, **part}):
-            kept = {**kept, **part}
-    return kept
+    survivors: Settings = {}
+    for subset in _list_subsets(unchanged):
+        if subset.keys() - survivors.keys() and are_valid({**survivors, **subset}):
+            survivors = {**survivors, **subset}
+    return survivors
 
 
-def _list_stated(file: Community) -> set[tuple[Setting, str]]:
-    return {(setting, value) for setting, value in describe_settings(file).items() if setting in file.stated}
+def _list_explicit_values(file: Community) -> set[tuple[Setting, str]]:
+    return {
+        (setting, value)
+        for setting, value in describe_settings(file).items()
+        if setting in file.explicit_settings
+    }
 
 
-def _list_parts(settings: Settings) -> Iterator[Settings]:
-    """All values, then each section, then single ones. So one conflict costs as few as possible."""
+def _list_subsets(settings: Settings) -> Iterator[Settings]:
+    """Yields all values, then each section, then single values, so that a conflict drops as few as
+    possible.
+    """
     yield settings
     for section in dict.fromkeys(setting.section for setting in settings):
         yield {setting: value for setting, value in settings.items() if setting.section == section}
-    yield {setting: value for setting, value in settings.items() if setting in _RHYTHM}
-    yield from ({setting: value} for setting, value in settings.items() if setting not in _RHYTHM)
+    yield {setting: value for setting, value in settings.items() if setting in _RECURRENCE_SETTINGS}
+    yield from (
+        {setting: value} for setting, value in settings.items() if setting not in _RECURRENCE_SETTINGS
+    )

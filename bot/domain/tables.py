@@ -14,42 +14,43 @@ from itertools import islice
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import clean_text
 
-FORMULA = tuple("=+-@\t\r\n＝＋－＠")
+FORMULA_PREFIXES = tuple("=+-@\t\r\n＝＋－＠")
 """A spreadsheet treats a cell that begins with one of these as a formula."""
 
-MARK = "\ufeff"
-DASH = re.compile(r"[-–—]+|n/a", re.IGNORECASE)
-"""What people write into a cell that holds nothing."""
+BYTE_ORDER_MARK = "\ufeff"
+EMPTY_CELL_PLACEHOLDER = re.compile(r"[-–—]+|n/a", re.IGNORECASE)
+"""What people write into a cell that has no value."""
 
 Row = tuple[int, list[str]]
-"""The line number, from 1, and the cells."""
+"""A row's line number, counted from 1, and its cells."""
 
 _DELIMITERS = ",;\t"
-_LOOKED_AT = 20
+_SAMPLE_LINES = 20
 """How many lines to look at to find the delimiter."""
-_NAMED = re.compile(r'\s*"?sep=([^"\r\n])"?[,;\t]*(?:\r\n|\r|\n|$)', re.IGNORECASE)
-"""A first line that tells Excel the delimiter."""
+_SEPARATOR_LINE = re.compile(r'\s*"?sep=([^"\r\n])"?[,;\t]*(?:\r\n|\r|\n|$)', re.IGNORECASE)
+"""A first line such as “sep=;”, which tells Excel the delimiter."""
 _QUOTED = re.compile(r'"[^"]*"')
 
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """One problem in a list. `line` counts from 1, and is 0 if the problem is not on a line."""
+    """One problem in an imported list. `line` counts from 1, and is 0 if the problem is not on one line."""
 
     line: int
     what: Phrase
+    """The description of the problem."""
     remedy: Phrase
     also: tuple[int, ...] = ()
-    """further lines with the same problem"""
+    """Further lines with the same problem."""
     column: str = ""
     value: str = ""
-    """the wrong value, if another one can be chosen for it"""
+    """The wrong value, if the user can choose a replacement for it."""
     choices: tuple[str, ...] = ()
-    """values to choose from; all that the column allows, if there are none"""
+    """The replacements to choose from. If it is empty, they are all values that the column allows."""
 
 
 class ListRefused(Exception):
-    """A list cannot be read. `problems` are all that were found, in order."""
+    """An imported list cannot be read. `problems` has everything that was found, sorted by line."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
         self.problems = tuple(sorted(problems, key=lambda problem: problem.line))
@@ -57,16 +58,20 @@ class ListRefused(Exception):
 
 
 def read_rows(text: str) -> list[Row]:
-    """The lines that are not empty. Raises ListRefused if a quotation mark is not closed."""
-    named = _NAMED.match(text)
-    delimiter, above, text = (named[1], 1, text[named.end() :]) if named else (_find_delimiter(text), 0, text)
-    rows, line = [], above + 1
-    table = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
+    """Parses CSV with any of the delimiters, and skips empty rows. Raises `ListRefused` if it is invalid."""
+    separator_line = _SEPARATOR_LINE.match(text)
+    delimiter, skipped_lines, text = (
+        (separator_line[1], 1, text[separator_line.end() :])
+        if separator_line
+        else (_find_delimiter(text), 0, text)
+    )
+    rows, line = [], skipped_lines + 1
+    reader = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
     try:
-        for cells in table:
+        for cells in reader:
             if "".join(cells).replace("`", "").strip():  # people paste tables into chats between ```
                 rows.append((line, cells))
-            line = above + table.line_num + 1
+            line = skipped_lines + reader.line_num + 1
     except csv.Error:
         remedy = phrase(
             "check for a missing closing quotation mark, or for a quotation mark inside a "
@@ -78,32 +83,40 @@ def read_rows(text: str) -> list[Row]:
 
 @lru_cache(maxsize=256)  # each cell is read several times, and many repeat
 def clean_cell(cell: str) -> str:
-    """The text of a cell on one line. Line breaks and no-break spaces are spaces."""
+    """Returns the text of a cell on one line. Line breaks and no-break spaces become ordinary spaces."""
     return clean_text(" ".join(cell.replace("\u00a0", " ").splitlines()))
 
 
 def write_csv(rows: Iterable[Sequence[str]]) -> str:
-    """Rows as CSV. Formulas get an apostrophe in front, and Excel knows UTF-8 by the byte order mark."""
+    """Returns the rows as CSV, with a byte order mark, by which Excel recognises UTF-8.
+
+    A cell that looks like a formula gets an apostrophe in front, so that spreadsheets do not run it.
+    """
     text = io.StringIO(newline="")
-    text.write(MARK)
+    text.write(BYTE_ORDER_MARK)
     csv.writer(text, lineterminator="\n").writerows(map(_defuse_formula, row) for row in rows)
     return text.getvalue()
 
 
 def _defuse_formula(cell: str) -> str:
-    return f"'{cell}" if cell.lstrip().startswith(FORMULA) else cell
+    return f"'{cell}" if cell.lstrip().startswith(FORMULA_PREFIXES) else cell
 
 
 def _find_delimiter(text: str) -> str:
-    """The delimiter that gives the same number of cells in most lines. Of two, the first line decides."""
-    lines = (_QUOTED.sub("", line) for line in islice(io.StringIO(text, newline=None), 10 * _LOOKED_AT))
-    parted = list(islice((line for line in lines if any(d in line for d in _DELIMITERS)), _LOOKED_AT))
-    if not parted:
+    """Guesses the delimiter: the one that gives the same number of cells in the most lines.
+
+    In a tie, the one that is more frequent in the first line wins.
+    """
+    lines = (_QUOTED.sub("", line) for line in islice(io.StringIO(text, newline=None), 10 * _SAMPLE_LINES))
+    sample = list(islice((line for line in lines if any(d in line for d in _DELIMITERS)), _SAMPLE_LINES))
+    if not sample:
         return ","
 
-    def alike(delimiter: str) -> int:
-        numbers = Counter(line.count(delimiter) for line in parted)
-        del numbers[0]
-        return max(numbers.values(), default=0)
+    def count_consistent_lines(delimiter: str) -> int:
+        lines_by_count = Counter(line.count(delimiter) for line in sample)
+        del lines_by_count[0]
+        return max(lines_by_count.values(), default=0)
 
-    return max(_DELIMITERS, key=lambda delimiter: (alike(delimiter), parted[0].count(delimiter)))
+    return max(
+        _DELIMITERS, key=lambda delimiter: (count_consistent_lines(delimiter), sample[0].count(delimiter))
+    )

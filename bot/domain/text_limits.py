@@ -1,4 +1,4 @@
-"""Checks titles and other text that members write."""
+"""Length limits and checks for titles and other texts that members write. Lengths are in code points."""
 
 from __future__ import annotations
 
@@ -8,39 +8,53 @@ from datetime import datetime
 from bot.domain.refusal import Phrase, Refusal, phrase
 
 
-def check_length(text: str, limit: int, refusal: Phrase, remedy: Phrase | None = None) -> str:
-    """The text without blanks around it. Refuses more than `limit` code points."""
+def check_length(text: str, limit: int, too_long: Phrase, remedy: Phrase | None = None) -> str:
+    """Returns the stripped text. Refuses one that is longer than `limit`.
+
+    `too_long` is the refusal's message, which may have the placeholders {length} and {limit}.
+    """
     stripped = text.strip()
     if len(stripped) > limit:
-        raise Refusal(refusal.message, length=len(stripped), limit=limit, remedy=remedy)
+        raise Refusal(too_long.message, length=len(stripped), limit=limit, remedy=remedy)
     return stripped
 
 
-def check_title(text: str, limit: int, missing: Refusal) -> str:
-    """The title to store. Raises `missing` if it is empty, and refuses more than `limit` code points."""
+def check_title(text: str, limit: int, if_empty: Refusal) -> str:
+    """Returns the title to store, on one line. Raises `if_empty` if it is empty, and refuses a long one."""
     title = " ".join(text.split())
     if not title:
-        raise missing
+        raise if_empty
     return check_length(title, limit, phrase("The title is too long ({length} characters, maximum {limit})."))
 
 
-LONGEST_ARGUMENT = 900
-"""Characters of a text that a button can carry on every platform."""
-LIMIT = 3000
-"""Longest text, in code points."""
-LONGEST_VALUE = 20_000
-"""Characters of any value that Plenary reads, unless its parameter allows more. A refusal returns as many."""
-LONGEST_PHRASE = 1500
-"""Characters that are read as a date, a rhythm or a guessed choice, including a remark. That is slow."""
-LONGEST_OPTIONS = 5000
-"""Characters that are read as the options of a poll or a ballot. The longest question and list fit."""
-ROOM = 1000
-"""Characters around a value that do not count towards its size, such as blanks or the name of a command."""
+MAX_BUTTON_ARGUMENT_LENGTH = 900
+"""The longest text that a button can carry on every platform."""
+MAX_TEXT_LENGTH = 3000
+"""The default limit for a text that a member writes."""
+MAX_VALUE_LENGTH = 20_000
+"""The longest value that Plenary reads, unless its parameter allows more.
+
+A refusal gives at most this much of a text back to its writer.
+"""
+MAX_PHRASE_LENGTH = 1500
+"""The longest text that is parsed as a date, a rhythm or a guessed choice, including any remark.
+
+Such parsing is slow.
+"""
+MAX_OPTIONS_LENGTH = 5000
+"""The longest text that is parsed as the options of a poll or a ballot. The longest question and list fit."""
+LENGTH_ALLOWANCE = 1000
+"""Extra characters around a value that do not count towards its length, such as spaces or a
+command's name.
+"""
 
 
 @dataclass(frozen=True, slots=True)
-class Wording:
-    """An earlier version, which was valid `until` a member replaced it. The first is number 1."""
+class TextVersion:
+    """An earlier version of an edited text.
+
+    It was valid `until` a member replaced it. The first is number 1.
+    """
 
     number: int
     text: str
@@ -48,8 +62,8 @@ class Wording:
     until: datetime
 
 
-def check_text(text: str, limit: int = LIMIT) -> str:
-    """The text to store. Refuses one that is empty or too long."""
+def check_text(text: str, limit: int = MAX_TEXT_LENGTH) -> str:
+    """Returns the stripped text to store. Refuses one that is empty or too long."""
     if not text.strip():
         raise Refusal("Enter some text first.")
     stripped = text.strip()
@@ -66,17 +80,17 @@ def build_length_refusal(length: int, limit: int) -> Refusal:
     )
 
 
-def cut_text(text: str) -> str:
-    """The part of a refused text that its writer gets back."""
-    return text if len(text) <= LONGEST_VALUE else f"{text[: LONGEST_VALUE - 1]}…"
+def truncate_refused_text(text: str) -> str:
+    """Returns the part of a refused text that its writer gets back."""
+    return text if len(text) <= MAX_VALUE_LENGTH else f"{text[: MAX_VALUE_LENGTH - 1]}…"
 
 
-def cut_line(line: str) -> str:
-    """The same for a typed line, which also has a command."""
-    return line if len(line) <= LONGEST_VALUE + ROOM else cut_text(line)
+def truncate_refused_line(line: str) -> str:
+    """Like `truncate_refused_text`, for a typed line, which may be longer because it includes a command."""
+    return line if len(line) <= MAX_VALUE_LENGTH + LENGTH_ALLOWANCE else truncate_refused_text(line)
 
 
-def check_words(text: str, limit: int = LIMIT) -> str:
+def check_text_has_words(text: str, limit: int = MAX_TEXT_LENGTH) -> str:
     """Like `check_text`, but also refuses a text without a letter or digit, such as “-”."""
     checked = check_text(text, limit)
     if not any(map(str.isalnum, checked)):

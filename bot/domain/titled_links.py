@@ -1,6 +1,7 @@
-"""A link with a title as one word of a typed line: `<!https://example.org/7␣Field␣guide>`.
+"""Encodes a link with a title as one word of a typed line: `<!https://example.org/7␣Field␣guide>`.
 
-In this form no keyword or comma in the title can split it, and a button that carries the line keeps both.
+In this form, no keyword or comma in the title can split the link, and a button that carries the line keeps
+both the title and the URL. A decoded link is a `Run`, whose `text` is the title.
 """
 
 from __future__ import annotations
@@ -16,41 +17,45 @@ _SCHEME = re.compile(r"^(?:mailto:|https?://)?(?:www\.)?", re.IGNORECASE)
 
 
 def has_title(link: Run) -> bool:
-    """Whether its words say something else than its address."""
-    words = _SCHEME.sub("", link.text.strip()).rstrip("/")
-    return bool(link.url and words) and words.casefold() != _SCHEME.sub("", link.url).rstrip("/").casefold()
+    """Whether the run is a link whose text is more than a repetition of its URL."""
+    title = _SCHEME.sub("", link.text.strip()).rstrip("/")
+    return bool(link.url and title) and title.casefold() != _SCHEME.sub("", link.url).rstrip("/").casefold()
 
 
-def write_link(link: Run) -> str:
-    """The word for a link with a title. A title that is only a shortened address is left out."""
+def encode_link(link: Run) -> str:
+    """Encodes a link as one word. If its title is only the shortened URL, returns the bare URL."""
     title = _SCHEME.sub("", link.text.strip())
     if title.endswith(("…", "...")) and _SCHEME.sub("", link.url).startswith(title.rstrip("….")):
         return link.url
     return f"<!{link.url}␣{escape('␣'.join(link.text.split()), quote=False)}>"
 
 
-def read_link(word: re.Match[str]) -> Run:
-    return Run(unescape(word[2]).replace("␣", " "), url=word[1])
+def decode_link(match: re.Match[str]) -> Run:
+    """Decodes a match of `TITLED_LINK`."""
+    return Run(unescape(match[2]).replace("␣", " "), url=match[1])
 
 
-def find_links(words: str) -> Iterator[Run]:
-    return map(read_link, TITLED_LINK.finditer(words))
+def find_titled_links(text: str) -> Iterator[Run]:
+    return map(decode_link, TITLED_LINK.finditer(text))
 
 
-def spell_out(run: Run) -> str:
-    """Plain words, with the address after the title of a link."""
+def spell_out_run(run: Run) -> str:
+    """Returns the run as plain text. A link with a title becomes “title (URL)”."""
     return f"{run.text.strip()} ({run.url.removeprefix('mailto:')})" if has_title(run) else run.text
 
 
 def spell_out_lines(lines: Lines) -> str:
-    """A shaped text for a place that stores plain text."""
-    return "\n".join(f"{line.marker} {''.join(map(spell_out, line.inline))}".strip() for line in lines)
+    """Converts rich text to plain text, with each titled link as “title (URL)”."""
+    return "\n".join(
+        f"{line.marker} {''.join(map(spell_out_run, line.inline_runs))}".strip() for line in lines
+    )
 
 
-def spell_out_links(words: str) -> str:
-    return TITLED_LINK.sub(lambda word: spell_out(read_link(word)), words) if "<!" in words else words
+def spell_out_links(text: str) -> str:
+    """Replaces each encoded link in the text with “title (URL)”."""
+    return TITLED_LINK.sub(lambda match: spell_out_run(decode_link(match)), text) if "<!" in text else text
 
 
-def keep_titles(words: str) -> str:
-    """The words without the addresses behind their titles."""
-    return TITLED_LINK.sub(lambda word: read_link(word).text, words) if "<!" in words else words
+def replace_links_with_titles(text: str) -> str:
+    """Replaces each encoded link in the text with its title, and drops the URL."""
+    return TITLED_LINK.sub(lambda match: decode_link(match).text, text) if "<!" in text else text

@@ -1,4 +1,8 @@
-"""Splits typed lines into words, and finds names and spelling mistakes in them."""
+"""Splits typed lines into words, corrects typos in them, and finds the names of known things.
+
+Words are compared in a normalised form, without case and accents. A “thing” is whatever has a key and some
+names, such as a group or an option of a vote.
+"""
 
 from __future__ import annotations
 
@@ -12,28 +16,32 @@ from itertools import takewhile
 
 from bot.domain.spelling import fold_text
 
-_UNSEEN = "\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufe0f\ufeff"
-_MARKED = f"[\u0300-\u036f{_UNSEEN}]*"
-_EMOJI = "\u2190-\u21ff\u2600-\u27bf\u2b00-\u2bff\U0001f000-\U0001f3fa\U0001f400-\U0001faff"
-# The name of an emoji between colons is one word, because “:-1:” would otherwise be a number. So is a
-# mention. The middle of “10:00-11:30” is none.
+_INVISIBLE_RANGES = "\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufe0f\ufeff"
+_LETTER_MODIFIERS = f"[\u0300-\u036f{_INVISIBLE_RANGES}]*"
+"""The combining accents and invisible characters that may follow a letter."""
+_EMOJI_RANGES = "\u2190-\u21ff\u2600-\u27bf\u2b00-\u2bff\U0001f000-\U0001f3fa\U0001f400-\U0001faff"
+# The name of an emoji between colons is one word, because “:-1:” would otherwise be a number. The middle of
+# “10:00-11:30” is not such a name. In `_WORD`, a mention in angle brackets is one word too.
 _NAMED_EMOJI = r"(?!(?<=\d):\d\d):[a-z0-9_+-]*[a-z1][a-z0-9_+-]*:"
-_WORD = re.compile(rf"{_NAMED_EMOJI}|<[@#!][^>]*>|\d+|(?:[^\W\d_]{_MARKED})+|[{_EMOJI}]")
+_WORD = re.compile(rf"{_NAMED_EMOJI}|<[@#!][^>]*>|\d+|(?:[^\W\d_]{_LETTER_MODIFIERS})+|[{_EMOJI_RANGES}]")
 _REPEATS = re.compile(r"(.)\1+")
-_INVISIBLE = re.compile(f"[{_UNSEEN}]")
-_KEPT = 4096  # names to keep in split form
-SHORTEST_MENDED = 4
-"""Shortest word to correct, in letters. Many shorter words differ in one letter and mean something else."""
-SHORTEST_SYNONYM = 5
-"""The same for synonyms of a choice: “year” is not “yeah”."""
-SHORTEST_TWICE_MENDED = 6
-_ALIKE = 0.76
+_INVISIBLE = re.compile(f"[{_INVISIBLE_RANGES}]")
+_CACHE_SIZE = 4096
+MIN_CORRECTED_LENGTH = 4
+"""The shortest word in which a typo is corrected.
+
+Many shorter words differ in one letter and mean something else.
+"""
+MIN_CORRECTED_SYNONYM_LENGTH = 5
+"""The shortest synonym of a choice in which a typo is corrected: “year” is not “yeah”."""
+MIN_LENGTH_FOR_TWO_TYPOS = 6
+_MIN_SIMILARITY = 0.76
 """How similar a word with two wrong letters must be, from 0 to 1. “absent” and “abstention” have 0.75."""
 
 
 @dataclass(frozen=True, slots=True)
 class Word:
-    """A word in the form in which it is compared, and its place in the line."""
+    """A word in its normalised form, and its character offsets in the line."""
 
     text: str
     start: int
@@ -41,170 +49,207 @@ class Word:
 
 
 def split_words(line: str) -> tuple[Word, ...]:
-    """Words, numbers, mentions and emoji, without punctuation and invisible characters."""
+    """Returns the words, numbers, mentions and emoji in a line, without punctuation and invisible
+    characters.
+    """
     return tuple(Word(_normalise(m.group()), m.start(), m.end()) for m in _WORD.finditer(line))
 
 
-@lru_cache(_KEPT)
-def split_texts(name: str) -> tuple[str, ...]:
-    """The same words without their places. Names are compared in this form."""
+@lru_cache(_CACHE_SIZE)
+def split_normalised(name: str) -> tuple[str, ...]:
+    """Like `split_words`, but returns only the normalised texts. Names are compared in this form."""
     return tuple(_normalise(word) for word in _WORD.findall(name))
 
 
-def begins_a_word(words: str, name: str) -> bool:
-    """Whether the words are part of a name from the beginning of one of its words: “Rey”, but not “yes”."""
-    return f" {' '.join(split_texts(words))}" in f" {' '.join(split_texts(name))}"
+def matches_word_start(text: str, name: str) -> bool:
+    """Whether `text` occurs in `name` at the start of a word.
+
+    For “Ana Reyes”, “Rey” does and “yes” does not.
+    """
+    return f" {' '.join(split_normalised(text))}" in f" {' '.join(split_normalised(name))}"
 
 
 def _normalise(word: str) -> str:
+    """Removes case, accents and invisible characters. Mentions and named emoji stay as they are."""
     return word if word[0] in "<:" else fold_text(_INVISIBLE.sub("", word))
 
 
-class Slips:
-    """Corrects words with one wrong, missing, additional or misplaced letter."""
+class TypoCorrector:
+    """Corrects words with one wrong, missing, additional or misplaced letter.
+
+    It indexes each known word under all its variants with one letter deleted. Two words that differ by such a
+    typo share a variant.
+    """
 
     def __init__(self, known: Iterable[str], exact: Collection[str] = ()) -> None:
-        """In words of `exact` only repeated letters are corrected."""
+        """For the known words that are also in `exact`, a wrong, missing or additional letter is not
+        corrected, but a repeated one is.
+        """
         self._known = frozenset(known)
-        self._calm: dict[str, set[str]] = defaultdict(set)
+        self._words_by_unrepeated: dict[str, set[str]] = defaultdict(set)
         for word in self._known:
-            self._calm[_drop_repeats(word)].add(word)
-        self._shortened: dict[str, list[str]] = defaultdict(list)
+            self._words_by_unrepeated[_drop_repeats(word)].add(word)
+        self._words_by_deletion: dict[str, list[str]] = defaultdict(list)
         for word in self._known:
-            if len(word) >= SHORTEST_MENDED and word.isalpha() and word not in exact:
-                for short in _list_shortened(word):
-                    self._shortened[short].append(word)
+            if len(word) >= MIN_CORRECTED_LENGTH and word.isalpha() and word not in exact:
+                for variant in _list_deletions(word):
+                    self._words_by_deletion[variant].append(word)
 
-    def find_near(self, word: str) -> set[str]:
+    def list_corrections(self, word: str) -> set[str]:
+        """Returns the known words that `word` may be a typo for.
+
+        A word that is known, or that has characters other than letters, is returned as it is.
+        """
         if word in self._known or not word.isalpha():
             return {word}
-        matches = self._calm.get(_drop_repeats(word), set())
-        if not matches and len(word) >= SHORTEST_MENDED:
-            near = {known for short in _list_shortened(word) for known in self._shortened.get(short, ())}
-            matches = {known for known in near if _is_slip(word, known)}
-        if not matches and len(word) == SHORTEST_MENDED - 1:  # “yse”
+        matches = self._words_by_unrepeated.get(_drop_repeats(word), set())
+        if not matches and len(word) >= MIN_CORRECTED_LENGTH:
+            candidates = {
+                candidate
+                for variant in _list_deletions(word)
+                for candidate in self._words_by_deletion.get(variant, ())
+            }
+            matches = {candidate for candidate in candidates if _is_typo(word, candidate)}
+        if not matches and len(word) == MIN_CORRECTED_LENGTH - 1:  # two letters swapped: “yse”
             matches = {word[1] + word[0] + word[2], word[0] + word[2] + word[1]} & self._known
         return matches
 
     def correct(self, word: str) -> str:
-        """The only known word that fits, otherwise `word` itself."""
-        found = self.find_near(word)
-        return next(iter(found)) if len(found) == 1 else word
+        """Returns the only known word that fits, and otherwise `word` itself."""
+        corrections = self.list_corrections(word)
+        return next(iter(corrections)) if len(corrections) == 1 else word
 
 
 def _drop_repeats(word: str) -> str:
-    """The word without repeated letters: “nooo”."""
+    """Collapses repeated letters: “nooo” becomes “no”."""
     return _REPEATS.sub(r"\1", word)
 
 
-def _is_slip(word: str, known: str) -> bool:
-    """Whether two words differ in one letter. “traning” and “ranking” differ in more."""
-    same = _count_common(word, known) + _count_common(word[::-1], known[::-1])
-    return max(len(word), len(known)) - same < 2 or sorted(word) == sorted(known)
+def _is_typo(word: str, known: str) -> bool:
+    """Whether two words differ in one letter, or only in their order.
+
+    “traning” and “ranking” differ in more.
+    """
+    common_letters = _count_common_prefix(word, known) + _count_common_prefix(word[::-1], known[::-1])
+    return max(len(word), len(known)) - common_letters < 2 or sorted(word) == sorted(known)
 
 
-def _count_common(one: str, other: str) -> int:
-    """How many letters two words have in common at the beginning."""
-    return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(one, other, strict=False)))
+def _count_common_prefix(first: str, second: str) -> int:
+    return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False)))
 
 
-def _list_shortened(word: str) -> set[str]:
-    return {word, *(word[:at] + word[at + 1 :] for at in range(len(word)))}
+def _list_deletions(word: str) -> set[str]:
+    """Returns the word, and each variant of it with one letter deleted."""
+    return {word, *(word[:index] + word[index + 1 :] for index in range(len(word)))}
 
 
 @dataclass(frozen=True, slots=True)
-class Mention:
-    """Words from `start` to before `end` that name one thing, or one of several `keys`."""
+class NameMatch:
+    """A name that was found in `words[start:end]`. It has several `keys` if it fits several things."""
 
     keys: frozenset[str]
     start: int
     end: int
 
 
-Called = tuple[tuple[str, tuple[str, ...]], ...]
-"""Things and their names."""
+NamesByKey = tuple[tuple[str, tuple[str, ...]], ...]
+"""Pairs of a thing's key and its names. They are tuples, so that they can be the key of a cache."""
 
 
-class Names:
-    """Names of things. A word that appears in the names of only one thing is enough to name it.
+class NameIndex:
+    """Finds things by their names. One word of a name is enough, unless it is in `stop_words`.
 
     Synonyms must match completely: “in favour” means yes, but “in” means nothing.
     """
 
-    def __init__(self, called: Called, unnamed: frozenset[str], synonyms: Called) -> None:
-        self._whole: dict[tuple[str, ...], set[str]] = defaultdict(set)
-        self._parts: dict[str, set[str]] = defaultdict(set)
-        self._exact: set[str] = set()
-        self._long: list[str] = []
-        for key, names in called:
-            for name in map(split_texts, names):
-                self._whole[name].add(key)
+    def __init__(self, names_by_key: NamesByKey, stop_words: frozenset[str], synonyms: NamesByKey) -> None:
+        self._keys_by_name: dict[tuple[str, ...], set[str]] = defaultdict(set)
+        self._keys_by_word: dict[str, set[str]] = defaultdict(set)
+        self._short_synonyms: set[str] = set()
+        self._long_synonyms: list[str] = []
+        for key, names in names_by_key:
+            for name in map(split_normalised, names):
+                self._keys_by_name[name].add(key)
                 for word in name:
-                    if word not in unnamed:
-                        self._parts[word].add(key)
+                    if word not in stop_words:
+                        self._keys_by_word[word].add(key)
         for key, names in synonyms:
-            for name in map(split_texts, names):
-                self._whole[name].add(key)
+            for name in map(split_normalised, names):
+                self._keys_by_name[name].add(key)
                 if len(name) == 1:
-                    if len(name[0]) < SHORTEST_SYNONYM and name[0] not in self._parts:
-                        self._exact.add(name[0])
-                    self._parts[name[0]].add(key)
-                    if len(name[0]) >= SHORTEST_TWICE_MENDED:
-                        self._long.append(name[0])
-        self._longest = max(map(len, self._whole), default=0)
-        self.words = frozenset(self._parts)
+                    if len(name[0]) < MIN_CORRECTED_SYNONYM_LENGTH and name[0] not in self._keys_by_word:
+                        self._short_synonyms.add(name[0])
+                    self._keys_by_word[name[0]].add(key)
+                    if len(name[0]) >= MIN_LENGTH_FOR_TWO_TYPOS:
+                        self._long_synonyms.append(name[0])
+        self._max_name_words = max(map(len, self._keys_by_name), default=0)
+        self.words = frozenset(self._keys_by_word)
 
     @cached_property
-    def _slips(self) -> Slips:
-        return Slips(self.words, self._exact)
+    def _typo_corrector(self) -> TypoCorrector:
+        return TypoCorrector(self.words, self._short_synonyms)
 
-    def correct_word(self, word: str, *, loosely: bool = True) -> str:
-        """The word in a name that `word` is meant for, if that is clear.
+    def correct_word(self, word: str, *, allow_two_typos: bool = True) -> str:
+        """Returns the word of a name that `word` is a typo for, or `word` itself if that is not clear.
 
-        `loosely`, a long synonym may have two wrong letters: “abstane”. Names may not: Slovakia is not
-        Slovenia.
+        With `allow_two_typos`, a long synonym may have two wrong letters: “abstane”. Names never may, because
+        Slovakia is not Slovenia.
         """
-        near = sorted(self._slips.find_near(word))
-        if loosely and not near and len(word) >= SHORTEST_TWICE_MENDED:
-            near = [one for one in get_close_matches(word, self._long, 3, _ALIKE) if one[0] == word[0]]
-        return near[0] if near and all(self._parts[one] == self._parts[near[0]] for one in near) else word
+        candidates = sorted(self._typo_corrector.list_corrections(word))
+        if allow_two_typos and not candidates and len(word) >= MIN_LENGTH_FOR_TWO_TYPOS:
+            candidates = [
+                candidate
+                for candidate in get_close_matches(word, self._long_synonyms, 3, _MIN_SIMILARITY)
+                if candidate[0] == word[0]
+            ]
+        return (
+            candidates[0]
+            if candidates
+            and all(
+                self._keys_by_word[candidate] == self._keys_by_word[candidates[0]] for candidate in candidates
+            )
+            else word
+        )
 
-    def find_mentions(self, words: Sequence[str]) -> list[Mention]:
-        """The things that the words name, from left to right. The longest matching name counts."""
-        mentions: list[Mention] = []
-        at = 0
-        while at < len(words):
-            mention = self._find_at(words, at)
+    def find_mentions(self, words: Sequence[str]) -> list[NameMatch]:
+        """Returns the names in the words, from left to right. The longest matching name wins.
+
+        Neighbouring matches that fit the same thing are merged into one.
+        """
+        mentions: list[NameMatch] = []
+        index = 0
+        while index < len(words):
+            mention = self._find_at(words, index)
             if mention is None:
-                at += 1
+                index += 1
                 continue
-            before = mentions[-1] if mentions else None
-            if before and before.end == at and (both := before.keys & mention.keys):
-                mention = Mention(both, before.start, mention.end)
+            previous = mentions[-1] if mentions else None
+            if previous and previous.end == index and (common_keys := previous.keys & mention.keys):
+                mention = NameMatch(common_keys, previous.start, mention.end)
                 mentions.pop()
             mentions.append(mention)
-            at = mention.end
+            index = mention.end
         return mentions
 
-    def _find_at(self, words: Sequence[str], at: int) -> Mention | None:
-        for length in range(min(self._longest, len(words) - at), 0, -1):
-            if keys := self._whole.get(tuple(words[at : at + length])):
-                return Mention(frozenset(keys), at, at + length)
-        keys = self._parts.get(words[at])
-        return Mention(frozenset(keys), at, at + 1) if keys else None
+    def _find_at(self, words: Sequence[str], index: int) -> NameMatch | None:
+        for length in range(min(self._max_name_words, len(words) - index), 0, -1):
+            if keys := self._keys_by_name.get(tuple(words[index : index + length])):
+                return NameMatch(frozenset(keys), index, index + length)
+        keys = self._keys_by_word.get(words[index])
+        return NameMatch(frozenset(keys), index, index + 1) if keys else None
 
 
-_names = lru_cache(_KEPT)(Names)
+_cached_name_index = lru_cache(_CACHE_SIZE)(NameIndex)
 
 
-def cache_names(
-    called: Mapping[str, Iterable[str]],
-    unnamed: frozenset[str] = frozenset(),
+def build_name_index(
+    names_by_key: Mapping[str, Iterable[str]],
+    stop_words: frozenset[str] = frozenset(),
     synonyms: Mapping[str, Iterable[str]] | None = None,
-) -> Names:
-    """`Names`, cached for the same things. Words in `unnamed` are not enough to name one."""
-    return _names(_freeze_names(called), unnamed, _freeze_names(synonyms or {}))
+) -> NameIndex:
+    """Returns a `NameIndex`, which is cached for equal arguments. A stop word alone names nothing."""
+    return _cached_name_index(_freeze_names(names_by_key), stop_words, _freeze_names(synonyms or {}))
 
 
-def _freeze_names(things: Mapping[str, Iterable[str]]) -> Called:
+def _freeze_names(things: Mapping[str, Iterable[str]]) -> NamesByKey:
     return tuple((key, tuple(names)) for key, names in things.items())

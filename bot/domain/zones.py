@@ -1,4 +1,4 @@
-"""Time zones as people name them: an IANA name, a city, or the hours ahead of UTC."""
+"""Finds the time zone that people mean by an IANA name, an abbreviation, a city or an offset from UTC."""
 
 from __future__ import annotations
 
@@ -11,14 +11,15 @@ from zoneinfo import ZoneInfo, available_timezones
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 
-OFFSET = r"(?:UTC|GMT)\s?[+\-−]\s?\d{1,2}(?::?[0-5]\d)?"
-"""Hours ahead of UTC or behind it, as people write them. IANA’s Etc/GMT+3 has the opposite sign."""
+UTC_OFFSET_PATTERN = r"(?:UTC|GMT)\s?[+\-−]\s?\d{1,2}(?::?[0-5]\d)?"
+"""An offset as people write it, such as “UTC+3”. IANA’s Etc/GMT+3 has the opposite sign."""
 _OFFSET = re.compile(r"(?:UTC|GMT)?\s?([+\-−])\s?(\d{1,2})(?::?([0-5]\d))?", re.IGNORECASE)
-ZonesOf = Callable[[str], Sequence[str]]
+"""An offset whose “UTC” is optional. The groups are the sign, the hours and the minutes."""
+ZoneLookup = Callable[[str], Sequence[str]]
 """Returns the IANA zones of a country or of a city such as “Londres”, or nothing for any other word."""
-_FARTHEST = 14
-"""Hours between UTC and the farthest zones."""
-_WELL_KNOWN = """Pacific/Honolulu America/Anchorage America/Los_Angeles America/Denver America/Mexico_City
+_MAX_OFFSET_HOURS = 14
+_WELL_KNOWN_ZONES = """Pacific/Honolulu America/Anchorage America/Los_Angeles America/Denver
+America/Mexico_City
 America/Chicago America/New_York America/Bogota America/Panama America/Caracas America/Santo_Domingo
 America/Sao_Paulo America/Argentina/Buenos_Aires Atlantic/Azores Europe/London Africa/Dakar
 Africa/Abidjan Europe/Paris Europe/Rome Africa/Lagos Africa/Kinshasa Africa/Tunis Africa/Cairo
@@ -28,15 +29,17 @@ Asia/Tashkent Asia/Kolkata Asia/Colombo Asia/Kathmandu Asia/Dhaka Asia/Yangon As
 Asia/Shanghai Asia/Manila Asia/Singapore Asia/Tokyo Asia/Seoul Australia/Darwin Australia/Sydney
 Pacific/Port_Moresby Pacific/Noumea Pacific/Auckland Pacific/Fiji Pacific/Apia
 """
-"""Offered if somebody only gives the hours ahead of UTC."""
+"""The zones that are offered if a member only gives an offset, and preferred among a country's zones."""
 
 
-def _list_words(zones: Mapping[str, str]) -> Mapping[str, tuple[str, ...]]:
-    """The zones of each word, from texts with several words and several zones."""
+def _expand_table(zones: Mapping[str, str]) -> Mapping[str, tuple[str, ...]]:
+    """Expands a compact table whose keys and values are lists with spaces, so that each word has
+    its zones.
+    """
     return {word: tuple(names.split()) for words, names in zones.items() for word in words.split()}
 
 
-_ABBREVIATED = _list_words(
+_ZONES_BY_ABBREVIATION = _expand_table(
     {
         "UTC GMT Z TU TUC": "UTC", "ET EST EDT": "America/New_York", "CT CDT": "America/Chicago",
         "CST": "America/Chicago Asia/Shanghai", "MT MST MDT": "America/Denver",
@@ -56,8 +59,8 @@ _ABBREVIATED = _list_words(
         "NZT NZST NZDT": "Pacific/Auckland", "AOE": "Etc/GMT+12",
     }
 )  # fmt: skip
-"""The places that people mean. IANA's own EST and MST have no summer time."""
-_CITIES = _list_words(
+"""The zones that people mean by an abbreviation. IANA's own EST and MST have no summer time."""
+_ZONES_BY_CITY = _expand_table(
     {
         "geneva geneve ginebra bern": "Europe/Zurich", "barcelona": "Europe/Madrid",
         "washington washington_dc dc nyc boston atlanta": "America/New_York",
@@ -69,111 +72,116 @@ _CITIES = _list_words(
         "cdmx": "America/Mexico_City", "hanoi": "Asia/Ho_Chi_Minh", "beijing": "Asia/Shanghai",
     }
 )  # fmt: skip
-"""Seats of organisations after which IANA names no zone."""
-_LONG = {
+"""Cities where organisations are based, but after which no IANA zone is named."""
+_ABBREVIATIONS_BY_NAME = {
     "eastern": "ET", "central european": "CET", "pacific": "PT", "east africa": "EAT", "west africa": "WAT",
     "central africa": "CAT", "eastern european": "EET", "greenwich": "GMT", "greenwich mean": "GMT",
     "us eastern": "ET", "us central": "CT", "us pacific": "PT", "gulf": "GST", "d'europe centrale": "CET",
     "zulu": "UTC", "l'est": "ET", "del este": "ET",
 }  # fmt: skip
-"""Words before “time”."""
+"""The abbreviations of long names such as “Central European Time”, without the word “time”."""
 
 
 def load_zone(zone: str) -> tzinfo:
-    """The time zone for an IANA name, or for a fixed number of hours ahead of UTC."""
-    ahead = read_offset(zone)
-    return ZoneInfo(zone) if ahead is None else timezone(ahead)
+    """Returns the time zone for an IANA name, or for a fixed offset such as “UTC+3”."""
+    offset = parse_utc_offset(zone)
+    return ZoneInfo(zone) if offset is None else timezone(offset)
 
 
-def read_offset(words: str) -> timedelta | None:
-    """The offset of “GMT+3” or “UTC-4:30” from UTC. None for anything else."""
-    match = _OFFSET.fullmatch(words.strip())
-    if match is None or int(match[2]) > _FARTHEST:
+def parse_utc_offset(text: str) -> timedelta | None:
+    """Parses an offset such as “GMT+3” or “UTC-4:30”. Returns None for anything else."""
+    match = _OFFSET.fullmatch(text.strip())
+    if match is None or int(match[2]) > _MAX_OFFSET_HOURS:
         return None
-    ahead = timedelta(hours=int(match[2]), minutes=int(match[3] or 0))
-    return ahead if match[1] == "+" else -ahead
+    offset = timedelta(hours=int(match[2]), minutes=int(match[3] or 0))
+    return offset if match[1] == "+" else -offset
 
 
-def find_abbreviated_zones(words: str, own: str = "") -> tuple[str, ...]:
-    """The IANA zones that “EST” or “Eastern” can mean. If the speaker's `own` zone fits, only that one."""
-    short = _LONG.get(fold_text(words), words).upper()
-    zones = _ABBREVIATED.get(short, ())
-    if own and "/" in own and zones != ("UTC",):
-        abbreviations = {datetime(2026, month, 1, tzinfo=ZoneInfo(own)).tzname() for month in (1, 7)}
-        return (own,) if short in abbreviations else zones
+def find_abbreviated_zones(text: str, own_zone: str = "") -> tuple[str, ...]:
+    """Returns the IANA zones that “EST” or “Eastern” can mean, or only the writer's `own_zone` if it fits."""
+    abbreviation = _ABBREVIATIONS_BY_NAME.get(fold_text(text), text).upper()
+    zones = _ZONES_BY_ABBREVIATION.get(abbreviation, ())
+    if own_zone and "/" in own_zone and zones != ("UTC",):
+        # January and July give the zone's abbreviations in winter and in summer.
+        abbreviations = {datetime(2026, month, 1, tzinfo=ZoneInfo(own_zone)).tzname() for month in (1, 7)}
+        return (own_zone,) if abbreviation in abbreviations else zones
     return zones
 
 
-def find_zones_after_hour(words: str, own: str, zones_of: ZonesOf, now: datetime) -> tuple[str, ...]:
-    """The IANA zones that the words after an hour can mean: “CEST”, “Nairobi” or a country."""
-    if short := find_abbreviated_zones(words, own):
-        return short
-    named = _zone("_".join(words.split()))
-    return (named,) if named else _drop_same_times(zones_of(words), now)
+def find_zones_after_time(text: str, own_zone: str, zones_of: ZoneLookup, now: datetime) -> tuple[str, ...]:
+    """Returns the IANA zones that the text after a time of day can mean: “CEST”, “Nairobi” or a country."""
+    if zones := find_abbreviated_zones(text, own_zone):
+        return zones
+    zone = _find_zone_by_name("_".join(text.split()))
+    return (zone,) if zone else _pick_zone_per_offset(zones_of(text), now)
 
 
-def find_zones(words: str, now: datetime, zones_of: ZonesOf = lambda _: ()) -> tuple[str, ...]:
-    """The IANA zones that `words` can mean. `zones_of` finds the zones of countries.
+def find_zones(text: str, now: datetime, zones_of: ZoneLookup = lambda _: ()) -> tuple[str, ...]:
+    """Returns the IANA zones that `text` can mean. `zones_of` finds the zones of countries.
 
-    Hours ahead of UTC match many places, because these change their clocks on different days.
+    An offset gives all well-known zones that have it now, because they change their clocks on different days.
     """
-    words = words.strip(" :")
-    ahead = read_offset(words)
-    if ahead is not None:
-        return tuple(z for z in _WELL_KNOWN.split() if now.astimezone(ZoneInfo(z)).utcoffset() == ahead)
-    if several := find_abbreviated_zones(words):
-        return several
-    if named := _zone("_".join(words.split())):
-        return (named,)
+    text = text.strip(" :")
+    offset = parse_utc_offset(text)
+    if offset is not None:
+        return tuple(
+            z for z in _WELL_KNOWN_ZONES.split() if now.astimezone(ZoneInfo(z)).utcoffset() == offset
+        )
+    if zones := find_abbreviated_zones(text):
+        return zones
+    if zone := _find_zone_by_name("_".join(text.split())):
+        return (zone,)
     # “Nairobi, Kenya”: a city, followed by one word or by anything after a comma.
-    city = re.split(r"[,(]", words)[0].split()
-    named = _zone("_".join(city)) or _zone("_".join(city[:-1]))
-    return (named,) if named else _drop_same_times(zones_of(words), now)
+    city = re.split(r"[,(]", text)[0].split()
+    zone = _find_zone_by_name("_".join(city)) or _find_zone_by_name("_".join(city[:-1]))
+    return (zone,) if zone else _pick_zone_per_offset(zones_of(text), now)
 
 
-def _drop_same_times(zones: Sequence[str], now: datetime) -> tuple[str, ...]:
-    """The best-known zone for each different time in a country now, from west to east."""
-    known = _WELL_KNOWN.split()
-    best = sorted(zones, key=lambda zone: zone in known)
-    clocks = {f"{now.astimezone(ZoneInfo(zone)):%z}": zone for zone in best}
-    return tuple(clocks[ahead] for ahead in sorted(clocks, key=int))
+def _pick_zone_per_offset(zones: Sequence[str], now: datetime) -> tuple[str, ...]:
+    """Returns one zone for each current offset, from west to east. Well-known zones are preferred."""
+    well_known = _WELL_KNOWN_ZONES.split()
+    well_known_last = sorted(zones, key=lambda zone: zone in well_known)
+    zone_by_offset = {f"{now.astimezone(ZoneInfo(zone)):%z}": zone for zone in well_known_last}
+    return tuple(zone_by_offset[offset] for offset in sorted(zone_by_offset, key=int))
 
 
-def read_zone(words: str) -> str:
-    """The IANA zone that `words` name. A city is enough. Refuses anything else."""
-    several = find_abbreviated_zones(words)
-    zone = several[0] if len(several) == 1 else _zone("_".join(words.split()))
-    if zone is None or len(several) > 1:
+def parse_zone(text: str) -> str:
+    """Returns the one IANA zone that `text` names. A city is enough. Refuses anything else."""
+    zones = find_abbreviated_zones(text)
+    zone = zones[0] if len(zones) == 1 else _find_zone_by_name("_".join(text.split()))
+    if zone is None or len(zones) > 1:
         raise Refusal(
             "The time zone “{zone}” was not recognised.",
-            zone=words,
+            zone=text,
             remedy="Enter a region and city, for example Europe/Rome or America/Panama.",
         )
     return zone
 
 
-def is_known(zone: str) -> bool:
+def is_iana_zone(zone: str) -> bool:
     """Whether this is the exact name of an IANA zone."""
-    return _list_zones()[0].get(zone.casefold()) == zone
+    return _index_zones()[0].get(zone.casefold()) == zone
 
 
-def _zone(name: str) -> str | None:
-    zones, cities = _list_zones()
+def _find_zone_by_name(name: str) -> str | None:
+    """Looks up an IANA name or a city, with underscores for spaces, and ignoring case and accents."""
+    zones, cities = _index_zones()
     name = fold_text(name)
-    return zones.get(name) or cities.get(name) or next(iter(_CITIES.get(name, ())), None)
+    return zones.get(name) or cities.get(name) or next(iter(_ZONES_BY_CITY.get(name, ())), None)
 
 
 @cache
-def _list_zones() -> tuple[dict[str, str], dict[str, str]]:
-    """All zones by their names, and by their cities."""
+def _index_zones() -> tuple[dict[str, str], dict[str, str]]:
+    """Returns two indexes of all IANA zones: by full name and by city, both in lower case."""
     zones = {zone.casefold(): zone for zone in sorted(available_timezones())}
     places = {name.rpartition("/")[2]: zone for name, zone in reversed(zones.items()) if "/" in name}
-    return zones, {place: zone for place, zone in places.items() if read_offset(place) is None}
+    return zones, {place: zone for place, zone in places.items() if parse_utc_offset(place) is None}
 
 
-def name_zone(zone: str) -> str:
-    """The place after which an IANA zone is named, such as “Addis Ababa”; otherwise its hours from UTC."""
+def describe_zone(zone: str) -> str:
+    """Returns the place after which an IANA zone is named, such as “Addis Ababa”, or its offset from UTC."""
     place = zone.rpartition("/")[2].replace("_", " ")
     if zone.startswith(("Etc/GMT+", "Etc/GMT-")):
+        # IANA's names have the opposite sign: Etc/GMT+3 is three hours behind UTC.
         return place.replace("GMT+", "UTC−").replace("GMT-", "UTC+")
     return place

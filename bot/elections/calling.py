@@ -10,7 +10,7 @@ from bot.domain.elections.elections import Election
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.keys import Key, join_key
-from bot.domain.meetings.agenda import USUAL_MINUTES, Item, ItemKind, ItemState, SourceKind
+from bot.domain.meetings.agenda import DEFAULT_ITEM_MINUTES, Item, ItemKind, ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.refusal import Refusal, phrase
@@ -36,7 +36,7 @@ def read_profile(ctx: Context) -> Profile:
     wanted = fold_text(ctx.text("profile"))
     profiles = [p for p in ctx.tx.community.profiles if p.election]
     for profile in profiles:
-        if not wanted or profile.is_called(wanted):
+        if not wanted or profile.has_name(wanted):
             return profile
     raise Refusal(
         "No matching election rules were found in the community’s configuration file.",
@@ -74,7 +74,7 @@ def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> 
 def add_item(ctx: Context, meeting: Meeting, office: str) -> Item:
     suggest_items(ctx.tx, meeting.id)  # an agenda that begins with a typed item gets no usual ones
     title = ctx.localizers(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
-    minutes = USUAL_MINUTES[SourceKind.VOTE]
+    minutes = DEFAULT_ITEM_MINUTES[SourceKind.VOTE]
     item = ctx.tx.agenda.propose(meeting.id, title, ItemKind.DECISION, ctx.member.id, minutes=minutes)
     return ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.domain.elections.candidates import Consent
-from bot.domain.elections.seats import group_by_term_end, is_elected
+from bot.domain.elections.seats import group_by_term_end, is_elected_seat
 from bot.domain.people.delegations import Seat
 from bot.elections.offices import name_office
 from bot.facts.elections import awaits_terms, find_last_election, list_contested_seats
@@ -14,7 +14,7 @@ from bot.ports import Transaction
 
 def group_equal_seats(tx: Transaction) -> list[list[Seat]]:
     """The elected seats by their kind, without those that are being filled already."""
-    entries = {entry.slug: entry for entry in tx.seats.list_entries() if is_elected(entry)}
+    entries = {entry.slug: entry for entry in tx.seats.list_entries() if is_elected_seat(entry)}
     seats = [seat for seat in tx.seats.all() if seat.slug in entries]
     if not seats:
         return []

@@ -7,7 +7,12 @@ from collections.abc import Sequence
 from itertools import chain, count
 
 from bot.domain.community import SeatEntry
-from bot.domain.elections.seats import LONGEST_OFFICE, is_elected, is_up_for_election, list_due_seats
+from bot.domain.elections.seats import (
+    MAX_OFFICE_NAME_LENGTH,
+    is_elected_seat,
+    is_up_for_election,
+    list_due_seats,
+)
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_title
@@ -35,7 +40,7 @@ def find_office(tx: Transaction, name: str) -> list[SeatEntry]:
 
 def provide_seats(tx: Transaction, words: str, people: int) -> list[SeatEntry]:
     """The seats for which `people` are elected. An office that is new or too small gets more."""
-    name = check_title(words, LONGEST_OFFICE, Refusal("Which office is the election for?"))
+    name = check_title(words, MAX_OFFICE_NAME_LENGTH, Refusal("Which office is the election for?"))
     tx.groups.lock(tx.groups.plenary.id)
     entries = find_office(tx, name)
     if list_contested_seats(tx) & {entry.slug for entry in entries}:
@@ -86,7 +91,7 @@ def _choose_from_file(
 ) -> list[SeatEntry]:
     """The file sets the number of its seats and their terms."""
     up = {seat.slug for seat in tx.seats.all() if is_up_for_election(seat, tx.now)}
-    free = [entry for entry in entries if is_elected(entry) and entry.slug in up and not entry.office]
+    free = [entry for entry in entries if is_elected_seat(entry) and entry.slug in up and not entry.office]
     if people > len(free):
         raise Refusal(
             "The number of people you can elect as {office} is currently limited to {number} by the "

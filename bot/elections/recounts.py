@@ -9,7 +9,7 @@ from bot.domain.elections.candidates import list_unfilled_seats
 from bot.domain.elections.elections import Election
 from bot.domain.elections.seats import fill_seats, list_places
 from bot.domain.keys import Key
-from bot.domain.votes.history import StepKind, awaits_lot, is_final
+from bot.domain.votes.history import StepKind, awaits_random_draw, is_final
 from bot.domain.votes.votes import Disclosure, Vote
 from bot.facts import votes as facts
 from bot.facts.elections import find_cap, has_ranked, list_withdrawn
@@ -44,12 +44,12 @@ def _list_to_strike(tx: Transaction, vote: Vote) -> list[str]:
 def follow_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None:
     """Updates the count of a vote that has closed and is not final."""
     vote = facts.lock_vote(tx, vote_id)
-    if not awaits_lot(vote):
+    if not awaits_random_draw(vote):
         if not is_final(vote):
             recount(tx, election, vote)
     elif strike_withdrawn(tx, vote):
         figures = facts.calculate_figures(tx, vote)
-        if isinstance(figures, Contest) and not figures.needs_lot:
+        if isinstance(figures, Contest) and not figures.needs_draw:
             tx.timers.hasten(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
 
 

@@ -8,8 +8,8 @@ from datetime import timedelta
 
 from bot.domain.counting.figures import Contest
 from bot.domain.elections.candidates import Candidate, list_unfilled_seats
-from bot.domain.elections.elections import REOPENED_FOR, RUN_OFF_FOR, Election, ElectionState
-from bot.domain.elections.seats import Cap, Filling, Places, fill_seats, list_places
+from bot.domain.elections.elections import MAX_RUN_OFF_PERIOD, REPEAT_VOTING_PERIOD, Election, ElectionState
+from bot.domain.elections.seats import SeatAllocation, SeatCap, TiedRanking, fill_seats, list_places
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.profiles import Kind
@@ -74,7 +74,7 @@ def handle_no_result(tx: Transaction, vote: Vote, seals: Seals) -> bool:
 
 def _reopen(tx: Transaction, vote: Vote, seals: Seals) -> None:
     again = _draft_again(
-        tx, vote, vote.rule.for_new_draft(), max(REOPENED_FOR, read_profile(tx, vote).shortest)
+        tx, vote, vote.rule.for_new_draft(), max(REPEAT_VOTING_PERIOD, read_profile(tx, vote).shortest)
     )
     tx.vote_history.run_again(vote.id, again.id)
     tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN)
@@ -190,8 +190,8 @@ def _log_seats(
     seats: int,
     gone: Collection[str],
     seated: Collection[str],
-    cap: Cap,
-    filling: Filling,
+    cap: SeatCap,
+    filling: SeatAllocation,
 ) -> None:
     """Logs what anybody needs, besides the ranking, to repeat the calculation."""
     details = {
@@ -199,14 +199,14 @@ def _log_seats(
         "seats": seats,
         "seated": ",".join(sorted(seated)),
         "gone": ",".join(sorted(gone)),
-        "units": ",".join(f"{key}=o{unit}" for key, unit in sorted(cap.of.items())),
-        "held": ",".join(f"o{unit}={number}" for unit, number in sorted(cap.held.items())),
+        "units": ",".join(f"{key}=o{unit}" for key, unit in sorted(cap.unit_of.items())),
+        "held": ",".join(f"o{unit}={number}" for unit, number in sorted(cap.seats_held.items())),
         "elected": ",".join(filling.elected),
     }
     tx.log.append("seats-filled", Key.VOTE.of(vote.id), details)
 
 
-def _find_places(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -> Places:
+def _find_places(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -> TiedRanking:
     counts = find_shown_figures(tx, vote)
     if isinstance(counts, Contest):
         return list_places(counts.count)
@@ -215,7 +215,7 @@ def _find_places(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -
 
 
 def _store_places(
-    tx: Transaction, election: Election, candidates: Collection[Candidate], places: Places
+    tx: Transaction, election: Election, candidates: Collection[Candidate], places: TiedRanking
 ) -> None:
     """Replaces the places of a vote's candidates. They begin after the seated, or at a run-off's tie."""
     best = min((c.place for c in candidates if c.place), default=1)
@@ -236,7 +236,7 @@ def _open_run_off(tx: Transaction, election: Election, vote: Vote, tied: Sequenc
     seated = fill_seats([(key,) for key in tied], left, find_cap(tx, election, all_candidates)).elected
     options = tuple(option for option in vote.rule.options if option.key in tied)
     rule = replace(vote.rule.for_new_draft(), options=options, kind=Kind.STV_SCOTTISH, seats=len(seated))
-    window = min(read_profile(tx, vote).window, RUN_OFF_FOR)
+    window = min(read_profile(tx, vote).window, MAX_RUN_OFF_PERIOD)
     run_off = _draft_again(tx, vote, rule, window)
     tx.elections.add_vote(election.id, run_off.id)
     _try_to_open(tx, run_off, seals)

@@ -8,16 +8,16 @@ from dataclasses import replace
 
 from bot.commands.due_timers import TimerHandlers
 from bot.domain.community import Names
-from bot.domain.counting.choices import write_option_key
-from bot.domain.elections.candidates import STANDING, Candidate, Consent, list_standing
-from bot.domain.elections.elections import UNDER_WAY, Election, ElectionState
-from bot.domain.elections.seats import SeatingMethod, choose_method, fill_seats
+from bot.domain.counting.choices import build_option_key
+from bot.domain.elections.candidates import ACTIVE_CONSENTS, Candidate, Consent, list_qualified_candidates
+from bot.domain.elections.elections import ACTIVE_ELECTION_STATES, Election, ElectionState
+from bot.domain.elections.seats import SeatingMethod, choose_seating_method, fill_seats
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import Item
 from bot.domain.profiles import Kind, Profile
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
-from bot.domain.votes.drafts import LONGEST_OPTION
+from bot.domain.votes.drafts import MAX_OPTION_LENGTH
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
@@ -93,7 +93,7 @@ def continue_election(
     candidates = tx.elections.candidates(election.id)
     cap = facts.find_cap(tx, election, candidates)
     seated = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
-    match choose_method(len(standing), len(seated), election.rules):
+    match choose_seating_method(len(standing), len(seated), election.rules):
         case SeatingMethod.VACANT:
             settle_election(tx, election)
         case SeatingMethod.DECLARED:
@@ -116,10 +116,10 @@ def continue_election(
 def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     """The candidates who stand, sorted by name, each with an option key."""
     candidates = tx.elections.candidates(election.id)
-    standing = list_standing(candidates, election.rules.seconders, facts.find_voting_units(tx))
+    standing = list_qualified_candidates(candidates, election.rules.seconders, facts.find_voting_units(tx))
     names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in standing}
     keyed = [
-        replace(c, key=write_option_key(at))
+        replace(c, key=build_option_key(at))
         for at, c in enumerate(sorted(standing, key=lambda c: (names[c.id], c.id)))
     ]
     keys = {candidate.id: candidate.key for candidate in keyed}
@@ -138,7 +138,7 @@ def _build_contest(tx: Transaction, election: Election, standing: Sequence[Candi
 
 def _name_option(tx: Transaction, candidate: Candidate) -> str:
     label = facts.name_candidate(tx, candidate)
-    return label if len(label) <= LONGEST_OPTION else f"{label[: LONGEST_OPTION - 1]}…"
+    return label if len(label) <= MAX_OPTION_LENGTH else f"{label[: MAX_OPTION_LENGTH - 1]}…"
 
 
 def _build_confirmation(
@@ -164,7 +164,7 @@ def say_in_each(languages: Sequence[str], localizers: Localizers, say: Callable[
 
 
 def _read_profile(tx: Transaction, election: Election) -> Profile:
-    profile = tx.community.profile(election.profile)
+    profile = tx.community.find_profile(election.profile)
     if profile is None:
         raise Refusal(
             "The “{profile}” voting rules are no longer in the community’s configuration file.",
@@ -248,9 +248,9 @@ def report_answer(tx: Transaction, election: Election, candidate: Candidate, con
 def leave_elections(tx: Transaction, member_id: int, localizers: Localizers) -> None:
     for candidate in tx.elections.of_member(member_id):
         election = tx.elections.lock(candidate.election_id)
-        if election is None or candidate.consent not in STANDING:
+        if election is None or candidate.consent not in ACTIVE_CONSENTS:
             continue
-        if election.state in UNDER_WAY or (candidate.seat and facts.awaits_terms(tx, election)):
+        if election.state in ACTIVE_ELECTION_STATES or (candidate.seat and facts.awaits_terms(tx, election)):
             withdraw_candidate(tx, election, candidate, localizers)
 
 

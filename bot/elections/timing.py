@@ -46,7 +46,7 @@ def move_nominations(tx: Transaction, meeting: Meeting) -> None:
 def close_with_meeting(tx: Transaction, election: Election, vote: Vote) -> Vote:
     """A vote at an item closes when its meeting is planned to end, if its rules allow so short a time."""
     meeting = find_item_meeting(tx, election)
-    profile = tx.community.profile(election.profile)
+    profile = tx.community.find_profile(election.profile)
     if (
         meeting is None
         or profile is None

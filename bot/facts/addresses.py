@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.people.mail import is_address
+from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
 from bot.ports import MAIL, Address, Transaction
 from bot.ports.messenger import BY_MAIL, Connection
@@ -86,4 +86,4 @@ def find_calendar_address(tx: Transaction, member: Member) -> Address | None:
     if way is None or way.connection == BY_MAIL:
         return way
     to = tx.mailboxes.get(member.id).address or member.mail
-    return build_mail_address(to, member) if is_address(to) and not member.has_stopped_mail else None
+    return build_mail_address(to, member) if is_email_address(to) and not member.has_stopped_mail else None

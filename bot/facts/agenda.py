@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.domain.backgrounds import About, Background
+from bot.domain.backgrounds import Background, BackgroundSubject
 from bot.domain.community import GroupKind
 from bot.domain.elections.elections import ElectionState
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import ENDED_STATES, Group, GroupState
-from bot.domain.groups.reports import TROUBLED
+from bot.domain.groups.reports import TROUBLED_STATES
 from bot.domain.meetings.agenda import (
-    USUAL_MINUTES,
+    DEFAULT_ITEM_MINUTES,
     Item,
     ItemKind,
     ItemSeries,
@@ -22,10 +22,10 @@ from bot.domain.meetings.agenda import (
     SourceKind,
     assign_sessions,
     find_latest_end,
-    fit_usual_items,
     is_under_way,
-    order_as_usual,
     schedule_items,
+    shorten_automatic_items,
+    sort_in_default_order,
 )
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
@@ -53,7 +53,7 @@ def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
         and (_has_source(tx, item, meeting, groups) or (is_usual and _is_changed(tx, item)))
     ]
     sessions = _list_sessions(tx, meeting)
-    return assign_sessions(fit_usual_items(items, sessions), sessions)
+    return assign_sessions(shorten_automatic_items(items, sessions), sessions)
 
 
 def read_as_listed(tx: Transaction, item: Item) -> Item:
@@ -69,7 +69,7 @@ def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
 
 def settle_item(tx: Transaction, item: Item) -> Item:
     """The item with the state that counts. Only a member's item or draft waits to be accepted."""
-    if item.source is None or not item.is_waiting:
+    if item.source is None or not item.is_pending:
         return item
     if item.source.kind is SourceKind.VOTE:
         vote = read_vote(tx, item.source.id)
@@ -98,7 +98,7 @@ def _is_changed(tx: Transaction, item: Item) -> bool:
     """Whether somebody has changed or begun an item. A vote that is withdrawn before it takes it along."""
     if item.source is None or item.source.kind is SourceKind.VOTE:
         return False
-    has_own_length = item.minutes is not None and not item.has_usual_length
+    has_own_length = item.minutes is not None and not item.has_default_length
     return bool(item.title or has_own_length or item.begun_at or read_background(tx, item))
 
 
@@ -131,7 +131,7 @@ def _is_expected(tx: Transaction, group: Group, meeting: Meeting) -> bool:
 def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
     """The groups that have something to report. At meetings from before reports, any update was enough."""
     reports = (report for report in tx.updates.list_reports(meeting_id) if report.withdrawn_at is None)
-    return {report.group_id for report in reports if not (report.is_report and report.is_nothing)}
+    return {report.group_id for report in reports if not (report.is_report and report.is_nothing_to_report)}
 
 
 def suggest_items(tx: Transaction, meeting_id: int) -> None:
@@ -157,7 +157,7 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
         if source not in known:
             is_group = source.kind is SourceKind.GROUP
             kind = ItemKind.INFORMATION if is_group else ItemKind.DISCUSSION
-            minutes = USUAL_MINUTES[source.kind] if is_usual else None
+            minutes = DEFAULT_ITEM_MINUTES[source.kind] if is_usual else None
             tx.agenda.suggest(meeting_id, source, kind, source.id or None, minutes=minutes)
     for vote in tx.votes.of_meeting(meeting_id):
         is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
@@ -210,7 +210,7 @@ def _give_usual_lengths(tx: Transaction, stored: Sequence[Item]) -> None:
     """Earlier versions added items without a length, and no later item would show a time."""
     for item in stored:
         if item.source and item.minutes is None:
-            tx.agenda.change(item.id, minutes=USUAL_MINUTES[item.source.kind])
+            tx.agenda.change(item.id, minutes=DEFAULT_ITEM_MINUTES[item.source.kind])
 
 
 def _is_handmade(stored: Sequence[Item]) -> bool:
@@ -226,7 +226,9 @@ def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
     if is_fixed or not _is_usual(stored) or meeting.starts_at <= tx.now:
         return
     reports = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
-    order = order_as_usual(stored, {report.group_id for report in reports if report.state in TROUBLED})
+    order = sort_in_default_order(
+        stored, {report.group_id for report in reports if report.state in TROUBLED_STATES}
+    )
     if order != list(stored):
         tx.agenda.set_order([item.id for item in order])
 
@@ -248,7 +250,7 @@ def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> 
         ItemKind.DECISION,
         vote.group_id,
         vote.mover_id,
-        minutes=USUAL_MINUTES[SourceKind.VOTE] if _is_usual(stored) else None,
+        minutes=DEFAULT_ITEM_MINUTES[SourceKind.VOTE] if _is_usual(stored) else None,
         state=ItemState.ACCEPTED if is_accepted else ItemState.PROPOSED,
     )
     _keep_usual_order(tx, expect(tx.meetings.get(vote.meeting_id)))
@@ -280,11 +282,11 @@ def was_discarded_unseen(tx: Transaction, vote: Vote) -> bool:
     return StepKind.SCHEDULED not in steps and tx.elections.of_vote(vote.id) is None
 
 
-def locate_background(item: Item) -> tuple[About, int]:
+def locate_background(item: Item) -> tuple[BackgroundSubject, int]:
     """Where an item's background is stored. An item for a vote has that of the vote."""
     if item.source and item.source.kind is SourceKind.VOTE:
-        return About.VOTE, item.source.id
-    return About.ITEM, item.id
+        return BackgroundSubject.VOTE, item.source.id
+    return BackgroundSubject.ITEM, item.id
 
 
 def read_background(tx: Transaction, item: Item) -> Background:
@@ -331,7 +333,7 @@ def can_describe(tx: Transaction, actor: Actor, item: Item) -> bool:
     """Whether somebody may describe an item. Its proposer may too, but nobody once its vote opens."""
     about, subject_id = locate_background(item)
     is_own = item.member_id is not None and item.member_id == actor.member_id
-    if about is About.VOTE:
+    if about is BackgroundSubject.VOTE:
         is_fixed = read_vote(tx, subject_id).state not in UNOPENED_STATES
         return not is_fixed and (is_own or is_allowed(actor, Action.OPEN_PLENARY_VOTE))
     return can_handle(tx, actor, item) or (is_own and tx.agenda.get_freeze(item.meeting_id) is None)

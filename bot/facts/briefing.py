@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from operator import attrgetter
 
 from bot.domain.elections.elections import Election, ElectionState
-from bot.domain.groups.groups import LEADING, Group
+from bot.domain.groups.groups import LEAD_ROLES, Group
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.agenda import Source, SourceKind
 from bot.domain.meetings.meetings import Meeting, Phase
@@ -57,7 +57,9 @@ def list_presentations(
 ) -> list[tuple[Group, datetime | None]]:
     """The groups whose report a member presents, and when."""
     led = {
-        Source(SourceKind.GROUP, m.group_id) for m in tx.memberships.of_member(member.id) if m.role in LEADING
+        Source(SourceKind.GROUP, m.group_id)
+        for m in tx.memberships.of_member(member.id)
+        if m.role in LEAD_ROLES
     }
     timetable = find_timetable(tx, meeting) if led else ()
     return [
@@ -100,6 +102,6 @@ def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
 
 def list_votes_to_hold(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes to read, except drafts that wait for the agenda, and those made in the meeting."""
-    proposed = {item.source for item in list_agenda_items(tx, meeting) if item.is_waiting}
+    proposed = {item.source for item in list_agenda_items(tx, meeting) if item.is_pending}
     votes = (vote for vote in list_votes_to_read(tx, meeting) if vote.drafted_at < meeting.starts_at)
     return [vote for vote in votes if Source(SourceKind.VOTE, vote.id) not in proposed]

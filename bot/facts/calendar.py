@@ -8,11 +8,11 @@ from datetime import date, timedelta
 from itertools import islice
 
 from bot.domain.community import Community
-from bot.domain.elections.elections import UNDER_WAY
+from bot.domain.elections.elections import ACTIVE_ELECTION_STATES
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import PLANNED, Occurrence, Sitting, read_planned_day
+from bot.domain.meetings.sessions import CALENDAR_KEY_PREFIX, Occurrence, Sitting, read_planned_day
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.ports import Transaction
 from bot.ports.timers import Occurrences
@@ -52,7 +52,7 @@ def compare_calendar(tx: Transaction, community: Community, occurrences: Occurre
     movable = {
         key: meeting
         for key, meeting in stored.items()
-        if key.startswith(PLANNED) and key not in begun and meeting.id not in moved
+        if key.startswith(CALENDAR_KEY_PREFIX) and key not in begun and meeting.id not in moved
         if meeting.dropped_at is None and meeting.starts_at > tx.now
     }
     taken = _find_taken_dates(dates, stored, {key: stored[key] for key in stored if key not in movable})
@@ -107,7 +107,7 @@ def _find_taken_dates(
     for key, meeting in fixed.items():
         if day := read_planned_day(key):
             by_period[f"{day:{period}}"] = meeting
-        if day or not key.startswith(PLANNED):  # one that a calendar has cancelled takes no date
+        if day or not key.startswith(CALENDAR_KEY_PREFIX):  # one that a calendar has cancelled takes no date
             by_day[to_local(meeting.starts_at, meeting.zone).date()] = meeting
     taken = {}
     for one in dates:
@@ -132,7 +132,10 @@ def list_dependent_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def has_dependent_election(tx: Transaction, meeting: Meeting) -> bool:
-    return any(one.meeting_id == meeting.id for one in tx.elections.list_in_state(*UNDER_WAY, limit=1000))
+    return any(
+        one.meeting_id == meeting.id
+        for one in tx.elections.list_in_state(*ACTIVE_ELECTION_STATES, limit=1000)
+    )
 
 
 def is_needed(tx: Transaction, meeting: Meeting) -> bool:

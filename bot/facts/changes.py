@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 
-from bot.domain.prompts.daytime import TIME_TO_ACT
+from bot.domain.prompts.daytime import MIN_TIME_TO_ACT
 
 Facts = Mapping[str, str]
 """What people must know about a subject, such as {"start": "2027-05-14T07:00:00+00:00"}.
@@ -19,7 +19,7 @@ CORRECTIONS = timedelta(minutes=10)
 
 def find_telling_time(now: datetime, starts_at: datetime) -> datetime:
     """When the wait for corrections ends."""
-    return max(now, min(now + CORRECTIONS, starts_at - TIME_TO_ACT))
+    return max(now, min(now + CORRECTIONS, starts_at - MIN_TIME_TO_ACT))
 
 
 def find_outdated(heard: Facts, current: Facts) -> Facts:

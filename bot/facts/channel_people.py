@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.domain.people.organisations import Unlisted
+from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import IdentityKey, Member
 from bot.domain.spelling import fold_text
 from bot.facts.people import find_account
@@ -15,14 +15,14 @@ from bot.requests import ConversationKey, Hints
 
 def can_add_from(tx: Transaction, channel: ConversationKey) -> bool:
     """Whether it is a channel in an admitted workspace of a club."""
-    if channel.personal or not tx.community.is_of_people:
+    if channel.personal or not tx.community.is_club:
         return False
     tenant = tx.tenants.get(channel.platform, channel.tenant)
     return tenant is not None and tenant.admitted_at is not None
 
 
 def list_club_channels(tx: Transaction) -> list[ClubChannel]:
-    if not tx.community.is_of_people:
+    if not tx.community.is_club:
         return []
     return [channel for channel in tx.channel_people.list_channels() if can_add_from(tx, channel.key)]
 
@@ -69,7 +69,7 @@ def _is_or_was_member(tx: Transaction, member: Member) -> bool:
     if member.organisation_id is not None or tx.erasures.get(member.id):
         return True
     own = tx.organisations.find_own(member.id)
-    return own is not None and own.unlisted is Unlisted.ENDED
+    return own is not None and own.unlisted is UnlistedReason.ENDED
 
 
 def save_profiles(tx: Transaction, conversation_id: int, profiles: Mapping[IdentityKey, Hints]) -> None:
@@ -82,7 +82,7 @@ def save_profiles(tx: Transaction, conversation_id: int, profiles: Mapping[Ident
 
 def leave_out_erased(tx: Transaction, member: Member) -> None:
     """Keeps somebody who is erased, but stays in a channel, from being looked up and offered again."""
-    if not tx.community.is_of_people:
+    if not tx.community.is_club:
         return
     keys = [account.key for account in tx.accounts.of_member(member.id) if account.is_in_chat]
     if address := member.mail.casefold():

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.domain.people.delegations import organisation_unit, represent_self
-from bot.domain.people.people import Identity, Member, Unreachable
+from bot.domain.people.delegations import build_personal_voter, organisation_unit
+from bot.domain.people.people import Identity, Member, UnreachableReason
 from bot.ports import Transaction
 
 
@@ -34,14 +34,14 @@ def has_way_in(tx: Transaction, member_id: int) -> bool:
     accounts = tx.accounts.of_member(member_id)
     if any(account.is_in_chat and not account.is_closed for account in accounts):
         return True
-    has_bounced = any(account.unreachable is Unreachable.BOUNCED for account in accounts)
+    has_bounced = any(account.unreachable is UnreachableReason.BOUNCED for account in accounts)
     return bool(tx.mailboxes.get(member_id).address) and not has_bounced
 
 
 def list_locked_out_units(tx: Transaction) -> set[str]:
     """The units that a club's new votes leave out. An organisation keeps its vote."""
     units: set[str] = set()
-    for member in list_in_question(tx) if tx.community.is_of_people else ():
+    for member in list_in_question(tx) if tx.community.is_club else ():
         if member.organisation_id is not None and not has_way_in(tx, member.id):
-            units |= {organisation_unit(member.organisation_id), represent_self(member.id).unit}
+            units |= {organisation_unit(member.organisation_id), build_personal_voter(member.id).unit}
     return units

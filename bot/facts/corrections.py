@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.domain.expecting import expect
-from bot.domain.meetings.attendance import Mark, group_by_session
-from bot.domain.meetings.corrections import PLAIN, FactKind, MinutedFact
+from bot.domain.meetings.attendance import Mark, find_presences_by_session
+from bot.domain.meetings.corrections import PLAIN_TEXT_DETAIL, FactKind, MinutedFact
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.minutes import Minutes
 from bot.facts.meetings import read_meeting
@@ -49,7 +49,7 @@ def list_present_facts(tx: Transaction, meeting_id: int) -> Iterator[MinutedFact
 def _write_detail(entry: Entry) -> str:
     if entry.count:
         return entry.count.to_json()
-    return "" if entry.is_markdown(entry.version) else PLAIN
+    return "" if entry.is_markdown(entry.version) else PLAIN_TEXT_DETAIL
 
 
 def keep_present_facts(tx: Transaction, meeting_id: int) -> None:
@@ -91,4 +91,4 @@ def _has_changed_apology(tx: Transaction, minutes: Minutes, difference: Differen
 
 def _sum_up(marks: Sequence[Mark]) -> tuple[object, Mapping[tuple[int, int], str]]:
     people = {(mark.session_id, mark.member_id): mark.presence for mark in marks if mark.member_id}
-    return group_by_session(marks), people
+    return find_presences_by_session(marks), people

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.elections.candidates import Candidate
-from bot.domain.meetings.agenda import OVERRUN, Item, SourceKind
+from bot.domain.meetings.agenda import MAX_OVERRUN, Item, SourceKind
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body, Kind
@@ -67,7 +67,7 @@ def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:
     """When the meeting is over, its last vote has a result, and something is recorded."""
     ends = [_find_result_time(vote) for vote in list_motions(tx, meeting)]
     recorded = ends or [entry.at for entry in list_decisions(tx, meeting)[:1]]
-    return max([meeting.ends_at + OVERRUN, *recorded])
+    return max([meeting.ends_at + MAX_OVERRUN, *recorded])
 
 
 def _find_result_time(vote: Vote) -> datetime:

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.votes import Vote, VoteState, may_close_after
+from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
 from bot.facts.entered_ballots import count_entered
 from bot.facts.hall import is_show_of_hands
 from bot.facts.item_votes import find_running_meeting
@@ -33,8 +33,8 @@ def can_give_notice(tx: Transaction, vote: Vote) -> bool:
     if vote.state is not VoteState.OPEN or closes_at >= vote.closes_at:
         return False
     if is_show_of_hands(tx, vote):
-        profile = expect(tx.community.profile(vote.rule.profile))
-        return may_close_after(profile, expect(vote.opened_at), closes_at)
+        profile = expect(tx.community.find_profile(vote.rule.profile))
+        return is_open_long_enough(profile, expect(vote.opened_at), closes_at)
     meeting = find_ending_meeting(tx, vote)
     if meeting is None or tx.now < find_earliest_notice(vote):
         return False

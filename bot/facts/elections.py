@@ -10,8 +10,13 @@ from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.elections import candidates
 from bot.domain.elections.candidates import Consent, list_runners_up
-from bot.domain.elections.elections import UNDER_WAY, Election, ElectionState, can_change_candidates
-from bot.domain.elections.seats import Cap, find_runner_up_deadline, is_elected, is_in_constituency
+from bot.domain.elections.elections import (
+    ACTIVE_ELECTION_STATES,
+    Election,
+    ElectionState,
+    can_change_candidates,
+)
+from bot.domain.elections.seats import SeatCap, find_runner_up_deadline, is_elected_seat, is_in_constituency
 from bot.domain.groups.groups import Group
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
@@ -27,7 +32,7 @@ from bot.ports import Transaction
 
 def find_voting_group(tx: Transaction, election: Election) -> Group:
     """The group that votes: the plenary or the body itself."""
-    profile = tx.community.profile(election.profile)
+    profile = tx.community.find_profile(election.profile)
     if profile is None or profile.body is not Body.PLENARY:
         return tx.groups.get(election.group_id)
     return next(g for g in tx.groups.all() if g.kind.value in profile.group_kinds)
@@ -38,7 +43,7 @@ def find_opening_meeting(tx: Transaction, election: Election) -> Meeting | None:
 
     If everybody votes, an election only has a meeting because its rules said so when it was called.
     """
-    profile = tx.community.profile(election.profile)
+    profile = tx.community.find_profile(election.profile)
     if election.meeting_id is None or election.office or profile is None:
         return None
     waits = profile.from_meeting or profile.roll is Roll.EVERYBODY
@@ -142,11 +147,11 @@ def has_secret_ranking(tx: Transaction, election: Election) -> bool:
     )
 
 
-def find_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> Cap:
+def find_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> SeatCap:
     """The cap for the remaining seats. Seats that are kept or already won count."""
     units, all_candidates = find_voting_units(tx), tuple(candidates)
     won = [c.organisation_id for c in all_candidates if c.seat]
-    return Cap(
+    return SeatCap(
         election.rules.cap,
         {c.key: units[c.organisation_id] for c in all_candidates if c.key},
         Counter(units[o] for o in (*_list_seated(tx, election.group_id, election.seats), *won)),
@@ -167,7 +172,7 @@ def _list_seated(tx: Transaction, group_id: int, but: Collection[str]) -> list[i
 def is_election_seat(tx: Transaction, slug: str) -> bool:
     """Whether a seat is filled by elections."""
     entry = tx.seats.find_entry(slug)
-    return entry is not None and is_elected(entry)
+    return entry is not None and is_elected_seat(entry)
 
 
 def find_last_election(tx: Transaction, seat: Seat) -> Election | None:
@@ -223,7 +228,11 @@ def name_held_seats(tx: Transaction, member_id: int, l10n: Localizer) -> str:
 
 def list_contested_seats(tx: Transaction) -> set[str]:
     """The seats of the elections that are under way. No other election can be called for them."""
-    return {slug for election in tx.elections.list_in_state(*UNDER_WAY, limit=100) for slug in election.seats}
+    return {
+        slug
+        for election in tx.elections.list_in_state(*ACTIVE_ELECTION_STATES, limit=100)
+        for slug in election.seats
+    }
 
 
 def is_vacant(tx: Transaction, slug: str) -> bool:

@@ -10,13 +10,13 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
 from bot.domain.keys import Key, split_key
 from bot.domain.profiles import Profile
-from bot.domain.votes.endorsements import Endorsement, Subject, SubjectKind, determine_endorsement
+from bot.domain.votes.endorsements import Endorsement, EndorsementSubject, SubjectKind, determine_endorsement
 from bot.domain.votes.votes import Vote
 from bot.facts.usage import uses_mandates
 from bot.ports import Transaction
 
 
-def find_endorsement(tx: Transaction, subject: Subject) -> Endorsement:
+def find_endorsement(tx: Transaction, subject: EndorsementSubject) -> Endorsement:
     return determine_endorsement(
         subject, tx.votes.about_subject(subject.unversioned), tx.now, tx.community.zone
     )
@@ -26,20 +26,20 @@ def is_endorsing(tx: Transaction, vote: Vote) -> bool:
     """Whether an endorsement that holds now is based on this vote."""
     if not vote.rule.subject:
         return False
-    endorsement = find_endorsement(tx, Subject.parse(vote.rule.subject))
+    endorsement = find_endorsement(tx, EndorsementSubject.parse(vote.rule.subject))
     return endorsement.is_endorsed and endorsement.vote is not None and endorsement.vote.id == vote.id
 
 
-def list_endorsed_versions(tx: Transaction) -> list[Subject]:
+def list_endorsed_versions(tx: Transaction) -> list[EndorsementSubject]:
     """All versions that are endorsed now, the latest request first."""
-    named = map(Subject.parse, tx.votes.subjects())
+    named = map(EndorsementSubject.parse, tx.votes.subjects())
     return [subject for subject in named if find_endorsement(tx, subject).is_endorsed]
 
 
-def list_endorsements(tx: Transaction, output: Output) -> dict[Subject, Endorsement]:
+def list_endorsements(tx: Transaction, output: Output) -> dict[EndorsementSubject, Endorsement]:
     """The endorsement of the latest version of an output, and of earlier versions that are endorsed."""
-    votes = tx.votes.about_subject(Subject.of_output(output).unversioned)
-    subjects = (Subject.of_output(output, version.number) for version in reversed(output.versions))
+    votes = tx.votes.about_subject(EndorsementSubject.of_output(output).unversioned)
+    subjects = (EndorsementSubject.of_output(output, version.number) for version in reversed(output.versions))
     endorsements = {
         subject: determine_endorsement(subject, votes, tx.now, tx.community.zone) for subject in subjects
     }
@@ -64,7 +64,7 @@ def find_version_file(tx: Transaction, output_id: int, version: int) -> StoredFi
     return next((file for file in attached if file.state is not FileState.NOT_KEPT), None)
 
 
-def find_subject_file(tx: Transaction, subject: Subject) -> StoredFile | None:
+def find_subject_file(tx: Transaction, subject: EndorsementSubject) -> StoredFile | None:
     """The same for what a vote is about. A mandate has no file."""
     is_output = subject.kind is SubjectKind.OUTPUT
     return find_version_file(tx, int(subject.key), subject.version) if is_output else None
@@ -73,13 +73,17 @@ def find_subject_file(tx: Transaction, subject: Subject) -> StoredFile | None:
 def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:
     """Whether it is the file of a version that is endorsed now."""
     keys = [key for key in tx.files.list_subjects(file.id) if split_key(key)[0] == Key.OUTPUT]
-    return file.is_kept and any(find_endorsement(tx, Subject.parse(key)).is_endorsed for key in keys)
+    return file.is_kept and any(
+        find_endorsement(tx, EndorsementSubject.parse(key)).is_endorsed for key in keys
+    )
 
 
-def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, Subject]:
+def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, EndorsementSubject]:
     """The versions of the mandates in force, by group id."""
     in_force = tx.mandates.all_current()
-    return {g.id: Subject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force}
+    return {
+        g.id: EndorsementSubject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force
+    }
 
 
 def select_offered(tx: Transaction, profiles: Iterable[Profile]) -> list[Profile]:

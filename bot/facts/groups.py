@@ -7,11 +7,19 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.community import GroupKind, Objective
-from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, IN_CHARGE, LEADING, OVER, Group, Role
-from bot.domain.groups.lifecycle import IDLE_FOR, GroupLife
-from bot.domain.groups.mandates import find_mandate_end, find_version_at, is_outdated
+from bot.domain.groups.groups import (
+    ACTIVE_STATES,
+    ENDED_STATES,
+    FINAL_GROUP_STATES,
+    LEAD_ROLES,
+    OFFICE_ROLES,
+    Group,
+    Role,
+)
+from bot.domain.groups.lifecycle import MAX_IDLE_TIME, GroupLife
+from bot.domain.groups.mandates import find_mandate_end, find_version_at, was_expired_on_load
 from bot.domain.groups.memberships import (
-    UNREPRESENTED,
+    UNREPRESENTED_GRACE_PERIOD,
     Membership,
     find_last_representatives,
     find_vacant_roles,
@@ -30,7 +38,7 @@ from bot.ports import Transaction
 def list_postable_groups(tx: Transaction, member: Member) -> list[Group]:
     """The groups in which a member can post an update."""
     own = tx.memberships.list_group_ids(member.id)
-    groups = (group for group in tx.groups.all() if group.id in own and group.state not in OVER)
+    groups = (group for group in tx.groups.all() if group.id in own and group.state not in FINAL_GROUP_STATES)
     return [group for group in groups if group.kind is not GroupKind.PLENARY]
 
 
@@ -52,7 +60,7 @@ def list_held_roles(tx: Transaction, group_id: int, member_id: int) -> list[Role
 def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
     """The roles in which a member acts for a group, including that of a secretary."""
     held = {role.value for role in list_held_roles(tx, group.id, member.id)}
-    return frozenset((held & IN_CHARGE) | (member.community_roles & {"secretary"}))
+    return frozenset((held & OFFICE_ROLES) | (member.community_roles & {"secretary"}))
 
 
 def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
@@ -82,7 +90,7 @@ def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership
     """The last representative of each listed organisation that has none at the moment."""
     if not has_organisations(tx):
         return ()
-    recently = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED)
+    recently = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED_GRACE_PERIOD)
     last = find_last_representatives([*tx.memberships.of_group(group.id), *recently], tx.now)
     return tuple(
         membership for membership in last if not tx.organisations.get(membership.organisation_id).unlisted
@@ -109,7 +117,7 @@ def list_groups_with(tx: Transaction, organisations: Container[int]) -> list[Gro
 
 def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
     """The people to ask about a group: its leads and focal point, then the secretariat."""
-    named = [m.member_id for m in tx.memberships.of_group(group.id) if m.role in IN_CHARGE]
+    named = [m.member_id for m in tx.memberships.of_group(group.id) if m.role in OFFICE_ROLES]
     secretaries = list_secretary_ids(tx)
     return [tx.people.member(member) for member in dict.fromkeys([*named, *secretaries])]
 
@@ -117,7 +125,7 @@ def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
 def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
     """The lead and the co-leads."""
     return {
-        officer.member_id for officer in tx.memberships.list_officers(group_id) if officer.role in LEADING
+        officer.member_id for officer in tx.memberships.list_officers(group_id) if officer.role in LEAD_ROLES
     }
 
 
@@ -150,7 +158,7 @@ def list_member_ids(tx: Transaction, group_id: int) -> set[int]:
 
 def find_lead(tx: Transaction, group: Group) -> Member | None:
     """The lead of a group, or else a co-lead."""
-    held = {m.role: m.member_id for m in tx.memberships.list_officers(group.id) if m.role in LEADING}
+    held = {m.role: m.member_id for m in tx.memberships.list_officers(group.id) if m.role in LEAD_ROLES}
     lead_id = held.get(Role.LEAD) or held.get(Role.COLEAD)
     return tx.people.member(lead_id) if lead_id else None
 
@@ -165,14 +173,20 @@ def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
     """The life of a group without its activity and its lead, which take long to find in a large one."""
     mandate = tx.mandates.get_current(group.id)
     zone = tx.community.zone
-    over_at = find_mandate_end(mandate.charter, zone) if mandate and not is_outdated(mandate, zone) else None
+    over_at = (
+        find_mandate_end(mandate.charter, zone)
+        if mandate and not was_expired_on_load(mandate, zone)
+        else None
+    )
     return GroupLife(group, tx.groups.steps(group.id), over_at, None, None, mandate)
 
 
 def list_outdated_groups(tx: Transaction) -> list[Group]:
     """The working groups whose mandates had already ended when they were loaded."""
     ended = (
-        mandate for mandate in tx.mandates.all_current().values() if is_outdated(mandate, tx.community.zone)
+        mandate
+        for mandate in tx.mandates.all_current().values()
+        if was_expired_on_load(mandate, tx.community.zone)
     )
     groups = (tx.groups.get(mandate.group_id) for mandate in ended)
     return [group for group in groups if group.state in ACTIVE_STATES]
@@ -181,13 +195,13 @@ def list_outdated_groups(tx: Transaction) -> list[Group]:
 def find_group_life(tx: Transaction, group: Group) -> GroupLife:
     acted = [at for at in (tx.groups.last_active_at(group.id), *_list_attended(tx, group)) if at is not None]
     life = find_mandate_life(tx, group)
-    return replace(life, acted_at=max(acted, default=None), led_until=_find_end_of_lead(tx, group))
+    return replace(life, acted_at=max(acted, default=None), last_lead_left_at=_find_end_of_lead(tx, group))
 
 
 def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
     """The ends of recent meetings that an organisation of the group attended."""
     belonging = {m.organisation_id for m in tx.memberships.of_group(group.id)}
-    meetings = tx.meetings.list_ended(tx.now - 2 * IDLE_FOR)
+    meetings = tx.meetings.list_ended(tx.now - 2 * MAX_IDLE_TIME)
     return [m.ends_at for m in meetings if belonging & list_present(tx.attendance.of_meeting(m.id))]
 
 
@@ -195,5 +209,5 @@ def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
     """None if the group has a lead, or has never had one."""
     if list_lead_ids(tx, group.id):
         return None
-    ended = (m.until for m in tx.memberships.list_ended(group.id, group.founded_at) if m.role in LEADING)
+    ended = (m.until for m in tx.memberships.list_ended(group.id, group.founded_at) if m.role in LEAD_ROLES)
     return max((at for at in ended if at is not None), default=None)

@@ -9,10 +9,10 @@ from bot.domain.meetings.attendance import (
     Mark,
     Presence,
     find_expected,
-    find_missed_voters,
     find_presences,
+    find_presences_by_session,
     find_recorded_presences,
-    group_by_session,
+    find_unmarked_voters,
     list_departed,
     list_present,
 )
@@ -29,7 +29,7 @@ BY_HANDS = timedelta(hours=1)
 
 
 def is_show_of_hands(tx: Transaction, vote: Vote) -> bool:
-    profile = tx.community.profile(vote.rule.profile)
+    profile = tx.community.find_profile(vote.rule.profile)
     is_short = profile is not None and profile.window <= BY_HANDS
     return is_short and vote.rule.body == Body.PLENARY and vote.rule.kind is not Kind.CONSENSUS
 
@@ -60,7 +60,7 @@ def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
     voters = [*mark_voters(tx, meeting)]
     unmarked = (voter for voter in voters if (voter.session_id, voter.member_id) not in checked_in)
     marks = sorted((*marked, *unmarked), key=lambda mark: mark.at)
-    presences = group_by_session(marks)
+    presences = find_presences_by_session(marks)
     return marks + [
         one for one in voters if presences[one.session_id, one.organisation_id] is Presence.ABSENT
     ]
@@ -72,7 +72,7 @@ def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
     if not marked:
         return frozenset()
     session_id = marked[-1].session_id
-    if tx.community.is_of_people:  # yesterday's marks make no quorum today
+    if tx.community.is_club:  # yesterday's marks make no quorum today
         session_id = find_room_session(tx, meeting, marked)
     marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.session_id == session_id]
     return list_present(marks) - list_departed(marks)
@@ -113,7 +113,9 @@ def _add_voters(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> li
 
 def find_room_session(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> int:
     """The id of the running session. During a break, or if several run, the last mark decides."""
-    running = [session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)]
+    running = [
+        session.id for session in tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(tx.now)
+    ]
     used = [mark.session_id for mark in marked if not running or mark.session_id in running]
     return used[-1] if used else running[0]
 
@@ -131,7 +133,9 @@ def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Se
     sessions = tx.sessions.of_meeting(meeting.id)
     held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
     for ballot in (ballot for vote in held for ballot in tx.ballots.list_cast(vote.id)):
-        session = next((session for session in sessions if session.admits(ballot.cast_at)), None)
+        session = next(
+            (session for session in sessions if session.is_open_for_check_in(ballot.cast_at)), None
+        )
         if session and ballot.unit.startswith("o") and not ballot.is_recorded:
             yield session, ballot
 
@@ -158,4 +162,4 @@ def find_session_presences(
     marked = find_presences(m for m in tx.attendance.of_meeting(meeting.id) if m.session_id == session.id)
     voted = list_session_voters(tx, meeting, session)
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
-    return marked, find_missed_voters(expected, marked, voted)
+    return marked, find_unmarked_voters(expected, marked, voted)

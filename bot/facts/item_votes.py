@@ -69,7 +69,7 @@ def _predict_for_vote(tx: Transaction, vote: Vote) -> int:
 
 def _count_minutes(tx: Transaction, slug: str) -> int:
     """The minutes that a profile allows; 0 if its votes keep their time."""
-    profile = tx.community.profile(slug)
+    profile = tx.community.find_profile(slug)
     if profile is None or not profile.people or profile.body is not Body.PLENARY or is_for_room(profile):
         return 0
     if profile.kind is Kind.CONSENSUS or profile.endorses or profile.recorded:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
@@ -38,7 +38,7 @@ class QuorumCount:
 def read_present_rule(tx: Transaction) -> MeetingQuorum | None:
     """None in a coalition, where each vote has its own quorum, and in a club where only seats vote."""
     usual = next(iter(tx.community.plenary_profiles), None)
-    if usual is None or not tx.community.is_of_people:
+    if usual is None or not tx.community.is_club:
         return None
     locked_out = list_locked_out_units(tx)
     members = tx.organisations.by_id().values()
@@ -49,7 +49,7 @@ def read_present_rule(tx: Transaction) -> MeetingQuorum | None:
 def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     """None if attendance was not taken, or if the meeting was held before Plenary stored its rule."""
     rule = tx.days.find_quorum(meeting.id)
-    if rule is None and tx.now < meeting.ends_at + OVERRUN:
+    if rule is None and tx.now < meeting.ends_at + MAX_OVERRUN:
         rule = read_present_rule(tx)
     called = {mark.session_id for mark in tx.attendance.of_meeting(meeting.id)}
     if rule is None or not called:

@@ -10,11 +10,11 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, Registration, schedule_phases
-from bot.domain.meetings.sessions import Room, Session, list_rooms
+from bot.domain.meetings.sessions import ParticipantZone, Session, list_participant_zones
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, CLOSE, Deadline, list_send_times
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, REMINDER_MERGE_WINDOW, Deadline, list_send_times
 from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
@@ -40,7 +40,7 @@ def find_preparation_start(tx: Transaction, meeting: Meeting) -> datetime:
     ends = [m.ends_at for m in tx.meetings.all() if m.ends_at < meeting.starts_at and m.dropped_at is None]
     if not ends:
         return BEGINNING_OF_TIME
-    return max(ends) + BREAK if meeting.starts_at - max(ends) > CLOSE else max(ends)
+    return max(ends) + BREAK if meeting.starts_at - max(ends) > REMINDER_MERGE_WINDOW else max(ends)
 
 
 def find_report_deadline(tx: Transaction, meeting: Meeting) -> datetime:
@@ -101,7 +101,7 @@ def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
 def has_no_time_for_papers(tx: Transaction, meeting: Meeting) -> bool:
     """Whether the previous meeting is too close for the usual deadline, and no other one is set."""
     usual = schedule_phases(tx.community.phases, meeting, {})[Phase.PAPERS]
-    is_too_close = usual - CLOSE < find_preparation_start(tx, meeting)
+    is_too_close = usual - REMINDER_MERGE_WINDOW < find_preparation_start(tx, meeting)
     return is_too_close and Phase.PAPERS not in tx.phases.of_meeting(meeting.id)
 
 
@@ -120,11 +120,11 @@ def find_session_number(tx: Transaction, session: Session) -> int:
     return [other.id for other in tx.sessions.of_meeting(session.meeting_id)].index(session.id) + 1
 
 
-def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[Room, ...]:
+def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[ParticipantZone, ...]:
     homes: Counter[str] = Counter()
     for organisation in list_coming(tx.sign_ups.registrations(meeting.id)):
         homes.update({m.zone for m in tx.people.list_confirmed(organisation)})
-    return list_rooms(meeting, tx.sites.of_meeting(meeting.id), homes)
+    return list_participant_zones(meeting, tx.sites.of_meeting(meeting.id), homes)
 
 
 def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:

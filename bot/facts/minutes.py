@@ -11,8 +11,8 @@ from bot.domain.keys import join_key
 from bot.domain.meetings.corrections import FactKind
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, Version, can_take
-from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, MinutesVersion, can_take_step
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.votes.history import StepKind, find_chair_deadline, is_final
 from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import LIVE_STATES, Result, Vote, VoteState
@@ -73,7 +73,7 @@ def find_meeting_at_hand(tx: Transaction) -> Meeting | None:
     coming = tx.meetings.next()
     if last is None or coming is None:
         return coming or last
-    if coming.starts_at - tx.now <= max(tx.now - last.ends_at, EARLY):
+    if coming.starts_at - tx.now <= max(tx.now - last.ends_at, CHECK_IN_WINDOW):
         return coming
     minutes = tx.minutes.get(last.id)
     is_published = minutes is not None and minutes.number is not None
@@ -178,7 +178,7 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
     return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
 
 
-def list_votes_final_since(tx: Transaction, meeting: Meeting, version: Version) -> list[Vote]:
+def list_votes_final_since(tx: Transaction, meeting: Meeting, version: MinutesVersion) -> list[Vote]:
     """The votes that were made final after a version was written."""
 
     def is_later(vote: Vote) -> bool:
@@ -201,7 +201,7 @@ def find_deciding_vote(tx: Transaction, minutes: Minutes) -> Vote | None:
 
 def can_be_corrected(tx: Transaction, minutes: Minutes) -> bool:
     state = read_minutes_state(tx, minutes)
-    return can_take(MinutesStep.DRAFT, state) and not find_deciding_vote(tx, minutes)
+    return can_take_step(MinutesStep.DRAFT, state) and not find_deciding_vote(tx, minutes)
 
 
 def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:

@@ -9,10 +9,10 @@ from datetime import datetime, time, timedelta
 from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
-from bot.domain.instants import add_by_clock, from_local, to_local
+from bot.domain.instants import add_in_local_time, from_local, to_local
 from bot.domain.meetings.actions import ActionPoint, sort_own_first
 from bot.domain.meetings.decisions import Entry
-from bot.domain.meetings.meetings import Move
+from bot.domain.meetings.meetings import MeetingMove
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
@@ -39,7 +39,7 @@ def find_week_start(tx: Transaction, at: datetime) -> datetime:
 
 
 def add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
-    return add_by_clock(at, timedelta(weeks=weeks), tx.community.zone)
+    return add_in_local_time(at, timedelta(weeks=weeks), tx.community.zone)
 
 
 def _find_week(tx: Transaction, deadline: datetime) -> tuple[datetime, datetime]:
@@ -84,7 +84,7 @@ def find_last_visit(tx: Transaction, member: Member) -> datetime:
 class News:
     """What has happened since an instant in a member's groups and at the global meeting."""
 
-    moves: Sequence[Move]
+    moves: Sequence[MeetingMove]
     opened: Sequence[Vote]
     closed: Sequence[Vote]
     decisions: Sequence[Entry]

@@ -16,7 +16,7 @@ from bot.ports import Transaction
 
 
 def has_organisations(tx: Transaction) -> bool:
-    return not tx.community.is_of_people
+    return not tx.community.is_club
 
 
 def list_mandates_held(tx: Transaction, member_id: int) -> Sequence[Delegation]:
@@ -35,7 +35,7 @@ def name_voting_rights(tx: Transaction, organisation: Organisation | Organisatio
 
 def describe_class(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
     """“NGO · votes in groups only”."""
-    name = choose_name(tx.community.kind(organisation.kind).names, l10n.language)
+    name = choose_name(tx.community.get_organisation_kind(organisation.kind).names, l10n.language)
     return f"{name} · {name_voting_rights(tx, organisation, l10n)}"
 
 

@@ -7,15 +7,15 @@ from dataclasses import replace
 
 from bot.domain.files import StoredFile
 from bot.domain.people.people import Member
-from bot.domain.people.retention import Kept
+from bot.domain.people.retention import PersonalDataKind
 from bot.domain.profiles import Secrecy
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 
 
-def collect_own_data(tx: Transaction, member: Member) -> Mapping[Kept, Sequence[StoredRow]]:
+def collect_own_data(tx: Transaction, member: Member) -> Mapping[PersonalDataKind, Sequence[StoredRow]]:
     """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
-    by_kind: dict[Kept, list[StoredRow]] = {kept: [] for kept in Kept}
+    by_kind: dict[PersonalDataKind, list[StoredRow]] = {kept: [] for kept in PersonalDataKind}
     for row in tx.personal_data.list_rows(member.id, with_shared=member.is_in_community):
         by_kind[row.kept].append(_remove_sealed_choice(tx, row))
     return {kept: rows for kept, rows in by_kind.items() if rows}

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.domain.people.delegations import Delegation, Place, find_places
+from bot.domain.people.delegations import Delegation, VotingPosition, list_voting_positions
 from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
 from bot.phrases import Localizer
@@ -57,10 +57,12 @@ def has_a_vote(tx: Transaction, member: Member, organisation: Organisation) -> b
     return organisation.votes or (is_in_group and tx.community.has_group_vote(organisation))
 
 
-def list_places(tx: Transaction, member_id: int) -> tuple[Place, ...]:
+def list_places(tx: Transaction, member_id: int) -> tuple[VotingPosition, ...]:
     """Everything in which a member is delegate or seat holder, and who replaces them."""
-    seats = [seat for seat in tx.seats.of_member(member_id) if tx.community.seat(seat.slug)]  # no offices
-    return find_places(member_id, _list_delegations_around(tx, member_id), seats)
+    seats = [
+        seat for seat in tx.seats.of_member(member_id) if tx.community.find_seat(seat.slug)
+    ]  # no offices
+    return list_voting_positions(member_id, _list_delegations_around(tx, member_id), seats)
 
 
 def list_mandate_partners(tx: Transaction, member_id: int) -> list[Member]:
@@ -72,7 +74,7 @@ def list_mandate_partners(tx: Transaction, member_id: int) -> list[Member]:
 
 
 def _list_delegations_around(tx: Transaction, member_id: int) -> list[Delegation]:
-    if tx.community.is_of_people:  # nobody stands in for a person
+    if tx.community.is_club:  # nobody stands in for a person
         return []
     organisations = sorted({d.organisation_id for d in tx.delegations.of_member(member_id)})
     return [d for o in organisations for d in tx.delegations.of_organisation(o)]
@@ -85,7 +87,7 @@ def list_accounts_in(tx: Transaction, accounts: Iterable[Identity], organisation
 
 def is_admitted_alone(tx: Transaction, member: Member) -> bool:
     """Whether somebody may take part although their workspace is not admitted: a confirmed person may."""
-    return member.organisation_id is not None and tx.community.is_of_people
+    return member.organisation_id is not None and tx.community.is_club
 
 
 def find_tenant(tx: Transaction, key: IdentityKey) -> Tenant | None:

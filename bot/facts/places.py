@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
-from bot.domain.meetings.attendance import PRESENCES, Mark, Presence
+from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Mark, Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
 from bot.facts.hall import list_early_leavers, mark_voters
@@ -25,7 +25,7 @@ def read_parties(tx: Transaction, meeting: Meeting) -> dict[int, Party]:
     parties = {}
     for one in sorted({*people, *marks, *ballots}):
         own = people[one] | {mark.member_id for mark in marks[one] if mark.member_id}
-        expected = {person: PRESENCES[answers[person]] for person in own if person in answers}
+        expected = {person: PRESENCE_BY_ANSWER[answers[person]] for person in own if person in answers}
         parties[one] = Party(marks[one], ballots[one], expected, min(own) if len(own) == 1 else None)
     return parties
 

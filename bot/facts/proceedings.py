@@ -11,7 +11,7 @@ from typing import TypeVar
 from bot.domain.expecting import expect
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.agenda import (
-    OVERRUN,
+    MAX_OVERRUN,
     Item,
     Progress,
     Source,
@@ -21,7 +21,7 @@ from bot.domain.meetings.agenda import (
 )
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import list_agenda_items
@@ -45,9 +45,9 @@ class Proceedings:
 def read_progress(tx: Transaction, meeting: Meeting) -> Progress:
     """How far a meeting has come. A night finishes the item that the room was at."""
     progress = find_progress(list_agenda_items(tx, meeting))
-    item = progress.now
+    item = progress.current
     if item and has_night_passed(expect(item.begun_at), tx.now, tx.sessions.of_meeting(meeting.id)):
-        return Progress(None, progress.ahead, progress.done | {item.id})
+        return Progress(None, progress.upcoming, progress.done_ids | {item.id})
     return progress
 
 
@@ -57,9 +57,11 @@ def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
     if meeting is None or not is_under_way(meeting, tx.now):
         return None
     sessions = tx.sessions.of_meeting(meeting.id)
-    if not any(session.starts_at - EARLY <= tx.now < session.ends_at + OVERRUN for session in sessions):
+    if not any(
+        session.starts_at - CHECK_IN_WINDOW <= tx.now < session.ends_at + MAX_OVERRUN for session in sessions
+    ):
         return None
-    return read_progress(tx, meeting).now
+    return read_progress(tx, meeting).current
 
 
 def list_times_of_work(tx: Transaction, meeting: Meeting) -> list[datetime]:

@@ -26,7 +26,7 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
     """How many voters are there now, and how many the meeting needs. A club counts against all members."""
     usual = next(iter(tx.community.plenary_profiles), None)
     roll = _list_roll(tx, meeting)
-    if tx.community.is_of_people and tx.attendance.of_meeting(meeting.id):
+    if tx.community.is_club and tx.attendance.of_meeting(meeting.id):
         here = _count_on_roll(tx, list_in_room(tx, meeting), roll)
     else:
         here = _estimate_present(tx, meeting, roll)
@@ -42,8 +42,8 @@ def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
         return None
     is_late = tx.now >= find_latest_end(meeting)
     gathering = _count_attendees(tx, meeting) if is_late else count_present(tx, meeting)
-    quorum = gathering.needed if tx.community.is_of_people else 0
-    return Headcount(gathering.here, quorum, is_late) if gathering.here else None
+    quorum = gathering.needed if tx.community.is_club else 0
+    return Headcount(gathering.present, quorum, is_late) if gathering.present else None
 
 
 def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
@@ -52,13 +52,13 @@ def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
         most = max((session.present for session in held.sessions if session), default=0)
         return Gathering(most, held.eligible, held.needed)
     attendees = list_present(list_marks_with_voters(tx, meeting))
-    return replace(count_present(tx, meeting), here=_count_on_roll(tx, attendees, _list_roll(tx, meeting)))
+    return replace(count_present(tx, meeting), present=_count_on_roll(tx, attendees, _list_roll(tx, meeting)))
 
 
 def _list_roll(tx: Transaction, meeting: Meeting) -> set[str]:
     usual = next(iter(tx.community.plenary_profiles), None)
     kind = usual.roll if usual else Roll.SIGNED_UP
-    units = list_plenary_units(tx, Roll.EVERYBODY if tx.community.is_of_people else kind, meeting.id)
+    units = list_plenary_units(tx, Roll.EVERYBODY if tx.community.is_club else kind, meeting.id)
     return {unit.id for unit in units} - list_locked_out_units(tx)
 
 
@@ -67,7 +67,9 @@ def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
 
     Those who have left do not count.
     """
-    running = {session.id for session in tx.sessions.of_meeting(meeting.id) if session.admits(tx.now)}
+    running = {
+        session.id for session in tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(tx.now)
+    }
     marks = list_marks_with_voters(tx, meeting)
     present = list_present(mark for mark in marks if not running or mark.session_id in running)
     gone = list_early_leavers(tx, meeting)

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.community import Deliverable
-from bot.domain.groups.groups import ACTIVE_STATES, LEADING, Group, Role
-from bot.domain.groups.mandates import find_version_at, sort_deliverables
-from bot.domain.groups.memberships import Membership, find_represented
+from bot.domain.groups.groups import ACTIVE_STATES, LEAD_ROLES, Group, Role
+from bot.domain.groups.mandates import classify_deliverables, find_version_at
+from bot.domain.groups.memberships import Membership, find_represented_organisations
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.reports import sort_by_need
 from bot.domain.groups.updates import Update
@@ -60,7 +60,7 @@ def list_attachable(tx: Transaction, group: Group, meeting: Meeting) -> list[Upd
 def list_attached(tx: Transaction, report: Update) -> list[Update]:
     """The updates that belong to a report now, newest first."""
     meeting = find_reported_meeting(tx, report)
-    if meeting is None or report.is_nothing:
+    if meeting is None or report.is_nothing_to_report:
         return []
     posted = list_attachable(tx, tx.groups.get(report.group_id), meeting)
     return [update for update in posted if update.id not in report.left_out]
@@ -120,14 +120,16 @@ def _list_late(tx: Transaction, group: Group, at: datetime) -> Sequence[Delivera
     if mandate is None:
         return ()
     delivered = {number: done_at for number, done_at in mandate.delivered.items() if done_at <= at}
-    return sort_deliverables(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
+    return classify_deliverables(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
 
 
 def list_silent(tx: Transaction, group: Group, since: datetime) -> list[Membership]:
     """The representatives whose organisation has not written since an instant, without those who lead."""
     held = tx.memberships.of_group(group.id)
-    leads = {membership.member_id for membership in held if membership.role in LEADING}
-    silent = {o for o in find_represented(held) if not tx.updates.has_written(group.id, o, since)}
+    leads = {membership.member_id for membership in held if membership.role in LEAD_ROLES}
+    silent = {
+        o for o in find_represented_organisations(held) if not tx.updates.has_written(group.id, o, since)
+    }
     return [
         membership
         for membership in held
@@ -148,7 +150,9 @@ def _speaks_for_silent(tx: Transaction, group: Group, member: Member, since: dat
     """Whether `list_silent` has a member."""
     held = {m.role: m.organisation_id for m in tx.memberships.of_member(member.id) if m.group_id == group.id}
     home = held.get(Role.REPRESENTATIVE)
-    return home is not None and LEADING.isdisjoint(held) and not tx.updates.has_written(group.id, home, since)
+    return (
+        home is not None and LEAD_ROLES.isdisjoint(held) and not tx.updates.has_written(group.id, home, since)
+    )
 
 
 def list_collecting_groups(tx: Transaction, meeting: Meeting) -> list[Group]:
@@ -168,7 +172,7 @@ def list_groups_without_news_at(
     """The same as it was at an earlier time, among the groups that the member is still in."""
     held = [one for one in tx.memberships.of_member(member.id) if one.since <= at]
     represented = {one.group_id for one in held if one.role is Role.REPRESENTATIVE}
-    led = {one.group_id for one in held if one.role in LEADING}
+    led = {one.group_id for one in held if one.role in LEAD_ROLES}
     own = [group for group in list_reporting_groups(tx) if group.id in represented - led]
     return [group for group in own if _lacked_news(tx, group, member, meeting, at)]
 

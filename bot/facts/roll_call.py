@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.domain.meetings.attendance import PRESENCES, Mark, Presence, find_expected, find_presences
+from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Mark, Presence, find_expected, find_presences
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
 from bot.domain.meetings.sessions import Session
@@ -66,7 +66,7 @@ def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> 
         presences = dict(find_presences(list_marks_with_voters(tx, meeting)))
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
     answers = {
-        one.member_id: PRESENCES[one.answer]
+        one.member_id: PRESENCE_BY_ANSWER[one.answer]
         for one in list_participants(tx, meeting)
         if one.member_id and one.answer
     }

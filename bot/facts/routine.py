@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 
 from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.routine import Notice, Routine, RoutineStep
-from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.routine import Routine, RoutineNotice, RoutineStep
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.votes.history import StepKind, find_challenge_deadline, is_final
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_item_time, list_agenda_items
@@ -64,7 +64,7 @@ def _is_recent(tx: Transaction, meeting: Meeting) -> bool:
 def _will_open(tx: Transaction, vote: Vote) -> bool:
     items = list_agenda_items(tx, read_meeting(tx, vote.meeting_id)) if vote.meeting_id else []
     item = find_vote_item(items, vote)
-    return item is not None and opens_with_item(tx, item) and item.id not in find_progress(items).done
+    return item is not None and opens_with_item(tx, item) and item.id not in find_progress(items).done_ids
 
 
 def opens_with_item(tx: Transaction, item: Item) -> bool:
@@ -84,16 +84,16 @@ def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     """Whether the room has ended its meeting without a vote, or the time for that vote has passed too."""
     if is_under_way(meeting, tx.now):
         return False
-    if meeting.adjourned_at or find_progress(list_agenda_items(tx, meeting)).now:
+    if meeting.adjourned_at or find_progress(list_agenda_items(tx, meeting)).current:
         return True
-    profile = tx.community.profile(vote.rule.profile)
+    profile = tx.community.find_profile(vote.rule.profile)
     return profile is None or tx.now >= meeting.ends_at + profile.window
 
 
 def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     """Whether Plenary could not open a vote. If the meeting has been postponed since, it tries again."""
     held_at = tx.routine.find_hold(Routine.OPEN, vote.id)
-    return held_at is not None and held_at >= meeting.starts_at - EARLY
+    return held_at is not None and held_at >= meeting.starts_at - CHECK_IN_WINDOW
 
 
 def find_vote_item(items: Iterable[Item], vote: Vote) -> Item | None:
@@ -126,7 +126,7 @@ def _list_openings(tx: Transaction, meeting: Meeting) -> Iterator[RoutineStep]:
             yield RoutineStep(Routine.OPEN, vote.id, find_item_time(tx, meeting, item.id))
 
 
-def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> Notice | None:
+def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> RoutineNotice | None:
     """A notice from before a restored backup does not count, because its answer may be lost."""
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) == (routine, subject_id):

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.domain.keys import Key, join_key
-from bot.domain.people.codes import MOST_ACCOUNT_CODES
+from bot.domain.people.codes import MAX_ACCOUNT_CODES
 from bot.domain.people.people import Identity, Likeness, Member, Platform, compare_members
 from bot.domain.spelling import fold_text
 from bot.facts.merging import find_merging_obstacle
@@ -52,10 +52,13 @@ def _is_in_doubt(tx: Transaction, pair: SecondAccount) -> bool:
     if not known.is_in_community or newcomer.community_roles:
         return False
     if newcomer.is_in_community:  # a club takes everybody of its tenant in at once
-        may_be_one = tx.community.is_of_people or known.organisation_id in (None, newcomer.organisation_id)
+        may_be_one = tx.community.is_club or known.organisation_id in (None, newcomer.organisation_id)
         return may_be_one and has_account and known.id < newcomer.id
     owner = find_account_owner(tx, pair.account)
-    return compare_members(newcomer, known, has_account=has_account, said_by=owner) is not Likeness.SAME
+    return (
+        compare_members(newcomer, known, has_account=has_account, workspace_owner_id=owner)
+        is not Likeness.SAME
+    )
 
 
 def is_kept_apart(tx: Transaction, pair: SecondAccount) -> bool:
@@ -81,9 +84,7 @@ def find_provable(tx: Transaction, member: Member) -> SecondAccount | None:
 def can_get_code(tx: Transaction, member: Member, *, mails: bool) -> bool:
     """Whether Plenary offers to email a code. It counts the emails to the address, whoever has asked."""
     pair = find_provable(tx, member) if mails else None
-    return (
-        pair is not None and len(tx.deliveries.list_about((CODE_MAIL,), pair.known.id)) < MOST_ACCOUNT_CODES
-    )
+    return pair is not None and len(tx.deliveries.list_about((CODE_MAIL,), pair.known.id)) < MAX_ACCOUNT_CODES
 
 
 def list_undecided_accounts(tx: Transaction, member: Member, *, mails: bool) -> list[SecondAccount]:

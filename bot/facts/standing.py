@@ -14,7 +14,7 @@ from bot.domain.groups.memberships import Membership
 from bot.domain.groups.standing import (
     Absence,
     Act,
-    Deed,
+    ActKind,
     Engagement,
     Standing,
     StandingStep,
@@ -26,7 +26,7 @@ from bot.domain.groups.standing import (
 )
 from bot.domain.meetings.attendance import Mark, list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.delegations import organisation_unit, represent_self
+from bot.domain.people.delegations import build_personal_voter, organisation_unit
 from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.votes.rolls import find_top_organisation
@@ -108,14 +108,14 @@ def _list_attendances(
     under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
     for meeting in (*tx.meetings.list_ended(since), *under_way):
         for organisation in list_present(read_marks(meeting.id)):
-            yield Act(organisation_unit(organisation), Deed.ATTENDANCE, meeting.starts_at)
+            yield Act(organisation_unit(organisation), ActKind.ATTENDANCE, meeting.starts_at)
 
 
 def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
     """The units whose ballots count for an organisation: itself, its voting unit and its representatives."""
     own = members[0].organisation_id
     top = find_top_organisation(own, organisations).id
-    return {*map(organisation_unit, (own, top)), *(represent_self(m.member_id).unit for m in members)}
+    return {*map(organisation_unit, (own, top)), *(build_personal_voter(m.member_id).unit for m in members)}
 
 
 def _build_engagement(
@@ -127,7 +127,7 @@ def _build_engagement(
 ) -> Engagement:
     own = members[0].organisation_id
     unit = organisation_unit(own)
-    acts = (a for u in units for a in done.get(u, ()) if a.deed is Deed.BALLOT or u == unit)
+    acts = (a for u in units for a in done.get(u, ()) if a.kind is ActKind.BALLOT or u == unit)
     return Engagement(
         own,
         min(m.since for m in members),
@@ -181,7 +181,7 @@ def describe_last_act(engagement: Engagement, l10n: Localizer) -> Spans:
     if not engagement.acts:
         return l10n.say("No recent updates, votes or meeting attendance.")
     last = engagement.acts[-1]
-    return l10n.say("Latest activity: {deed}, {at}.", deed=l10n.name("deed", last.deed), at=last.at)
+    return l10n.say("Latest activity: {deed}, {at}.", deed=l10n.name("deed", last.kind), at=last.at)
 
 
 def explain_standing(tx: Transaction, engagement: Engagement, l10n: Localizer) -> tuple[Text, ...]:

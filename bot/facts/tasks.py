@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bot.domain.prompts.desk import Need
+from bot.domain.prompts.desk import TaskKind
 from bot.phrases import Localizer
 from bot.views import Button, Element, Spans, Style
 
@@ -15,7 +15,7 @@ MOST_NAMES = 4
 
 @dataclass(frozen=True, slots=True)
 class Task:
-    need: Need
+    need: TaskKind
     title: str
     about: Spans = ()
     until: datetime | None = None
@@ -29,7 +29,7 @@ class Task:
     def say_deadline(self, now: datetime, l10n: Localizer) -> Spans:
         if self.until is None:
             return ()
-        if self.need is Need.REPORTS:
+        if self.need is TaskKind.REPORTS:
             return l10n.say("Reports due {at}", at=self.until)
         if self.until <= now:
             return l10n.say("Overdue since {at}", at=self.until)

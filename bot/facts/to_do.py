@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from bot.domain.groups.groups import LEADING, Group
+from bot.domain.groups.groups import LEAD_ROLES, Group
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
@@ -50,7 +50,7 @@ def find_open_duties(tx: Transaction, member: Member) -> OpenDuties:
     meeting = tx.meetings.next()
     registers = meeting and member.organisation_id is not None and is_asked_for(tx, meeting, "registration")
     reports = meeting and is_asked_for(tx, meeting, "update")
-    led = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEADING} if reports else ()
+    led = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEAD_ROLES} if reports else ()
     own = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
     return OpenDuties(
         meeting if meeting and registers and not find_own_answer(tx, meeting, member) else None,

@@ -38,12 +38,12 @@ def uses_mandates(tx: Transaction) -> bool:
 
     A community of people does so from its first mandate in force, or its first vote about an endorsement.
     """
-    return not tx.community.is_of_people or bool(tx.mandates.all_current() or tx.votes.subjects())
+    return not tx.community.is_club or bool(tx.mandates.all_current() or tx.votes.subjects())
 
 
 def elects_officers(tx: Transaction) -> bool:
     """Organisations are elected to seats instead, with `call-election`."""
-    return tx.community.is_of_people
+    return tx.community.is_club
 
 
 def shows_codes(tx: Transaction) -> bool:

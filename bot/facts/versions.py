@@ -5,33 +5,33 @@ from __future__ import annotations
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
 from bot.domain.meetings.agenda import ItemState, can_be_edited
-from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import was_on_agenda
 from bot.facts.routine import find_vote_item
 from bot.ports import Transaction
 
 
-def find_subject_group(tx: Transaction, subject: Subject) -> Group:
+def find_subject_group(tx: Transaction, subject: EndorsementSubject) -> Group:
     """The group whose output or mandate it is."""
     if subject.kind is SubjectKind.MANDATE:
         return expect(tx.groups.find_by_slug(subject.key))
     return tx.groups.get(expect(tx.outputs.get(int(subject.key))).group_id)
 
 
-def find_latest_version(tx: Transaction, subject: Subject) -> Subject:
+def find_latest_version(tx: Transaction, subject: EndorsementSubject) -> EndorsementSubject:
     if subject.kind is SubjectKind.OUTPUT:
-        return Subject.of_output(expect(tx.outputs.get(int(subject.key))))
+        return EndorsementSubject.of_output(expect(tx.outputs.get(int(subject.key))))
     group = find_subject_group(tx, subject)
     mandate = tx.mandates.get_current(group.id)
-    return Subject.of_mandate(group, mandate.version) if mandate else subject
+    return EndorsementSubject.of_mandate(group, mandate.version) if mandate else subject
 
 
-def find_newer_version(tx: Transaction, vote: Vote) -> Subject | None:
+def find_newer_version(tx: Transaction, vote: Vote) -> EndorsementSubject | None:
     """The latest version, if the vote would endorse an earlier one."""
     if not vote.rule.subject or vote.rule.withdraws:
         return None
-    subject = Subject.parse(vote.rule.subject)
+    subject = EndorsementSubject.parse(vote.rule.subject)
     latest = find_latest_version(tx, subject)
     return latest if latest.version > subject.version else None
 

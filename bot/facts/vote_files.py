@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.files import StoredFile
 from bot.domain.keys import Key
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.votes import Vote
 from bot.facts.endorsements import find_subject_file
 from bot.ports import Transaction
@@ -12,7 +12,7 @@ from bot.ports import Transaction
 
 def find_voted_file(tx: Transaction, vote: Vote) -> StoredFile | None:
     """The file of the vote's version, if it has a hash. That stays when the file is removed."""
-    file = find_subject_file(tx, Subject.parse(vote.rule.subject)) if vote.rule.subject else None
+    file = find_subject_file(tx, EndorsementSubject.parse(vote.rule.subject)) if vote.rule.subject else None
     return file if file and file.sha256 else None
 
 

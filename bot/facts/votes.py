@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import lru_cache
 
-from bot.domain.counting.figures import Choices, Circumstances, Figures, count_figures
+from bot.domain.counting.figures import ChoiceCounts, Circumstances, Figures, count_figures
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import LEADING, Role
+from bot.domain.groups.groups import LEAD_ROLES, Role
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import list_present
 from bot.domain.people.delegations import Rank, organisation_unit, read_unit_id
@@ -16,16 +16,16 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.policy import Target
 from bot.domain.profiles import Base, Body, Kind, QuorumOf, Roll, Secrecy
-from bot.domain.prompts.prompts import LAST_DAY
+from bot.domain.prompts.prompts import FINAL_DAY_WINDOW
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.consensus import ConsensusCall, replay_call
 from bot.domain.votes.history import (
-    Certificate,
+    CertificationState,
     Step,
     StepKind,
     Withdrawals,
-    awaits_lot,
-    determine_certificate,
+    awaits_random_draw,
+    determine_certification_state,
     is_final,
     list_open_challenges,
     read_withdrawals,
@@ -34,7 +34,15 @@ from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.quorum import count_ballots_to_quorum
 from bot.domain.votes.rolls import as_unit, build_members_roll, build_plenary_roll, find_top_organisation
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import OUTAGE, Ballot, Disclosure, Unit, Vote, VoteState, determine_disclosure
+from bot.domain.votes.votes import (
+    OUTAGE_THRESHOLD,
+    Ballot,
+    Disclosure,
+    Unit,
+    Vote,
+    VoteState,
+    determine_disclosure,
+)
 from bot.facts.addresses import is_reachable
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
@@ -69,7 +77,10 @@ def find_open_vote(tx: Transaction, vote_id: int) -> Vote | None:
 
 
 def is_ready_to_certify(tx: Transaction, vote: Vote) -> bool:
-    return determine_certificate(vote, tx.vote_history.steps(vote.id), tx.now) is Certificate.READY
+    return (
+        determine_certification_state(vote, tx.vote_history.steps(vote.id), tx.now)
+        is CertificationState.READY
+    )
 
 
 def list_open_votes(tx: Transaction) -> Sequence[Vote]:
@@ -148,7 +159,7 @@ def list_voters(tx: Transaction, vote: Vote, unit: str) -> Iterator[tuple[Member
         member = tx.people.member(member_id)
         if not before or not member.find_absence_end(tx.now):
             is_covered = any(is_reachable(tx, voter) for voter in before)
-            yield member, vote.closes_at - LAST_DAY if is_covered else opened
+            yield member, vote.closes_at - FINAL_DAY_WINDOW if is_covered else opened
         before.append(member)
 
 
@@ -171,7 +182,7 @@ def find_opener(tx: Transaction, vote: Vote) -> int:
 def has_missed_both_deadlines(tx: Transaction, vote: Vote) -> bool:
     """Whether Plenary was also down at the deadline that a consensus call got after an outage."""
     call = find_call(tx, vote)
-    return bool(call.returned_at and vote.closed_at and vote.closed_at - call.ends_at > OUTAGE)
+    return bool(call.returned_at and vote.closed_at and vote.closed_at - call.ends_at > OUTAGE_THRESHOLD)
 
 
 def list_extensions(tx: Transaction, vote: Vote) -> list[Step]:
@@ -243,7 +254,7 @@ def list_objectors(tx: Transaction, vote: Vote, objection: Step) -> set[int]:
 
 def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
     """The opener of a consensus call and the group's leads."""
-    leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
+    leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEAD_ROLES)
     return [find_opener(tx, vote), *leads]
 
 
@@ -251,7 +262,7 @@ def find_counted_ballots(tx: Transaction, vote: Vote) -> Mapping[str, Ballot]:
     return select_counting_ballots(tx.ballots.current_ballots(vote.id))
 
 
-def count_choices(tx: Transaction, vote: Vote) -> Choices:
+def count_choices(tx: Transaction, vote: Vote) -> ChoiceCounts:
     """How often each choice was made. For a sealed vote this is empty before the close."""
     if vote.rule.secrecy is Secrecy.SEALED:
         return tx.ballots.unnamed_counts(vote.id)
@@ -277,7 +288,7 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
     """The figures of a finished vote. None if they would reveal who voted how, or how a lot will be drawn."""
     if (
         vote.rule.kind is Kind.CONSENSUS
-        or awaits_lot(vote)
+        or awaits_random_draw(vote)
         or find_disclosure(tx, vote) is not Disclosure.FULL
     ):
         return None

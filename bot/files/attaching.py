@@ -11,13 +11,13 @@ from datetime import timedelta
 
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
-from bot.domain.files import MOST_FILES, FileProblem, StoredFile, read_ids, write_ids
+from bot.domain.files import MAX_ATTACHED_FILES, FileProblem, StoredFile, format_file_ids, parse_file_ids
 from bot.domain.refusal import Refusal
 from bot.ports import Transaction
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.views import Form
 
-MOST_CARRIED = 4 * MOST_FILES
+MOST_CARRIED = 4 * MAX_ATTACHED_FILES
 """Ids that a button or form can carry, including those of files that are not kept."""
 HEAD_START = timedelta(seconds=30)
 """The background job leaves a new download to its request for this long."""
@@ -25,7 +25,7 @@ HEAD_START = timedelta(seconds=30)
 
 def list_offered_files(ctx: Context) -> list[StoredFile]:
     """The files that came with the request's message, and the sender's own that its button or form names."""
-    carried = read_ids(ctx.request.args.by_name.get(FILE_IDS_FIELD, ""))[:MOST_CARRIED]
+    carried = parse_file_ids(ctx.request.args.by_name.get(FILE_IDS_FIELD, ""))[:MOST_CARRIED]
     own = [file for file in ctx.tx.files.list_by_ids(carried) if file.member_id == ctx.member.id]
     return sorted({*own, *ctx.tx.files.list_by_ids(ctx.request.file_ids)}, key=lambda file: file.id)
 
@@ -43,11 +43,13 @@ def count_files(tx: Transaction, subject: str) -> int:
     return sum(file.is_kept_or_waiting for file in tx.files.list_attached(subject))
 
 
-def attach_offered_files(ctx: Context, subject: str, most: int = MOST_FILES) -> None:
+def attach_offered_files(ctx: Context, subject: str, most: int = MAX_ATTACHED_FILES) -> None:
     attach_files(ctx.tx, subject, list_offered_ids(ctx), most)
 
 
-def attach_files(tx: Transaction, subject: str, file_ids: Iterable[int], most: int = MOST_FILES) -> None:
+def attach_files(
+    tx: Transaction, subject: str, file_ids: Iterable[int], most: int = MAX_ATTACHED_FILES
+) -> None:
     """Attaches files, and allows their download. Those above the limit stay links."""
     for file_id in file_ids:
         file = tx.files.lock(file_id)
@@ -71,7 +73,7 @@ def allow_download(tx: Transaction, file_id: int) -> None:
 
 def write_file_ids(file_ids: Iterable[int]) -> dict[str, str]:
     """The value with which a button or a form carries these files; nothing without files."""
-    ids = write_ids(file_ids)
+    ids = format_file_ids(file_ids)
     return {FILE_IDS_FIELD: ids} if ids else {}
 
 

@@ -7,7 +7,15 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from bot.domain.expecting import expect
-from bot.domain.files import KILOBYTE, LARGEST_FILE, MEGABYTE, MOST_FILES, FileProblem, FileState, StoredFile
+from bot.domain.files import (
+    KILOBYTE,
+    MAX_ATTACHED_FILES,
+    MAX_FILE_BYTES,
+    MEGABYTE,
+    FileProblem,
+    FileState,
+    StoredFile,
+)
 from bot.domain.keys import Key, split_key
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -118,7 +126,9 @@ def join_names(files: Iterable[StoredFile], l10n: Localizer) -> str:
 
 
 def say_problem(name: str, problem: FileProblem, l10n: Localizer) -> Spans:
-    return l10n.say(_REASONS[problem], name=name, limit=write_size(LARGEST_FILE, l10n), most=MOST_FILES)
+    return l10n.say(
+        _REASONS[problem], name=name, limit=write_size(MAX_FILE_BYTES, l10n), most=MAX_ATTACHED_FILES
+    )
 
 
 def say_not_kept(files: Sequence[StoredFile], l10n: Localizer) -> Spans:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
+from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
 from bot.domain.keys import Key, join_key, split_key
 from bot.facts.changes import CORRECTIONS
 from bot.facts.channels import show_in_channels
@@ -70,7 +70,7 @@ def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
 
 
 def _set_timers(tx: Transaction, call: Call) -> None:
-    for step, at in (("live", call.starts_at - EARLY), ("over", call.ends_at)):
+    for step, at in (("live", call.starts_at - EARLY_JOIN_WINDOW), ("over", call.ends_at)):
         tx.timers.set(Key.CALL.of(call.id, call.revision, step), TimerKind.CALL_STEP, call.id, at)
 
 
@@ -83,7 +83,7 @@ def advance_call(tx: Transaction, call: Call) -> None:
         _announce_beginning(tx, call)
     elif call.is_live(tx.now) and tx.now < call.starts_at:
         key = Key.CALL.of(call.id, call.revision, "begins")
-        tx.timers.set(key, TimerKind.CALL_STEP, call.id, call.starts_at - ANNOUNCED)
+        tx.timers.set(key, TimerKind.CALL_STEP, call.id, call.starts_at - START_NOTICE_WINDOW)
 
 
 def _announce_beginning(tx: Transaction, call: Call) -> None:

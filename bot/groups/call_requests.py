@@ -11,12 +11,12 @@ from bot.commands.context import Context
 from bot.commands.days import find_days
 from bot.commands.forms import build_form
 from bot.domain.groups.call_series import Series
-from bot.domain.groups.calls import UNPLANNED, Call, check_topic
+from bot.domain.groups.calls import UNPLANNED_CALL_ID, Call, check_topic
 from bot.domain.instants import to_local
 from bot.domain.links import check_link
 from bot.domain.meetings.sessions import check_place
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.votes.votes import VoteState
 from bot.facts.calls import list_call_group_ids
 from bot.facts.changes import find_differences
@@ -117,7 +117,7 @@ def lock_coming_call(ctx: Context) -> Call:
 def plan_coming_call(ctx: Context) -> Call:
     """The call with a number. If it has none, its series is planned up to it."""
     call = find_coming_call(ctx)
-    if call.id != UNPLANNED:
+    if call.id != UNPLANNED_CALL_ID:
         return call
     ctx.tx.groups.lock(call.group_id)
     top_up(ctx.tx, call.series_id, until=call.starts_at)
@@ -146,11 +146,11 @@ class Details(NamedTuple):
 def read_details(ctx: Context, stored: Details) -> Details:
     """A form can empty these values. A typed line keeps those that it does not name."""
     given = {*ctx.raw_values, *ctx.request.args.fields}
-    with name_parameter("link"):
+    with blame_parameter("link"):
         link = check_link(ctx.text("link") if "link" in given else stored.link)
-    with name_parameter("place"):
+    with blame_parameter("place"):
         place = check_place(ctx.text("place") if "place" in given else stored.place)
-    with name_parameter("topic"):
+    with blame_parameter("topic"):
         topic = check_topic(ctx.text("topic") if "topic" in given else stored.topic)
     if ctx.text("repeat"):  # “Course dates, every week”
         return Details(link, place.rstrip(" ,;"), topic.rstrip(" ,;"))

@@ -8,7 +8,7 @@ from datetime import datetime
 from itertools import chain, islice, takewhile
 
 from bot.domain.expecting import expect
-from bot.domain.groups.call_series import CHANGEABLE_AHEAD, PLANNED_AHEAD, Series
+from bot.domain.groups.call_series import SERIES_EDIT_HORIZON, STORED_CALLS_AHEAD, Series
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES
 from bot.domain.instants import to_local
@@ -54,7 +54,7 @@ def top_up(tx: Transaction, series_id: int | None, until: datetime | None = None
     if series is None:
         return
     planned = {call.starts_at: call for call in tx.calls.list_coming([series.group_id])}
-    missing = PLANNED_AHEAD - sum(call.series_id == series.id for call in planned.values())
+    missing = STORED_CALLS_AHEAD - sum(call.series_id == series.id for call in planned.values())
     unplanned = list_unplanned_starts(tx, series)
     starts = [start for start in unplanned if start <= until] if until else unplanned[: max(missing, 0)]
     for start in starts:
@@ -71,7 +71,7 @@ def list_unplanned_starts(tx: Transaction, series: Series) -> list[datetime]:
     """Its times in the next year that have no call yet. None if it is ended or its group is not active."""
     if series.ended_at or tx.groups.get(series.group_id).state not in ACTIVE_STATES:
         return []
-    horizon = max(series.starts_at, tx.now) + CHANGEABLE_AHEAD
+    horizon = max(series.starts_at, tx.now) + SERIES_EDIT_HORIZON
     starts = _iterate_free_starts(tx, series, max(series.planned_until, tx.now))
     return [*takewhile(lambda start: start <= horizon, starts)]
 

@@ -15,14 +15,28 @@ from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.urls import complete_url
 from bot.commands.values import read_period
 from bot.domain.dates import find_dates, shorten_units
-from bot.domain.groups.calls import USUAL, Call
-from bot.domain.instants import from_local, is_exact, read_instant, read_length, shift, to_local, write_moment
+from bot.domain.groups.calls import DEFAULT_CALL_LENGTH, Call
+from bot.domain.instants import (
+    format_local_time,
+    from_local,
+    is_exact_time,
+    parse_duration,
+    parse_instant,
+    parse_new_time,
+    to_local,
+)
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.domain.refusal import Refusal, name_parameter, phrase
-from bot.domain.rhythm_grammar import ONCE, Repetition, find_rhythms, read_repetition, split_monthly_day
+from bot.domain.refusal import Refusal, blame_parameter, phrase
+from bot.domain.rhythm_grammar import (
+    NO_REPETITION,
+    Repetition,
+    find_rhythm_spans,
+    parse_repetition,
+    split_monthly_day,
+)
 from bot.domain.rhythms import Rhythm, fit_rhythm
-from bot.domain.typed_words import split_texts
-from bot.domain.zones import find_abbreviated_zones, is_known
+from bot.domain.typed_words import split_normalised
+from bot.domain.zones import find_abbreviated_zones, is_iana_zone
 from bot.groups.cards.call_series import label_rhythm
 from bot.requests import Args
 
@@ -77,7 +91,7 @@ class CallTime:
 
 def read_call_time(ctx: Context, before: Call | None) -> CallTime:
     """The time of a new call, or of one that was planned `before`."""
-    with name_parameter("repeat"):
+    with blame_parameter("repeat"):
         repetition = _read_repetition(ctx)
     if repetition is None:
         return _read_time(ctx, before)
@@ -93,9 +107,9 @@ def read_call_time(ctx: Context, before: Call | None) -> CallTime:
 
 def _read_repetition(ctx: Context) -> Repetition | None:
     words = ctx.text("repeat")
-    if words in ("", ONCE):
+    if words in ("", NO_REPETITION):
         return None
-    repetition = read_repetition(words, ctx.l10n.vocabulary)
+    repetition = parse_repetition(words, ctx.l10n.vocabulary)
     if repetition.has_end:
         refusal = Refusal(
             "A recurring call cannot have an end date.",
@@ -127,8 +141,8 @@ def _fill_form(ctx: Context) -> tuple[str, ...]:
 def _offer_rhythms(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
     for rhythm in repetition.rhythms:
         day = replace(repetition, rhythms=(rhythm,)).find_first_day(ctx.now.date())
-        label = label_rhythm(rhythm, None if repetition.place is None else day, ctx.l10n)
-        _offer_value(ctx, refusal, label, repetition.write(rhythm))
+        label = label_rhythm(rhythm, None if repetition.ordinal is None else day, ctx.l10n)
+        _offer_value(ctx, refusal, label, repetition.format_button_value(rhythm))
     return refusal
 
 
@@ -148,13 +162,13 @@ def ask_about_topic(ctx: Context) -> None:
 
 def _ask_whether_repeated(ctx: Context, topic: str) -> None:
     vocabulary = ctx.l10n.vocabulary
-    words = " ".join(topic[place.start : place.stop] for place in find_rhythms(topic, vocabulary))
-    if words or vocabulary.blank_phrases("rhythm every", split_texts(topic))[:1] == [None]:
+    words = " ".join(topic[place.start : place.stop] for place in find_rhythm_spans(topic, vocabulary))
+    if words or vocabulary.mask_phrases("rhythm every", split_normalised(topic))[:1] == [None]:
         refusal = Refusal(
             "Is this a recurring call? Its topic contains the words “{words}”.", words=words or topic
         )
-        _offer_value(ctx, refusal, ctx.l10n.words("Once"), ONCE)
-        repetition = read_repetition(words, vocabulary)
+        _offer_value(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
+        repetition = parse_repetition(words, vocabulary)
         raise _offer_rhythms(ctx, refusal, repetition) if repetition.rhythms else _offer_form(ctx, refusal)
 
 
@@ -172,19 +186,19 @@ def _add_day(ctx: Context, repetition: Repetition, before: Call | None) -> str:
     for other in (day + 8 * _DAY, day + 9 * _DAY):
         if not words or {time[:10] for time in find_times(other)} != {str(other)}:
             return words
-    if all(read_instant(time, BEGINNING_OF_TIME, zone) <= ctx.now for time in find_times(day)):
+    if all(parse_instant(time, BEGINNING_OF_TIME, zone) <= ctx.now for time in find_times(day)):
         day = repetition.find_first_day(day + _DAY)
     return f"{day} {words}"
 
 
 def _read_time(ctx: Context, before: Call | None) -> CallTime:
     zone = ctx.member.zone
-    with name_parameter("lasts"):
+    with blame_parameter("lasts"):
         words = shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary)
-        lasts = read_length(words) if words else None
+        lasts = parse_duration(words) if words else None
     if before and ctx.text("date") in ("", format_period(before.starts_at, before.ends_at, zone)):
         return CallTime(before.starts_at, lasts, before.zone)
-    with name_parameter("date"):
+    with blame_parameter("date"):
         period = read_period(ctx, "date", before.starts_at if before else None, zone)
         if period.length == timedelta(0):
             raise Refusal("The start and end times of the call are the same.", remedy="Choose a later time.")
@@ -195,11 +209,11 @@ def _read_time(ctx: Context, before: Call | None) -> CallTime:
 
 def _find_named_zone(exact: str, own: str) -> str:
     name = exact.rpartition(" ")[2]
-    return next(iter(find_abbreviated_zones(name, own)), name if is_known(name) else "")
+    return next(iter(find_abbreviated_zones(name, own)), name if is_iana_zone(name) else "")
 
 
 def _read_start(ctx: Context, words: str) -> datetime:
-    if not is_exact(words):
+    if not is_exact_time(words):
         if ctx.request.args.line:
             _ask_about_monthly_day(ctx)
             _ask_about_last_words(ctx)
@@ -212,7 +226,7 @@ def _read_start(ctx: Context, words: str) -> datetime:
         raise Refusal(
             "What time does the call start?", remedy="For example, Friday 15:00 (in your time zone)"
         )
-    return read_instant(words, ctx.now, ctx.member.zone)
+    return parse_instant(words, ctx.now, ctx.member.zone)
 
 
 def _is_time(ctx: Context, words: str) -> bool:
@@ -232,7 +246,9 @@ def _ask_about_monthly_day(ctx: Context) -> None:
     if _is_time(ctx, f"{day} {hour}"):
         dated = replace(ctx, raw_values={**ctx.raw_values, "date": f"{day} {hour}"})
         refusal = _offer_rhythms(dated, Refusal("What do you mean by “{words}”?", words=words), repetition)
-        _offer_value(dated, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), ONCE)
+        _offer_value(
+            dated, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), NO_REPETITION
+        )
         raise refusal
 
 
@@ -265,9 +281,9 @@ def _ask_about_last_words(ctx: Context) -> None:
 def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:
     """The start of a planned call. It may stay in the past, so that a running call can last longer."""
     zone = ctx.member.zone
-    if words == write_moment(before.starts_at, zone):
+    if words == format_local_time(before.starts_at, zone):
         return before.starts_at
-    return shift(words, before.starts_at, ctx.now, zone, to_local(before.starts_at, zone).time())
+    return parse_new_time(words, before.starts_at, ctx.now, zone, to_local(before.starts_at, zone).time())
 
 
 def keep_exact(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zone: bool = False) -> None:
@@ -289,18 +305,18 @@ def prepare_inputs(
 ) -> tuple[list[Param], Mapping[str, str]]:
     """The parameters and values of a call's form. Words that cannot be read stay as they were typed."""
     shown = {name: complete_url(text) if name == "link" else text for name, text in values.items()}
-    repetition = read_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
+    repetition = parse_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
     is_readable = bool(repetition.rhythms) and repetition.is_clear
     if is_readable and repetition.weekday is None:
         shown["repeat"] = repetition.rhythms[0].value
-    weekday_only = "" if repetition.weekday is None else repetition.write(Rhythm.WEEKLY)
+    weekday_only = "" if repetition.weekday is None else repetition.format_button_value(Rhythm.WEEKLY)
     given = {"date": values.get("date", ""), "lasts": values.get("lasts", "")}
     typed = ctx.with_values(**given, repeat=values["repeat"] if is_readable else weekday_only)
     first = None
     with suppress(Refusal):
         if given["date"]:
             time = read_call_time(replace(typed, raw_values=values), before)
-            length = time.length or (before.length if before else USUAL)
+            length = time.length or (before.length if before else DEFAULT_CALL_LENGTH)
             shown["date"] = format_period(time.starts_at, time.starts_at + length, ctx.member.zone)
             shown.pop("lasts", None)
             first = to_local(time.starts_at, time.zone).date()
@@ -308,8 +324,8 @@ def prepare_inputs(
                 shown["repeat"] = time.rhythm.value
     options = _list_rhythms(ctx, first)
     if has_once:
-        options.insert(0, (ONCE, ctx.l10n.words("Once")))
-        shown["repeat"] = shown.get("repeat") or ONCE
+        options.insert(0, (NO_REPETITION, ctx.l10n.words("Once")))
+        shown["repeat"] = shown.get("repeat") or NO_REPETITION
     if (words := shown.get("repeat")) and words not in dict(options):
         options.insert(0, (words, words))
     needed = {

@@ -6,10 +6,10 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
+from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
 from bot.domain.groups.groups import ENDED_STATES
 from bot.domain.people.people import Member
-from bot.domain.prompts.daytime import is_decent
+from bot.domain.prompts.daytime import is_within_hours
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.calls import is_for_everybody
 from bot.facts.groups import list_lead_ids
@@ -92,7 +92,7 @@ class CallReminder(cards.CallNotification, Reminder):
 
 def _remind(ctx: RenderContext, call: Call) -> Card:
     card = cards.render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader)
-    title = call_names.NOW if call.starts_at - EARLY <= ctx.sent_at else call_names.REMINDER
+    title = call_names.NOW if call.starts_at - EARLY_JOIN_WINDOW <= ctx.sent_at else call_names.REMINDER
     return replace(card, title=write_title(ctx.tx, call, title, ctx.l10n))
 
 
@@ -155,14 +155,16 @@ class CallFollowUp(cards.CallNotification, Reminder):
         leads = list_lead_ids(tx, group.id)
         if reader.id not in leads or group.state in ENDED_STATES:
             return None
-        can_repeat = tx.calls.get_next(group.id) is None and call.repeated_at > tx.now
+        can_repeat = tx.calls.get_next(group.id) is None and call.suggested_next_at > tx.now
         if not (can_repeat or leads.isdisjoint(tx.updates.list_writers(group.id, call.starts_at))):
             return None
         question = _ask_what_came(ctx, call)
         card = l10n.card(
             question.title,
             *question.body,
-            l10n.text("Suggested time for the next call: {at}.", at=call.repeated_at) if can_repeat else None,
+            l10n.text("Suggested time for the next call: {at}.", at=call.suggested_next_at)
+            if can_repeat
+            else None,
             l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
             l10n.button("Repeat in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
             l10n.button("Assign action item", "action", form=True),
@@ -194,7 +196,11 @@ def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> 
     if call.is_in_person:
         return []
     in_chat = tx.people.list_by_ids(tx.accounts.list_in_chat(member_ids))
-    return [member for member in in_chat if is_decent(call.starts_at - ANNOUNCED, member.zone, member.hours)]
+    return [
+        member
+        for member in in_chat
+        if is_within_hours(call.starts_at - START_NOTICE_WINDOW, member.zone, member.hours)
+    ]
 
 
 def _list_invited_by_mail(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
@@ -227,4 +233,4 @@ def _is_followed_up(tx: Transaction, call: Call) -> bool:
     if series is None:
         return True
     held = tx.calls.list_held(call.group_id, tx.groups.get(call.group_id).founded_at)
-    return call in series.list_followed_up(held)
+    return call in series.list_calls_with_follow_up(held)

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from bot.commands.context import Context
 from bot.commands.params import list_own_group_ids
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import OVER, Group, can_be_joined
+from bot.domain.groups.groups import FINAL_GROUP_STATES, Group, can_be_joined
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_postable_groups
@@ -44,7 +44,7 @@ def require_group(ctx: Context, group: Group) -> None:
     """Refuses a group in which the reader cannot post."""
     if group.kind is GroupKind.PLENARY:
         raise Refusal("Updates must be posted in a group.").offer("See groups", "groups")
-    if group.state in OVER:
+    if group.state in FINAL_GROUP_STATES:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if group.id not in list_own_group_ids(ctx):
         raise build_outsider_refusal(

@@ -7,8 +7,8 @@ from bot.commands.proposals import QUESTION_HASH_LENGTH, QUESTION_ID_FIELD
 from bot.domain.files import StoredFile, split_extension
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text, read_number
-from bot.domain.text_limits import LONGEST_ARGUMENT
-from bot.domain.votes.endorsements import Subject
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.files.attaching import attach_files, list_offered_files, list_offered_ids, write_file_ids
 from bot.files.cards import name_file, say_problem
 from bot.requests import Args, Reply
@@ -22,7 +22,7 @@ def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
     usable = _list_usable(ctx)
     if len(usable) <= 1:
         return None
-    if len(title) + len(link) > LONGEST_ARGUMENT:  # a button could not carry them
+    if len(title) + len(link) > MAX_BUTTON_ARGUMENT_LENGTH:  # a button could not carry them
         raise Refusal(
             "Each version can have only one file.",
             remedy="Send your message again with only the file you want to publish.",
@@ -67,7 +67,7 @@ def _offer_file(ctx: Context, file: StoredFile, title: str, link: str) -> Button
     return Button(name_file(file, ctx.l10n), ctx.command.name, Args.from_names(values).to_button())
 
 
-def attach_version_file(ctx: Context, subject: Subject) -> list[Text]:
+def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]:
     """Attaches the one usable file, and returns the note about the others. Without one, all stay links."""
     offered = list_offered_files(ctx)
     attached = _list_usable(ctx) or offered

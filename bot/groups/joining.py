@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.groups import ENDED_STATES, JOINABLE, LEADING, Group, Role, can_be_joined
+from bot.domain.groups.groups import ENDED_STATES, JOINABLE_KINDS, LEAD_ROLES, Group, Role, can_be_joined
 from bot.domain.groups.memberships import Membership
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
@@ -49,9 +49,9 @@ def require_confirmed(person: Member) -> int:
 
 def represent_leads(tx: Transaction, group: Group) -> None:
     """Makes a lead the representative of their organisation if it has none in the group."""
-    if group.kind not in JOINABLE or group.state in ENDED_STATES:
+    if group.kind not in JOINABLE_KINDS or group.state in ENDED_STATES:
         return
-    for lead in (officer for officer in tx.memberships.list_officers(group.id) if officer.role in LEADING):
+    for lead in (officer for officer in tx.memberships.list_officers(group.id) if officer.role in LEAD_ROLES):
         if not tx.memberships.list_representatives(group.id, lead.organisation_id):
             join_group(tx, group, lead.member_id, lead.organisation_id, Role.REPRESENTATIVE)
 

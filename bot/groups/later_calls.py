@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from bot.domain.groups.calls import UNPLANNED, Call
+from bot.domain.groups.calls import UNPLANNED_CALL_ID, Call
 from bot.domain.instants import to_local
 from bot.domain.spelling import read_number
 from bot.groups.call_series import list_unplanned_starts
@@ -15,7 +15,7 @@ def list_later_calls(tx: Transaction, group_ids: Collection[int]) -> list[Call]:
     """The calls of these groups' series that are not planned yet, the earliest first."""
     taken = {(call.group_id, call.starts_at) for call in tx.calls.list_coming(group_ids)}
     later = (
-        series.foresee_call(start, tx.now)
+        series.build_unplanned_call(start, tx.now)
         for series in tx.calls.list_series(group_ids)
         for start in list_unplanned_starts(tx, series)
         if (series.group_id, start) not in taken
@@ -25,7 +25,7 @@ def list_later_calls(tx: Transaction, group_ids: Collection[int]) -> list[Call]:
 
 def write_call(call: Call) -> str:
     """A call as the value of a button or form: its number, or its series and day, as in “7/2027-05-14”."""
-    return _write_day(call) if call.id == UNPLANNED else str(call.id)
+    return _write_day(call) if call.id == UNPLANNED_CALL_ID else str(call.id)
 
 
 def _write_day(call: Call) -> str:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.commands.due_timers import TimerHandlers
-from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
-from bot.domain.groups.lifecycle import ENDINGS
+from bot.domain.groups.groups import JOINABLE_KINDS, Group, GroupState, GroupStep
+from bot.domain.groups.lifecycle import FINAL_STATE_AFTER
 from bot.domain.keys import Key, join_key
 from bot.facts.agenda import suggest_to_coming
 from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
@@ -47,7 +47,7 @@ def close_if_over(tx: Transaction, group_id: int) -> None:
 
     It locks the group first. If two votes close together, the second then sees that the first is closed.
     """
-    end = ENDINGS.get(tx.groups.lock(group_id).state)
+    end = FINAL_STATE_AFTER.get(tx.groups.lock(group_id).state)
     if end and not tx.votes.open_in(group_id):
         take_step(tx, group_id, GroupStep(end, tx.now))
 
@@ -64,7 +64,7 @@ def activate_if_ready(tx: Transaction, group: Group) -> None:
 def wake_group(tx: Transaction, group_id: int) -> None:
     group = tx.groups.lock(group_id)
     if group.state is GroupState.DORMANT:
-        take_step(tx, group_id, GroupStep(find_group_life(tx, group).state_when_woken(tx.now), tx.now))
+        take_step(tx, group_id, GroupStep(find_group_life(tx, group).state_when_reactivated(tx.now), tx.now))
 
 
 def advance_group(tx: Transaction, group_id: int) -> None:
@@ -73,7 +73,7 @@ def advance_group(tx: Transaction, group_id: int) -> None:
     while state := find_group_life(tx, group).next_state(tx.now):
         take_step(tx, group_id, GroupStep(state, tx.now))
         group = tx.groups.get(group_id)
-    if proposed := find_group_life(tx, group).rest_proposal(tx.now):
+    if proposed := find_group_life(tx, group).find_dormancy_proposal(tx.now):
         asked = list_focal_point_ids(tx, group_id) | set(list_secretary_ids(tx))
         GroupRestProposed(group_id).send(tx, asked, key=join_key("group-rest", group_id, proposed[1]))
     plan_next_step(tx, group)
@@ -81,14 +81,14 @@ def advance_group(tx: Transaction, group_id: int) -> None:
 
 def plan_next_step(tx: Transaction, group: Group) -> None:
     """Sets the timer for the next automatic step. Call it again whenever something has changed."""
-    due = find_group_life(tx, group).next_check_at(tx.now) if group.kind in JOINABLE else None
+    due = find_group_life(tx, group).next_check_at(tx.now) if group.kind in JOINABLE_KINDS else None
     if due:
         tx.timers.set(join_key("group-life", group.id, due), TimerKind.GROUP_LIFE, group.id, due)
 
 
 def advance_all_groups(tx: Transaction) -> None:
     for group in tx.groups.all():
-        if group.kind in JOINABLE:
+        if group.kind in JOINABLE_KINDS:
             advance_group(tx, group.id)
 
 

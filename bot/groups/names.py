@@ -9,7 +9,7 @@ from itertools import chain, count
 from bot.commands.context import Context
 from bot.domain.community import Names
 from bot.domain.groups.groups import Group
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
 from bot.phrases import gettext_noop
@@ -62,7 +62,7 @@ def _squeeze(name: str) -> str:
     return fold_text(name).replace(" ", "")
 
 
-@name_parameter("name")
+@blame_parameter("name")
 def check_names(tx: Transaction, names: Names, own: Group | None = None) -> Names:
     """Refuses a name that cannot be typed or belongs to another group. `own` may keep those that it has."""
     if not names:
@@ -94,7 +94,7 @@ def _check_name(name: str) -> None:
         )
 
 
-@name_parameter("purpose")
+@blame_parameter("purpose")
 def check_purpose(purpose: Names) -> Names:
     for _, text in purpose:
         check_length(

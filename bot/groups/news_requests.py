@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.domain.groups.groups import Group
-from bot.domain.groups.reports import ASKED_APART, SILENCE
+from bot.domain.groups.reports import MIN_UPDATE_REQUEST_INTERVAL, SILENCE_THRESHOLD
 from bot.facts.groups import list_lead_ids, list_member_ids
 from bot.ports import Transaction
 
@@ -33,10 +33,13 @@ class Audience:
 def find_audience(tx: Transaction, group: Group, asker_id: int) -> Audience:
     people = frozenset(list_member_ids(tx, group.id) - {asker_id})
     requests = tx.deliveries.list_about((REQUEST_KIND,), group.id)
-    ends = {one.prompt.member_id: (one.planned_at or one.prompt.due_at) + ASKED_APART for one in requests}
+    ends = {
+        one.prompt.member_id: (one.planned_at or one.prompt.due_at) + MIN_UPDATE_REQUEST_INTERVAL
+        for one in requests
+    }
     asked = {member_id: at for member_id, at in ends.items() if at > tx.now}
     return Audience(
         people.difference(asked),
-        people - tx.updates.list_writers(group.id, tx.now - SILENCE) - list_lead_ids(tx, group.id),
+        people - tx.updates.list_writers(group.id, tx.now - SILENCE_THRESHOLD) - list_lead_ids(tx, group.id),
         min((at for member_id, at in asked.items() if member_id in people), default=None),
     )

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from functools import cache, partial
 
 from bot.domain.groups.groups import ACTIVE_STATES
-from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
+from bot.domain.groups.news_schedules import RECENT_POST_WINDOW, NewsSchedule
 from bot.domain.instants import to_local
 from bot.domain.keys import join_key
 from bot.domain.prompts.prompts import Prompt
@@ -34,13 +34,13 @@ def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> 
     joined_at = {held.member_id: held.since for held in tx.memberships.of_group(group_id)}
     people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muting(group_id))
     just_asked = tx.messages.find_times_since(
-        (ScheduledNewsRequest.name, REQUEST_KIND), group_id, tx.now - JUST_POSTED
+        (ScheduledNewsRequest.name, REQUEST_KIND), group_id, tx.now - RECENT_POST_WINDOW
     )
     find_time = cache(partial(schedule.find_next, after))
     for recipient, way in choose_audience(tx, ScheduledNewsRequest, people):
         member = recipient.member
         at = find_time(member.zone)
-        rests_until = (sent_at + JUST_POSTED for sent_at in just_asked.get(member.id, ()))
+        rests_until = (sent_at + RECENT_POST_WINDOW for sent_at in just_asked.get(member.id, ()))
         earliest = max(joined_at[member.id], member.snoozed_until or at, *rests_until)
         if way.arrives and at >= earliest:
             key = join_key(ScheduledNewsRequest.name, group_id, f"{to_local(at, member.zone):%F}", member.id)

@@ -9,7 +9,7 @@ from bot.domain.files import StoredFile
 from bot.domain.groups.outputs import Output
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action, Actor, Target
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button
@@ -26,11 +26,11 @@ def require_room_for_file(ctx: Context, output: Output, version: int) -> None:
 
 def offer_version_file(tx: Transaction, actor: Actor, output: Output, l10n: Localizer) -> tuple[Button, ...]:
     """*Add a file* for the latest version, if the reader can. The caller checks that storage is on."""
-    return offer_subject_file(tx, actor, Subject.of_output(output), l10n)
+    return offer_subject_file(tx, actor, EndorsementSubject.of_output(output), l10n)
 
 
 def offer_replacement(ctx: Context, files: Iterable[StoredFile]) -> Iterator[Button]:
     """*Add a file* for each version that is still without one, because one of these files was not kept."""
     keys = {key for file in files if file.problem for key in ctx.tx.files.list_subjects(file.id)}
-    for subject in (Subject.parse(key) for key in sorted(keys) if split_key(key)[0] == Key.OUTPUT):
+    for subject in (EndorsementSubject.parse(key) for key in sorted(keys) if split_key(key)[0] == Key.OUTPUT):
         yield from offer_subject_file(ctx.tx, ctx.actor, subject, ctx.l10n)

@@ -7,10 +7,10 @@ from dataclasses import replace
 
 from bot.commands.access import build_unconfirmed_refusal, choose_organisation_button
 from bot.commands.context import Context
-from bot.domain.groups.groups import MOST_NAME_WORDS, Group, find_group
+from bot.domain.groups.groups import MAX_GROUP_NAME_WORDS, Group, find_group
 from bot.domain.groups.updates import UpdateContent, UpdateDraft, check_objective
 from bot.domain.policy import Action
-from bot.domain.text_limits import LONGEST_ARGUMENT, check_text
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH, check_text
 from bot.facts.groups import find_objectives
 from bot.files.attaching import list_offered_ids, write_file_ids
 from bot.groups.cards import updates as cards
@@ -91,7 +91,7 @@ def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
 
 def offer_without(ctx: Context, opening: str, rest: str, group: str) -> tuple[Button, ...]:
     """The button that posts only the rest of a text. It names the words that it leaves out."""
-    if not 0 < len(rest) <= LONGEST_ARGUMENT:
+    if not 0 < len(rest) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
     args = Args.from_names(
         {"group": group, "text": rest, **write_file_ids(list_offered_ids(ctx))}
@@ -103,7 +103,7 @@ def _offer_without_name(ctx: Context, group: Group | None, text: str) -> tuple[B
     """The other reading of `update` and a group's name: the name only says where the text goes."""
     if group is None or ctx.command.name != "update" or "group" in ctx.values:
         return ()
-    length = find_group(text.split(maxsplit=MOST_NAME_WORDS), [group]).taken
+    length = find_group(text.split(maxsplit=MAX_GROUP_NAME_WORDS), [group]).word_count
     *words, rest = text.split(maxsplit=length)
     name = " ".join(words)
     if list_named_groups(ctx, name) != [group]:

@@ -6,14 +6,14 @@ from collections.abc import Collection, Sequence
 
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import IN_CHARGE, Group
+from bot.domain.groups.groups import OFFICE_ROLES, Group
 from bot.domain.groups.outputs import Output
-from bot.domain.groups.reports import TROUBLED, SavedReport, discards
+from bot.domain.groups.reports import TROUBLED_STATES, SavedReport, discards_content
 from bot.domain.groups.updates import ReportContent, Update, UpdateContent, UpdateKind
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.prose import quote_plain
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.prose import escape_plain_text
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import hash_text
 from bot.facts.agenda import suggest_items
 from bot.facts.channels import show_in_channels
@@ -79,7 +79,7 @@ def post_publication(ctx: Context, output: Output) -> None:
     """Tells the group about the latest version. Earlier releases show the stored text."""
     tx = ctx.tx
     news = name_publication(tx, output, output.latest.number, ctx.localizers(tx.community.languages[0]))
-    text = quote_plain(f"{news}\n{output.latest.url}".strip())
+    text = escape_plain_text(f"{news}\n{output.latest.url}".strip())
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
     home = ctx.member.organisation_id or next((one.id for one in tx.organisations.all()), None)
     if home is not None:  # without any organisation, the group has nobody to tell
@@ -152,7 +152,9 @@ def _list_lost(
     ctx: Context, group: Group, meeting: Meeting, content: ReportContent, known: Collection[ReportContent]
 ) -> list[SavedReport]:
     stored = list_saved(ctx.tx, group, meeting)
-    return [saved for saved in stored if saved.content not in known and discards(saved.content, content)]
+    return [
+        saved for saved in stored if saved.content not in known and discards_content(saved.content, content)
+    ]
 
 
 def _confirm_sending(ctx: Context, group: Group, lost: Sequence[SavedReport], content: ReportContent) -> None:
@@ -160,7 +162,7 @@ def _confirm_sending(ctx: Context, group: Group, lost: Sequence[SavedReport], co
     if not all(saved.is_draft for saved in lost):
         title = l10n.words("Replace {group}’s report?", group=group)
         yes = l10n.words("Replace report")
-    elif not content.is_nothing:
+    elif not content.is_nothing_to_report:
         title = l10n.words("Send this report instead of {group}’s saved draft?", group=group)
         yes = l10n.words("Send report")
     else:
@@ -206,21 +208,21 @@ def send_report(
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
     _refuse_hidden_words(ctx, group, content)
-    if lost := _list_lost(ctx, group, meeting, content, () if content.is_nothing else known):
+    if lost := _list_lost(ctx, group, meeting, content, () if content.is_nothing_to_report else known):
         _confirm_sending(ctx, group, lost, content)
     ctx.propose(
         ctx.l10n.words("Send {group}’s report?", group=group),
         *render_content(content, ctx.l10n),
         yes=ctx.l10n.words("Send report"),
     )
-    drafted = () if content.is_nothing else tx.report_drafts.list_file_ids(group.id, meeting.id)
+    drafted = () if content.is_nothing_to_report else tx.report_drafts.list_file_ids(group.id, meeting.id)
     file_ids = (*drafted, *list_offered_ids(ctx))
     tx.report_drafts.delete(group.id, meeting.id)
     before = tx.updates.find_report(group.id, meeting.id)
     if before and before.content == content:
         attach_files(tx, Key.UPDATE.of(before.id), file_ids)
         return before
-    is_own = not IN_CHARGE.isdisjoint(list_roles(tx, group, ctx.member))
+    is_own = not OFFICE_ROLES.isdisjoint(list_roles(tx, group, ctx.member))
     home = ctx.own_organisation().id if is_own else _find_reporting_organisation(ctx, group)
     update = before or tx.updates.add(group.id, ctx.member.id, home, content.text, meeting.id)
     if update.markdown != content.text:
@@ -230,7 +232,7 @@ def send_report(
     attach_files(tx, Key.UPDATE.of(report.id), file_ids)
     _announce_update(ctx, report)
     suggest_items(tx, meeting.id)
-    if report.state in TROUBLED:
+    if report.state in TROUBLED_STATES:
         focal = list_focal_point_ids(tx, group.id)
         key = join_key("report", report.id, report.state)
         TroubleReported(report.id).send(tx, focal - {ctx.member.id}, key=key)
@@ -241,7 +243,7 @@ def send_report(
 def _refuse_hidden_words(ctx: Context, group: Group, content: ReportContent) -> None:
     copied = list_copied(ctx.tx, group.id, SavedReport(content, ctx.member.id, ctx.now, is_draft=False))
     if any(update.hidden for update in copied):
-        with name_parameter("text"):
+        with blame_parameter("text"):
             raise Refusal("The summary contains text from a hidden or withdrawn update. Remove that text.")
 
 
@@ -266,7 +268,7 @@ def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
     meeting = find_coming_meeting(ctx.tx)
     if not roles or meeting is None or group not in list_groups_without_report(ctx.tx, meeting):
         return None
-    if roles & IN_CHARGE and is_asked_for(ctx.tx, meeting, ReportReminder.name):
+    if roles & OFFICE_ROLES and is_asked_for(ctx.tx, meeting, ReportReminder.name):
         return meeting
     reminded = ctx.tx.messages.sending_times(ReportReminder.list_names(), group.id, meeting.starts_at)
     return meeting if ctx.member.id in reminded else None

@@ -13,7 +13,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, split_key
 from bot.domain.policy import Action
 from bot.domain.spelling import read_number
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.questions import Question
 from bot.groups.announcing import AnnouncementPosted
 from bot.groups.cards.replies import REPLY, UpdateReplied
@@ -78,7 +78,7 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
     if intent.command != "preview-update" or not ctx.is_allowed(Action.SEE):
         return intent
     text = convert_to_markdown(ctx, intent.args.by_name.get("text", ""))
-    if not 0 < len(text) <= LONGEST_ARGUMENT:
+    if not 0 < len(text) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return intent
     updates = _list_answerable(ctx)
     buttons = (

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import CLOSE, MOST_UNANSWERED, list_send_times
+from bot.domain.prompts.prompts import MAX_UNANSWERED_REMINDERS, REMINDER_MERGE_WINDOW, list_send_times
 from bot.facts.groups import list_reporting_groups
 from bot.facts.meetings import find_meeting_at, find_report_deadline
 from bot.notifications.audience import Recipient
@@ -38,11 +38,11 @@ class GroupLeadReminder(Reminder):
             return
         yield from map(Recipient, leads)
         unanswered = max((ctx.history.get(member.id, ()) for member in leads), key=len)
-        if len(unanswered) < MOST_UNANSWERED:
+        if len(unanswered) < MAX_UNANSWERED_REMINDERS:
             return
-        sent = unanswered[MOST_UNANSWERED - 1]
+        sent = unanswered[MAX_UNANSWERED_REMINDERS - 1]
         times = [time.at for time in list_send_times(ctx.rule, ctx.deadline)]
-        covered = max((at for at in times if at <= sent + CLOSE), default=sent)
+        covered = max((at for at in times if at <= sent + REMINDER_MERGE_WINDOW), default=sent)
         turns = (covered, *(at for at in times if at > covered))
         for turn, (_, rung) in zip(turns, rungs, strict=False):
             yield from (Recipient(member, since=turn + timedelta(minutes=1)) for member in rung)

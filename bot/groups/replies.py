@@ -64,7 +64,7 @@ def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequ
 
 def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) -> set[int]:
     """The authors, and people who have replied outside a thread. Slack and Teams tell those in a thread."""
-    repliers = {reply.member_id for reply in replies if reply.stands}
+    repliers = {reply.member_id for reply in replies if reply.is_visible}
     in_threads = {reply.member_id for reply in replies if reply.place}
     members = map(tx.people.member, {*cards.list_author_ids(tx, update), *(repliers - in_threads)})
     return {member.id for member in members if member.is_in_community}

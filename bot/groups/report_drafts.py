@@ -11,7 +11,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.domain.text_limits import Wording
+from bot.domain.text_limits import TextVersion
 from bot.facts.meetings import find_coming_meeting
 from bot.ports import Transaction
 
@@ -20,7 +20,7 @@ def list_saved(tx: Transaction, group: Group, meeting: Meeting) -> list[SavedRep
     """The kept draft and the sent report, as far as the group has them."""
     draft = tx.report_drafts.get_saved(group.id, meeting.id)
     report = tx.updates.find_report(group.id, meeting.id)
-    sent = read_sent(tx, report) if report and not report.is_nothing else None
+    sent = read_sent(tx, report) if report and not report.is_nothing_to_report else None
     return [saved for saved in (draft, sent) if saved]
 
 
@@ -50,7 +50,7 @@ def _list_wordings(tx: Transaction, update: Update) -> list[str]:
     return [update.text, *(wording.text for wording in earlier)]
 
 
-def repeats_gone_update(tx: Transaction, report: Update, wording: Wording) -> bool:
+def repeats_gone_update(tx: Transaction, report: Update, wording: TextVersion) -> bool:
     """Whether an earlier version of a report repeats an update that is hidden or withdrawn."""
     content = replace(report.content, text=wording.text)
     saved = SavedReport(content, 0, wording.until, is_draft=False)  # by nobody, so that own updates count too

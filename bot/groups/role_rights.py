@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group, Role, can_be_joined
-from bot.domain.groups.roles import BY_RANK, Roles, replace_main_role
+from bot.domain.groups.roles import ROLES_BY_RANK, Roles, replace_main_role
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.facts.usage import uses_focal_points
 from bot.ports import Transaction
@@ -38,7 +38,7 @@ def list_rights(tx: Transaction, group: Group, before: Roles, after: Roles) -> l
     changed = before ^ after
     if after and len(changed) > 1:
         changed -= {Role.REPRESENTATIVE}
-    return [find_right(tx, group, role) for role in BY_RANK if role in changed]
+    return [find_right(tx, group, role) for role in ROLES_BY_RANK if role in changed]
 
 
 def list_choices(tx: Transaction, actor: Actor, group: Group, held: Roles) -> list[Role | None]:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from bot.domain.groups.groups import IN_CHARGE, JOINABLE, Group, Role
+from bot.domain.groups.groups import JOINABLE_KINDS, OFFICE_ROLES, Group, Role
 from bot.domain.groups.memberships import Membership
-from bot.domain.groups.roles import BY_RANK, OUTSIDE, RoleChange, add_role, find_main_role
+from bot.domain.groups.roles import NO_ROLE, ROLES_BY_RANK, RoleChange, add_role, find_main_role
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.groups import list_held_roles
@@ -32,11 +32,13 @@ def change_roles(
     for change in changes:
         _end_roles(tx, group, change, by)
         _give_roles(tx, group, change, by)
-        if change.person.id != by and IN_CHARGE.isdisjoint(change.given):
+        if change.person.id != by and OFFICE_ROLES.isdisjoint(change.added):
             role = find_main_role(change.after)
-            key = join_key("role", group.id, role or OUTSIDE, tx.now)
+            key = join_key("role", group.id, role or NO_ROLE, tx.now)
             GroupRoleChanged(group.id, role).send(tx, [change.person.id], key=key)
-    if all(change.only_joins for change in changes):  # many join at once, and settling reads the whole group
+    if all(
+        change.is_plain_join for change in changes
+    ):  # many join at once, and settling reads the whole group
         return ()
     lapsed = settle_group(tx, group)
     _tell_delegates(tx, group, lapsed, by)
@@ -55,16 +57,16 @@ def _end_roles(tx: Transaction, group: Group, change: RoleChange, by: int) -> No
 
 def _give_roles(tx: Transaction, group: Group, change: RoleChange, by: int) -> None:
     person = change.person
-    for role in (role for role in BY_RANK if role in change.given):
+    for role in (role for role in ROLES_BY_RANK if role in change.added):
         home = require_confirmed(person)
-        if role is Role.REPRESENTATIVE and group.kind not in JOINABLE:
+        if role is Role.REPRESENTATIVE and group.kind not in JOINABLE_KINDS:
             continue  # its members are named or elected
         if role is Role.REPRESENTATIVE or (role is Role.OBSERVER and person.id == by):
             join_group(tx, tx.groups.get(group.id), person.id, home, role, by)
             continue
         given = tx.memberships.join(group.id, person.id, home, role)
         tx.log.append("role-given", Key.GROUP.of(group.id), {"member": person.id, "role": role.value}, by)
-        if role in IN_CHARGE:
+        if role in OFFICE_ROLES:
             GroupHandedOver(group.id).send(tx, [person.id], key=join_key("handover", "membership", given.id))
 
 

@@ -10,7 +10,7 @@ from bot.domain.groups.groups import Group, can_be_joined
 from bot.domain.groups.updates import UpdateContent, UpdateDraft
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
-from bot.domain.text_limits import LIMIT
+from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
 from bot.facts.reports import is_silent, list_groups_without_news
@@ -60,7 +60,7 @@ def continue_answer(tx: Transaction, member: Member, content: UpdateContent) -> 
         return None
     reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), earlier.id)
     whole = f"{earlier.text}\n\n{content.text}"
-    if len(whole) > LIMIT or not any(one.prompt.due_at > tx.now for one in reminders):
+    if len(whole) > MAX_TEXT_LENGTH or not any(one.prompt.due_at > tx.now for one in reminders):
         return None
     objective = content.objective or earlier.content.objective
     file_ids = (*earlier.content.file_ids, *content.file_ids)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.domain.groups.groups import LEADING, Group
-from bot.domain.groups.memberships import UNREPRESENTED, Membership, find_last_representatives
+from bot.domain.groups.groups import LEAD_ROLES, Group
+from bot.domain.groups.memberships import UNREPRESENTED_GRACE_PERIOD, Membership, find_last_representatives
 from bot.domain.keys import Key, join_key
 from bot.facts.groups import list_last_representatives
 from bot.groups.cards.roles import OrganisationUnrepresented
@@ -21,16 +21,16 @@ def start_unrepresented_terms(tx: Transaction, group: Group) -> tuple[Membership
             join_key("unrepresented", group.id, last.organisation_id, tx.now),
             TimerKind.UNREPRESENTED,
             group.id,
-            tx.now + UNREPRESENTED,
+            tx.now + UNREPRESENTED_GRACE_PERIOD,
         )
     return lapsed
 
 
 def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     """Removes organisations that had no representative until `at`, and tells them and the leads."""
-    since = at - UNREPRESENTED
+    since = at - UNREPRESENTED_GRACE_PERIOD
     memberships = [*tx.memberships.of_group(group_id), *tx.memberships.list_ended(group_id, since)]
-    leads = {m.member_id for m in memberships if m.role in LEADING and m.until is None}
+    leads = {m.member_id for m in memberships if m.role in LEAD_ROLES and m.until is None}
     for last in (m for m in find_last_representatives(memberships, since) if m.until == since):
         delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}
         key = join_key("left-group", last.id)

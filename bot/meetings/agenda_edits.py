@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from bot.domain.meetings.agenda import Item, check_item_title, check_minutes
+from bot.domain.meetings.agenda import Item, check_item_duration, check_item_title
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text, read_number
 from bot.minutes.cards.item_names import name_item
@@ -109,7 +109,7 @@ def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str]
     for session_id, key in list_new_rows(fields):
         length = None
         with _note_fault(edits, f"m{key}"):
-            length = check_minutes(fields.get(f"m{key}", ""))
+            length = check_item_duration(fields.get(f"m{key}", ""))
         with _note_fault(edits, f"t{key}"):
             edits.new.append(NewItem(session_id, check_item_title(fields[f"t{key}"]), length or NEW_MINUTES))
     return edits
@@ -125,7 +125,7 @@ def _read_title(edits: Edits, row: Row, item: Item, title: str, tx: Transaction,
 
 
 def _read_minutes(edits: Edits, row: Row, item: Item, words: str) -> None:
-    minutes = check_minutes(words)
+    minutes = check_item_duration(words)
     if minutes == item.minutes:
         return
     if (item.minutes or 0) != read_number(row.minutes):

@@ -11,8 +11,8 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import choose_send_time
-from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, find_decent, list_send_times
-from bot.domain.settings import EVE
+from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, list_send_times, move_into_hours
+from bot.domain.settings import DAY_BEFORE_REMINDER
 from bot.facts import decisions as facts
 from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time
 from bot.facts.meetings import (
@@ -51,7 +51,7 @@ def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
 class MeetingStartReminder(Reminder):
     """Tells the people who are coming when the meeting begins, usually on the day before."""
 
-    name = EVE
+    name = DAY_BEFORE_REMINDER
     topic = gettext_noop("The meeting starts soon")
     label = topic
     whom = "participants"
@@ -70,7 +70,7 @@ class MeetingStartReminder(Reminder):
         deadline = ctx.deadline
         meeting = read_meeting(tx, deadline.subject_id)
         coming = list_attendees(tx, meeting)
-        if tx.community.is_of_people:
+        if tx.community.is_club:
             return list(_drop_briefed(ctx, meeting, list_recipients(tx, coming)))
         lately = deadline.at - max(ctx.rule.before) - NOT_RESENT_WITHIN / 2
         late = tx.deliveries.list_recent([LateBriefing.name, SignUpLastCall.name], deadline, lately)
@@ -80,7 +80,7 @@ class MeetingStartReminder(Reminder):
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
         if meeting is None or not _is_coming(ctx, meeting):
             return None
-        if ctx.tx.community.is_of_people and _was_just_briefed(ctx, meeting):
+        if ctx.tx.community.is_club and _was_just_briefed(ctx, meeting):
             return None
         return cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, ctx.l10n)
 
@@ -108,7 +108,7 @@ def _drop_briefed(ctx: PlanningContext, meeting: Meeting, readers: list[Recipien
     last = list_send_times(ctx.rule, ctx.deadline)[-1]
     for reader in readers:
         member = reader.member
-        at = find_decent(last, ctx.deadline, member.zone, member.hours)
+        at = move_into_hours(last, ctx.deadline, member.zone, member.hours)
         has_come = any(count_days(at, sent_at, member.zone) >= 0 for sent_at in briefed.get(member.id, ()))
         arrival = planned and choose_send_time(planned, meeting.starts_at, member.zone, member.hours)
         is_planned = arrival is not None and count_days(at, arrival, member.zone) == 0

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from bot.domain.calendar_events import MAILED_AS_FILE, CalendarEntry
+from bot.domain.calendar_events import EMAILED_FILE_DIGEST, CalendarEntry
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session, list_places
@@ -163,7 +163,7 @@ def _compare_calendar(
 
 
 def _is_current(entry: CalendarEntry, appointment: Appointment, now: datetime) -> bool:
-    if entry.digest != MAILED_AS_FILE:
+    if entry.digest != EMAILED_FILE_DIGEST:
         return entry.digest == appointment.digest
     is_due = entry.invite_at is not None and entry.invite_at <= now
     return entry.sequence == appointment.subject.revision and not is_due
@@ -192,5 +192,5 @@ def ask_for(tx: Transaction, member_id: int, appointments: Sequence[Appointment]
     known = {entry.uid: entry for entry in tx.calendar_entries.list_current(uids, member_id)}
     for appointment in appointments:
         entry = known.get(appointment.subject.uid) or appointment.build_entry(member_id)
-        digest = "" if entry.digest == MAILED_AS_FILE else entry.digest
+        digest = "" if entry.digest == EMAILED_FILE_DIGEST else entry.digest
         tx.calendar_entries.save(replace(entry, digest=digest, is_asked=member_id not in appointment.answers))

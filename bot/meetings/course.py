@@ -27,7 +27,7 @@ from bot.votes.lookup import may_open, may_see
 
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     """Where the room is. A chat offers what the chair's desk does."""
-    item = read_progress(ctx.tx, meeting).now
+    item = read_progress(ctx.tx, meeting).current
     if item and ctx.request.args.pressed and not ctx.in_chat:  # the page has the rest
         title = ctx.l10n.words("Now: {title}", title=name_item(ctx.tx, item, ctx.l10n))
         return ctx.show(title, *_render_unopposed(ctx, meeting, item))

@@ -13,7 +13,7 @@ from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.hands import HandCount, Headcount, RaisedHands
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Roll, Secrecy, Share, Threshold
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.quorum import count_needed
 from bot.domain.votes.rule import Rule, draft_rule
 from bot.domain.votes.votes import Result
@@ -64,7 +64,7 @@ _SIMPLE_MAJORITY = Rule(
 
 def fit_form(ctx: Context, form: Form, *remarks: Element) -> Form:
     """Adds remarks to a decision's form. As in *Ask the room*, only a club has the box for two thirds."""
-    inputs = (one for one in form.inputs if one.name != _BOX.name or ctx.tx.community.is_of_people)
+    inputs = (one for one in form.inputs if one.name != _BOX.name or ctx.tx.community.is_club)
     return replace(form, inputs=tuple(inputs), intro=(*form.intro, *remarks))
 
 
@@ -97,7 +97,7 @@ def read_hands(ctx: Context) -> RaisedHands | None:
     yes, no, abstain = (_read_number(ctx, param) for param in _NUMBERS)
     hands = RaisedHands(yes, no, abstain, bool(ctx.text(_BOX.name)))
     if not hands.total:
-        with name_parameter(_NUMBERS[0].name):
+        with blame_parameter(_NUMBERS[0].name):
             raise Refusal(
                 "The three vote counts cannot all be 0.",
                 remedy="Leave the numbers empty if no hands were counted.",
@@ -107,7 +107,7 @@ def read_hands(ctx: Context) -> RaisedHands | None:
 
 def _read_number(ctx: Context, param: Param) -> int:
     word = ctx.text(param.name).strip()
-    with name_parameter(param.name):
+    with blame_parameter(param.name):
         if not word:
             raise Refusal(
                 "A show of hands needs all three numbers: for, against and abstentions.",
@@ -141,7 +141,7 @@ def count_hands(
     return HandCount(hands, result, count_needed(rule.quorum, eligible), headcount)
 
 
-@name_parameter(_NUMBERS[0].name)
+@blame_parameter(_NUMBERS[0].name)
 def _check_total(
     ctx: Context, meeting: Meeting, hands: RaisedHands, headcount: Headcount | None, remedy: str
 ) -> None:

@@ -7,7 +7,7 @@ from bot.commands.context import Context
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, ItemSeries, ItemState
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
 from bot.facts.agenda import can_edit_agenda, can_repeat, find_series, read_background, suggest_to_coming
 from bot.facts.meetings import read_meeting
@@ -28,7 +28,7 @@ REPEAT = Param(
 )
 
 
-@name_parameter(REPEAT.name)
+@blame_parameter(REPEAT.name)
 def start_series(ctx: Context, item: Item) -> Item:
     """Puts an item on every open agenda, and on those of later meetings. Doing it again does no harm."""
     tx = ctx.tx

@@ -15,7 +15,7 @@ def list_sessions_to_leave(tx: Transaction, meeting: Meeting) -> list[Session]:
     if not is_under_way(meeting, tx.now):
         return []
     begun = [session for session in tx.sessions.of_meeting(meeting.id) if session.has_begun(tx.now)]
-    return [session for session in begun if session.admits(tx.now)] or begun[-1:]
+    return [session for session in begun if session.is_open_for_check_in(tx.now)] or begun[-1:]
 
 
 def mark_person_as_left(tx: Transaction, party: Party, session_id: int, person_id: int, said_by: int) -> None:

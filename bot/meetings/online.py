@@ -11,7 +11,7 @@ from bot.views import Choice, Form
 
 def can_join_online(tx: Transaction, meeting: Meeting) -> bool:
     """A coalition's members sign up long before there is a link, and several sites always meet online."""
-    return bool(not tx.community.is_of_people or meeting.link or tx.sites.of_meeting(meeting.id))
+    return bool(not tx.community.is_club or meeting.link or tx.sites.of_meeting(meeting.id))
 
 
 def list_answers(tx: Transaction, meeting: Meeting) -> list[Attendance]:

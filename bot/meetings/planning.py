@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.elections.timing import move_nominations
 from bot.facts.meeting_quorum import read_present_rule
@@ -31,10 +31,10 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
 def _plan_day(tx: Transaction, meeting: Meeting) -> None:
     """Has a club's quorum stored when the meeting begins, and the members when it ends or has been ended."""
     tx.days.keep_ended()
-    if tx.community.is_of_people and tx.now < meeting.starts_at:
+    if tx.community.is_club and tx.now < meeting.starts_at:
         start = meeting.starts_at
         tx.timers.set(Key.MEETING.of(meeting.id, "begun", start), TimerKind.MEETING_DAY, meeting.id, start)
-    end = meeting.ends_at + OVERRUN
+    end = meeting.ends_at + MAX_OVERRUN
     tx.timers.set(Key.MEETING.of(meeting.id, "day", end), TimerKind.MEETING_DAY, meeting.id, end)
 
 

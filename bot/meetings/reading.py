@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.domain.instants import is_by
+from bot.domain.instants import is_shift
 from bot.domain.policy import Action
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.meetings.course import find_led_item
 from bot.reading.intents import Intent
 from bot.reading.line import Line
@@ -17,7 +17,7 @@ def read_new_date(line: Line) -> Intent | None:
     known = line.vocabulary
     if line.is_unclear or not line.ctx.is_allowed(Action.ADMINISTER):
         return None
-    wishes = [pair for pair in known.wants if pair[0] == "meeting"]
+    wishes = [pair for pair in known.command_patterns if pair[0] == "meeting"]
     named = find_wished(line, wishes).get("meeting", [set()])[0]
     moving = {at for at, word in enumerate(line.texts) if word in known.words("postponing")}
     numbers = [number for number in line.numbers if number.places.start - 1 in named]
@@ -34,7 +34,7 @@ def read_new_date(line: Line) -> Intent | None:
     if not (number and others <= {None} and line.fitter.is_date(when, moves=True)):
         return None
     later = line.fitter.find_dates(f"by {when}")  # “postpone it a week” counts from its date
-    needs_by = later and is_by(later[0]) and later != line.fitter.find_dates(when)
+    needs_by = later and is_shift(later[0]) and later != line.fitter.find_dates(when)
     return Intent("meeting", Args.from_button(number, "date", f"by {when}" if needs_by else when))
 
 
@@ -52,6 +52,6 @@ def read_note(typed: str, line: Line) -> Intent | None:
 def find_marked_note(typed: str, line: Line) -> str:
     """The text after “note:”, or "". In each language, that word ends the label of the button."""
     opening, _, text = typed.partition(":")
-    labels = (split_texts(l10n.words("Add a note")) for l10n in line.fitter.registry.localizers)
-    is_note = any(split_texts(opening) in (label, label[-1:]) for label in labels)
+    labels = (split_normalised(l10n.words("Add a note")) for l10n in line.fitter.registry.localizers)
+    is_note = any(split_normalised(opening) in (label, label[-1:]) for label in labels)
     return text.strip() if is_note else ""

@@ -9,7 +9,7 @@ from datetime import datetime
 from bot.commands.context import Context
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.attendance import list_coming
-from bot.domain.meetings.meetings import Meeting, Move
+from bot.domain.meetings.meetings import Meeting, MeetingMove
 from bot.domain.votes.meetings import move_with_meeting
 from bot.domain.votes.votes import Vote, VoteState
 from bot.elections.seating import move_terms
@@ -68,7 +68,7 @@ def follow_sessions(ctx: Context, before: Meeting) -> Meeting:
     return move_dependants(ctx.tx, move, ctx.member.id)
 
 
-def move_dependants(tx: Transaction, move: Move, actor_id: int | None) -> Meeting:
+def move_dependants(tx: Transaction, move: MeetingMove, actor_id: int | None) -> Meeting:
     """Moves the votes, deadlines and terms of office of a meeting that has moved. Returns the meeting."""
     meeting_id = move.meeting_id
     for vote in tx.votes.of_meeting(meeting_id):
@@ -85,7 +85,7 @@ def move_dependants(tx: Transaction, move: Move, actor_id: int | None) -> Meetin
     return meeting
 
 
-def move_vote(tx: Transaction, vote: Vote, move: Move, actor_id: int | None) -> None:
+def move_vote(tx: Transaction, vote: Vote, move: MeetingMove, actor_id: int | None) -> None:
     """Moves a vote that opens with the meeting, unless it is opening at this moment."""
     moved = move_with_meeting(vote, move)
     if moved == vote or moved.opens_at is None:

@@ -24,7 +24,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile, Roll
 from bot.domain.spelling import hash_text
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.drafts import choose_profile, is_secret, takes_options
 from bot.domain.votes.quorum import Gathering
 from bot.domain.votes.rule import draft_rule
@@ -55,7 +55,7 @@ class RoomQuestion:
     @property
     def button_values(self) -> dict[str, str]:
         """If the options are too long for a button, it opens the form to enter them again."""
-        if sum(map(len, self.values.values())) <= LONGEST_ARGUMENT:
+        if sum(map(len, self.values.values())) <= MAX_BUTTON_ARGUMENT_LENGTH:
             return dict(self.values)
         return {**self.values, "options": "", OPEN_FORM_FIELD: "yes"}
 
@@ -63,7 +63,7 @@ class RoomQuestion:
 def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
     """The proposal to open the vote, or a reply that says why the room cannot decide yet."""
     l10n = ctx.l10n
-    if ctx.tx.community.is_of_people:
+    if ctx.tx.community.is_club:
         gathering = count_present(ctx.tx, question.meeting)
         if gathering.missing:
             needed = _render_needed(ctx, question.meeting, gathering)
@@ -105,12 +105,12 @@ def _imagine_draft(ctx: Context, question: RoomQuestion) -> Vote:
 
 
 def _name_shortage(gathering: Gathering, l10n: Localizer) -> str:
-    if not gathering.here:
+    if not gathering.present:
         return l10n.words("No one is marked as present")
     return l10n.count_words(
         "Only {count} of {all} members is marked as present",
         "Only {count} of {all} members are marked as present",
-        gathering.here,
+        gathering.present,
         all=gathering.eligible,
     )
 
@@ -187,7 +187,9 @@ def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) ->
     if not values.get("question") or not is_under_way(meeting, ctx.now):
         return None
     has_options = "options" in values or OPEN_FORM_FIELD in values
-    profile = choose_profile(list_room_profiles(ctx.tx), options=has_options, secret="secret" in values)
+    profile = choose_profile(
+        list_room_profiles(ctx.tx), has_options=has_options, wants_secrecy="secret" in values
+    )
     if profile is None:
         return None
     preview = preview_question(ctx, RoomQuestion(meeting, profile, values))

@@ -8,7 +8,13 @@ from datetime import datetime, timedelta
 from bot.commands.due_timers import DueTimer, TimerHandlers
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import Item
-from bot.domain.meetings.routine import NOTICE, TOGETHER, Notice, Routine, RoutineStep
+from bot.domain.meetings.routine import (
+    NOTICE_MERGE_WINDOW,
+    ROUTINE_NOTICE_PERIOD,
+    Routine,
+    RoutineNotice,
+    RoutineStep,
+)
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, wake_routine
 from bot.facts.votes import lock_vote
@@ -47,7 +53,7 @@ def plan_routine(tx: Transaction) -> None:
     for step in steps:
         at = _find_due_time(tx, step)
         if at is None:
-            wakes.append(step.at - NOTICE)
+            wakes.append(step.at - ROUTINE_NOTICE_PERIOD)
         elif at > tx.now:
             wakes.append(at)
         else:
@@ -77,10 +83,14 @@ def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
 
 def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
     unannounced = [step for step in steps if find_notice(tx, step.routine, step.subject_id) is None]
-    if not any(step.at - NOTICE <= tx.now for step in unannounced):
+    if not any(step.at - ROUTINE_NOTICE_PERIOD <= tx.now for step in unannounced):
         return
     routine = steps[0].routine
-    subject_ids = [step.subject_id for step in unannounced if step.at - NOTICE <= tx.now + TOGETHER]
+    subject_ids = [
+        step.subject_id
+        for step in unannounced
+        if step.at - ROUTINE_NOTICE_PERIOD <= tx.now + NOTICE_MERGE_WINDOW
+    ]
     size = MOST_RESULTS if routine is Routine.FINAL else 1
     readers = [member.id for member in list_certifiers(tx)]
     for start in range(0, len(subject_ids), size):
@@ -92,7 +102,12 @@ def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
             if routine is Routine.FINAL
             else PublishMinutesNotice(together[0])
         )
-        notice.send(tx, readers, key=join_key(notice.name, together[0], tx.now), deadline=tx.now + NOTICE)
+        notice.send(
+            tx,
+            readers,
+            key=join_key(notice.name, together[0], tx.now),
+            deadline=tx.now + ROUTINE_NOTICE_PERIOD,
+        )
 
 
 def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
@@ -100,13 +115,13 @@ def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
     if not step.routine.needs_notice:
         return step.at
     notice = find_notice(tx, step.routine, step.subject_id)
-    return max(step.at, _find_notice_start(tx, notice) + NOTICE) if notice else None
+    return max(step.at, _find_notice_start(tx, notice) + ROUTINE_NOTICE_PERIOD) if notice else None
 
 
-def _find_notice_start(tx: Transaction, notice: Notice) -> datetime:
+def _find_notice_start(tx: Transaction, notice: RoutineNotice) -> datetime:
     """The day begins when the first secretary gets the notice, because sending can be late."""
     planned = tx.deliveries.list_about(_KINDS[notice.routine].list_names(), notice.message_id)
-    own = [one for one in planned if one.prompt.deadline == notice.announced_at + NOTICE]
+    own = [one for one in planned if one.prompt.deadline == notice.announced_at + ROUTINE_NOTICE_PERIOD]
     if sent := [one.sent_at for one in own if one.sent_at]:
         return min(sent)
     return tx.now if any(one.fate is PromptState.NEW for one in own) else notice.announced_at

@@ -9,12 +9,19 @@ from bot.commands.context import Context
 from bot.commands.periods import format_period, split_period
 from bot.commands.values import read_new_time
 from bot.domain.dates import shorten_units
-from bot.domain.instants import LONGEST, from_local, read_length, shift, to_local, write_moment
+from bot.domain.instants import (
+    MAX_DURATION,
+    format_local_time,
+    from_local,
+    parse_duration,
+    parse_new_time,
+    to_local,
+)
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Sitting
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
-from bot.domain.zones import read_zone
+from bot.domain.zones import parse_zone
 
 ZONE = Param(
     "zone",
@@ -29,16 +36,18 @@ PERIOD = Param("date", Takes.PERIOD, "When", keyword="date", is_time_optional=Tr
 
 def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None = None) -> Sitting:
     """`before` with the given date, length and zone. A date alone means `hour`, or the hour it had."""
-    with name_parameter("zone"):
-        zone = read_zone(ctx.text("zone")) if ctx.text("zone") else before.zone
+    with blame_parameter("zone"):
+        zone = parse_zone(ctx.text("zone")) if ctx.text("zone") else before.zone
     period = split_period(ctx.text("date"), moves=not is_new)
     starts_at = before.starts_at
     # A session that has begun keeps its start, although that is in the past.
-    if period.start and (is_new or period.start != write_moment(before.starts_at, zone)):
-        with name_parameter("date"):
+    if period.start and (is_new or period.start != format_local_time(before.starts_at, zone)):
+        with blame_parameter("date"):
             planned = None if is_new else starts_at
             date = read_new_time(ctx.with_values(date=period.start), "date", planned, zone)
-            starts_at = shift(date, starts_at, ctx.now, zone, hour or to_local(starts_at, zone).time())
+            starts_at = parse_new_time(
+                date, starts_at, ctx.now, zone, hour or to_local(starts_at, zone).time()
+            )
     ends_at = _read_end(ctx, before, starts_at, zone, period.length)
     if period.length is not None:
         ctx.pinned_values["date"] = format_period(starts_at, ends_at, zone)
@@ -49,15 +58,15 @@ def _read_end(
     ctx: Context, before: Sitting, starts_at: datetime, zone: str, length: timedelta | None
 ) -> datetime:
     if ctx.text("lasts"):
-        return starts_at + read_length(shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary))
+        return starts_at + parse_duration(shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary))
     if length is None:
         return starts_at + (before.ends_at - before.starts_at)
     stored = to_local(before.ends_at, before.zone) - to_local(before.starts_at, before.zone)
-    if length == stored % LONGEST:  # From and To do not show whole days
+    if length == stored % MAX_DURATION:  # From and To do not show whole days
         length = stored
     ends_at = from_local(to_local(starts_at, zone) + length, zone)
     if ends_at <= starts_at:
-        with name_parameter("date"):
+        with blame_parameter("date"):
             raise Refusal("The end time must be after the start time.")
     return ends_at
 

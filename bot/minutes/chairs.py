@@ -9,7 +9,7 @@ from bot.domain.community import SeatEntry
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import list_people_present, list_present
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.facts.hall import list_marks_with_voters
 from bot.minutes.name_grammar import CHAIR_WORDS
 from bot.ports import Transaction
@@ -32,7 +32,7 @@ def infer_chair(tx: Transaction, meeting: Meeting) -> int | None:
         earlier = {one for one in present if Key.MEMBER.of(one) not in appointed}
         return _find_only(present & led or earlier)
     is_absence_known = is_called or not officers
-    return _find_only(led) if tx.community.is_of_people and is_absence_known else None
+    return _find_only(led) if tx.community.is_club and is_absence_known else None
 
 
 def _find_only(member_ids: Collection[int]) -> int | None:
@@ -43,7 +43,7 @@ def _read_log(tx: Transaction, meeting: Meeting) -> tuple[set[int], set[str]]:
     """The ids of those who began the meeting's items, and the keys of those made chair since it began."""
     leaders = set()
     appointed = set()
-    for event in tx.log.list_since(meeting.starts_at - EARLY, "item-begun", "office-given"):
+    for event in tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun", "office-given"):
         if event.payload.get("meeting") == meeting.id and event.actor_id:
             leaders.add(event.actor_id)
         elif event.payload.get("office") == "chair" and meeting.starts_at < event.at <= meeting.ends_at:
@@ -71,4 +71,4 @@ def _list_attendees(tx: Transaction, meeting: Meeting) -> set[int]:
     organisations = tx.organisations.by_id()
     called = (organisations[one].person_id for one in list_present(marks))
     attendees = set(filter(None, called))
-    return attendees if tx.community.is_of_people else attendees | list_people_present(marks)
+    return attendees if tx.community.is_club else attendees | list_people_present(marks)

@@ -6,8 +6,8 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.domain.meetings.corrections import Change, Correction
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.corrections import Correction, CorrectionKind
+from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.spelling import canonical_json
 from bot.minutes.cards.parts import ORDER
 from bot.minutes.cards.summary import read_summary
@@ -23,8 +23,8 @@ class Content:
     It is stored as text, so that later versions of the software cannot change it. People are stored by id.
     """
 
-    parts: Mapping[Part, Sequence[Card]]
-    corrections: Mapping[tuple[Part, Language], str]
+    parts: Mapping[MinutesPart, Sequence[Card]]
+    corrections: Mapping[tuple[MinutesPart, Language], str]
     """only in versions of earlier releases"""
     outcomes: Sequence[Card] = ()
     """a summary and what was decided, in each language. Early versions have none, and keep their layout"""
@@ -33,7 +33,7 @@ class Content:
     entries: Sequence[str] | None = None
     typed_names: Mapping[str, Sequence[str]] | Sequence[str] | None = None
     """the names that visitors must not read, by label; releases stored a list. None if nothing is hidden"""
-    replaced: frozenset[tuple[Part, Language]] = frozenset()
+    replaced: frozenset[tuple[MinutesPart, Language]] = frozenset()
     """the parts that the secretariat has replaced as a whole"""
     changes: Sequence[Correction] = ()
     """the corrections with which it was sent to the voters"""
@@ -61,9 +61,9 @@ class Content:
     def find_outcomes(self, language: Language) -> Card | None:
         return _choose_card(self.outcomes, language) if self.outcomes else None
 
-    def list_parts(self, language: Language) -> list[tuple[Part, Card]]:
+    def list_parts(self, language: Language) -> list[tuple[MinutesPart, Card]]:
         """The parts that are not empty, in their order."""
-        parts = ((which, self.part(which, language)) for which in (ORDER if self.outcomes else Part))
+        parts = ((which, self.part(which, language)) for which in (ORDER if self.outcomes else MinutesPart))
         return [(which, card) for which, card in parts if card.body]
 
     @property
@@ -78,10 +78,10 @@ class Content:
             strikes_words(self.find_drafted(*key), text) for key, text in self.corrections.items()
         )
 
-    def find_drafted(self, which: Part, language: Language) -> Card:
+    def find_drafted(self, which: MinutesPart, language: Language) -> Card:
         return _choose_card(self.parts[which], language)
 
-    def part(self, which: Part, language: Language) -> Card:
+    def part(self, which: MinutesPart, language: Language) -> Card:
         """A part in a language, or in the first one available. A correction replaces its text."""
         card = self.find_drafted(which, language)
         correction = self.corrections.get((which, card.language))
@@ -97,13 +97,13 @@ def _choose_card(cards: Sequence[Card], language: Language) -> Card:
 def read_content(content: str) -> Content:
     stored = json.loads(content)
     return Content(
-        {Part(part): from_json(cards) for part, cards in stored["parts"].items()},
-        {(Part(part), language): text for part, language, text in stored["corrections"]},
+        {MinutesPart(part): from_json(cards) for part, cards in stored["parts"].items()},
+        {(MinutesPart(part), language): text for part, language, text in stored["corrections"]},
         tuple(map(from_json, stored.get("outcomes", {}).values())),
         stored.get("results"),
         stored.get("overturns"),
         stored.get("entries"),
         stored.get("typed_names"),
-        frozenset((Part(part), language) for part, language in stored.get("replaced", ())),
-        tuple(Correction(Change(change), item) for change, item in stored.get("changes", ())),
+        frozenset((MinutesPart(part), language) for part, language in stored.get("replaced", ())),
+        tuple(Correction(CorrectionKind(change), item) for change, item in stored.get("changes", ())),
     )

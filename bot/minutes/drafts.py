@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, MinutesState, Part
+from bot.domain.meetings.minutes import Minutes, MinutesPart, MinutesState
 from bot.facts.minutes import list_entry_versions, list_results, needs_new_version, read_minutes_state
 from bot.minutes.cards.parts import render_minutes_part
 from bot.minutes.cards.summary import render_outcomes
@@ -29,10 +29,10 @@ def draft_content(
     spoken = tuple(localizers)
     texts = read_texts(tx, meeting.id, minutes, spoken[0])
     withdrawn = [report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at]
-    parts: dict[Part, list[Card]] = {part: [] for part in Part}
+    parts: dict[MinutesPart, list[Card]] = {part: [] for part in MinutesPart}
     replaced = set()
     for l10n in spoken:
-        for part in Part:
+        for part in MinutesPart:
             card = render_minutes_part(tx, meeting, part, texts, l10n)
             if replacement := find_replacement(texts, part, card, l10n):
                 card = drop_reports(texts, replacement, withdrawn, l10n)
@@ -52,4 +52,8 @@ def draft_content(
 
 def _find_overturned_call(tx: Transaction, minutes: Minutes) -> int | None:
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
-    return minutes.calls[-1] if is_agreed and needs_new_version(tx, minutes) else minutes.latest.overturns
+    return (
+        minutes.calls[-1]
+        if is_agreed and needs_new_version(tx, minutes)
+        else minutes.latest.overturned_call_id
+    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.meetings.minute_texts import MinuteText
-from bot.domain.meetings.minutes import Edition, Minutes, Part
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesPart
 from bot.minutes.content import Content, read_content
 from bot.minutes.public import select_edition
 from bot.minutes.references import read_decisions
@@ -24,7 +24,7 @@ def list_earlier_texts(tx: Transaction, minutes: Minutes | None, l10n: Localizer
     first = tx.community.languages[0]
     texts: dict[tuple[str, Language], MinuteText] = {}
     for part, language in content.corrections:
-        if part is Part.DECISIONS:
+        if part is MinutesPart.DECISIONS:
             converted = [*_convert_decisions(content, language, l10n)]
         else:
             original = MinuteText(Kind.PART.of(part), first, _write_text(content, part, first, l10n))
@@ -33,12 +33,12 @@ def list_earlier_texts(tx: Transaction, minutes: Minutes | None, l10n: Localizer
     return list(texts.values())
 
 
-def _write_text(content: Content, part: Part, language: Language, l10n: Localizer) -> str:
+def _write_text(content: Content, part: MinutesPart, language: Language, l10n: Localizer) -> str:
     return write_part(part, content.find_drafted(part, language), l10n, content.part(part, language))
 
 
 def _translate_part(
-    content: Content, part: Part, language: Language, original: str, l10n: Localizer
+    content: Content, part: MinutesPart, language: Language, original: str, l10n: Localizer
 ) -> MinuteText:
     text = _write_text(content, part, language, l10n)
     return MinuteText(Kind.PART.of(part), language, text, digest_text(original))
@@ -46,12 +46,12 @@ def _translate_part(
 
 def _convert_decisions(content: Content, language: Language, l10n: Localizer) -> Iterator[MinuteText]:
     """Each wording holds until its decision changes. Without the same numbers, the text stays whole."""
-    drafted = content.find_drafted(Part.DECISIONS, language)
+    drafted = content.find_drafted(MinutesPart.DECISIONS, language)
     recorded = dict(read_decisions(drafted))
-    corrected = read_decisions(content.part(Part.DECISIONS, language))
+    corrected = read_decisions(content.part(MinutesPart.DECISIONS, language))
     if sorted(reference for reference, _ in corrected) != sorted(recorded):
         yield _translate_part(
-            content, Part.DECISIONS, language, write_part(Part.DECISIONS, drafted, l10n), l10n
+            content, MinutesPart.DECISIONS, language, write_part(MinutesPart.DECISIONS, drafted, l10n), l10n
         )
         return
     for reference, text in corrected:

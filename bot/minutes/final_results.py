@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.domain.elections.elections import Election
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.domain.votes.votes import Vote
 from bot.elections.cards.elections import name_election
@@ -31,7 +31,7 @@ def mark_final(tx: Transaction, meeting: Meeting, content: Content, localizers: 
     }
     parts = dict(content.parts)
     corrections = dict(content.corrections)
-    for part in (Part.VOTES, Part.ELECTIONS):
+    for part in (MinutesPart.VOTES, MinutesPart.ELECTIONS):
         parts[part] = [editors[card.language].edit_part(card) for card in parts[part]]
         for language, editor in editors.items():
             if text := corrections.get((part, language)):

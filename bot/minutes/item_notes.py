@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry, EntryKind, join_notes
-from bot.domain.meetings.notes import LONGEST_NOTES
+from bot.domain.meetings.notes import MAX_NOTES_LENGTH
 from bot.domain.text_limits import check_text
 from bot.minutes.versions import follow_changed_entry
 from bot.ports import Transaction
@@ -14,7 +14,7 @@ from bot.ports import Transaction
 def add_discussion(tx: Transaction, item: Item, text: str, by: int) -> Entry:
     """Adds a paragraph to the notes on an item."""
     notes = f"{join_notes(tx.decisions.lock_notes(item))}\n\n{text}"
-    return write_notes(tx, item, check_text(notes, LONGEST_NOTES), by)
+    return write_notes(tx, item, check_text(notes, MAX_NOTES_LENGTH), by)
 
 
 def write_notes(tx: Transaction, item: Item, text: str, by: int, *, is_correction: bool = False) -> Entry:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from itertools import accumulate
 
-from bot.domain.people.name_spellings import SEAM
+from bot.domain.people.name_spellings import RUN_SEPARATOR
 
 CHAIR_WORDS = r"(?:(?:the|our|le|la|el) )?(?:chair(?:man|woman|person)?|pr[eé]siden(?:t[ae]?|ce|cia))"
 """How people write the office next to the chair's name."""
@@ -89,4 +89,6 @@ def _insert_phrase(text: str, mark: str, words: str) -> str:
 
 
 def _reduce(text: str, pattern: str, mark: str) -> str:
-    return re.sub(pattern, lambda found: mark + SEAM * found[0].count(SEAM), text, flags=re.IGNORECASE)
+    return re.sub(
+        pattern, lambda found: mark + RUN_SEPARATOR * found[0].count(RUN_SEPARATOR), text, flags=re.IGNORECASE
+    )

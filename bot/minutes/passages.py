@@ -9,7 +9,7 @@ from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.votes.votes import Vote
 from bot.facts.decisions import list_decisions
 from bot.minutes.cards.parts import (
@@ -49,15 +49,15 @@ class Passage:
 def list_passages(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> list[Passage]:
     """A part that was replaced as a whole is one passage, in place of its items or reports."""
     passages: list[Passage] = []
-    if not texts.find_part(Part.AGENDA):
+    if not texts.find_part(MinutesPart.AGENDA):
         items = (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting))
         passages += (_describe_item(tx, one, texts, l10n) for one in items)
         passages.append(_describe_new_item(passages, l10n))
-    if not texts.find_part(Part.UPDATES):
+    if not texts.find_part(MinutesPart.UPDATES):
         for report in list_other_reports(tx, meeting):
             name = l10n.words("Report from {group}", group=tx.groups.get(report.group_id))
             passages.append(Passage(Kind.REPORT.of(report.id), name, [*texts.list_report_texts([report])]))
-    for part in Part:
+    for part in MinutesPart:
         if original := texts.find_part(part):
             passages.append(Passage(original.key, l10n.minutes.words(TITLES[part]), [original]))
     placed = {outcome for passage in passages for outcome in passage.outcomes}

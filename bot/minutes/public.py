@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain.groups.reports import strip_marks
+from bot.domain.groups.reports import reduce_to_words
 from bot.domain.groups.updates import Update
-from bot.domain.meetings.minutes import Edition, Part
+from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.groups.report_drafts import list_copied, read_sent
 from bot.minutes.content import Content
 from bot.minutes.earlier_versions import drop_from_correction
@@ -29,9 +29,9 @@ def select_edition(
     if which is Edition.MEMBERS:
         return content
     if not content.outcomes:  # in early versions, this part has all updates and nothing else
-        emptied = tuple(replace(card, body=()) for card in content.parts[Part.UPDATES])
-        others = {key: text for key, text in content.corrections.items() if key[0] is not Part.UPDATES}
-        return replace(content, parts={**content.parts, Part.UPDATES: emptied}, corrections=others)
+        emptied = tuple(replace(card, body=()) for card in content.parts[MinutesPart.UPDATES])
+        others = {key: text for key, text in content.corrections.items() if key[0] is not MinutesPart.UPDATES}
+        return replace(content, parts={**content.parts, MinutesPart.UPDATES: emptied}, corrections=others)
     texts = Texts(tx, meeting_id)
     reports = tx.updates.list_reports(meeting_id)
     private = [report for report in reports if not _is_public(tx, report)]
@@ -49,7 +49,7 @@ def select_edition(
             if shown != whole and (correction := corrections.get((part, whole.language))):
                 dropped = (element for element in whole.body if element not in shown.body)
                 corrections[part, whole.language] = drop_from_correction(correction, whole, dropped)
-    parts[Part.MEETING] = tuple(map(_drop_guests, content.parts[Part.MEETING]))
+    parts[MinutesPart.MEETING] = tuple(map(_drop_guests, content.parts[MinutesPart.MEETING]))
     return replace(content, parts=parts, corrections=corrections)
 
 
@@ -73,19 +73,19 @@ def _list_wordings(texts: Texts, reports: Iterable[Update], l10n: Localizer) -> 
     """The words of each report as its group has sent it, as minuted, and as translated."""
     for report in reports:
         minuted = (row.text or "" for row in texts.list_rows(Kind.REPORT.of(report.id)))
-        yield from (strip_marks(l10n.prose(text).words) for text in (report.markdown, *minuted))
+        yield from (reduce_to_words(l10n.prose(text).words) for text in (report.markdown, *minuted))
 
 
-def _keep_public(card: Card, part: Part, public: Collection[str]) -> Card:
+def _keep_public(card: Card, part: MinutesPart, public: Collection[str]) -> Card:
     """What a member has signed stays only if it is a public text. The secretariat's notes are not signed."""
     body: list[Element] = []
     for passage in _split_passages(card.body):
-        kept = [e for e in passage if not isinstance(e, Prose) or strip_marks(e.words) in public]
+        kept = [e for e in passage if not isinstance(e, Prose) or reduce_to_words(e.words) in public]
         if not is_signature(passage[-1]):
             body += passage
         elif len(kept) > 1 or len(kept) == len(passage):
             body += kept
-    if part is Part.UPDATES and len(body) < len(card.body):
+    if part is MinutesPart.UPDATES and len(body) < len(card.body):
         body = [e for e, after in zip(body, [*body[1:], None], strict=False) if not _is_bare_name(e, after)]
     return replace(card, body=tuple(body))
 

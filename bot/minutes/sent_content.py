@@ -6,9 +6,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from bot.domain.expecting import expect
-from bot.domain.meetings.corrections import Change, Correction
+from bot.domain.meetings.corrections import Correction, CorrectionKind
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Minutes, Part
+from bot.domain.meetings.minutes import Minutes, MinutesPart
 from bot.domain.votes.history import is_final
 from bot.facts.minutes import is_being_written, list_minuted_votes
 from bot.minutes.cards.summary import read_summary, replace_summary
@@ -46,10 +46,12 @@ def correct_content(
     fresh = draft_content(tx, meeting, minutes, spoken)
     unsent = find_unsent(tx, minutes)
     if sent.has_earlier_layout or (unsent.corrections and _has_moved_items(sent, fresh)):
-        return replace(fresh, changes=(*unsent.corrections, Correction(Change.LAYOUT)))
+        return replace(fresh, changes=(*unsent.corrections, Correction(CorrectionKind.LAYOUT)))
     corrected = {part for part, _ in unsent.places}
-    if Part.ATTENDANCE in corrected and not any(part is Part.MEETING for part, _ in sent.corrections):
-        corrected.add(Part.MEETING)  # it says whether anybody was online
+    if MinutesPart.ATTENDANCE in corrected and not any(
+        part is MinutesPart.MEETING for part, _ in sent.corrections
+    ):
+        corrected.add(MinutesPart.MEETING)  # it says whether anybody was online
     parts = {
         part: [_merge_part(part, sent, fresh, card, unsent, corrected) for card in cards]
         for part, cards in fresh.parts.items()
@@ -65,16 +67,18 @@ def correct_content(
     return update_content(tx, meeting, merged, {l10n.language: l10n for l10n in spoken}.__getitem__)
 
 
-def _list_kept_drafted(sent: Content, corrected: Collection[Part]) -> set[tuple[Part, str]]:
+def _list_kept_drafted(sent: Content, corrected: Collection[MinutesPart]) -> set[tuple[MinutesPart, str]]:
     """The parts that stay as Plenary has drafted them, in each language."""
-    kept = {(part, card.language) for part in Part if part not in corrected for card in sent.parts[part]}
+    kept = {
+        (part, card.language) for part in MinutesPart if part not in corrected for card in sent.parts[part]
+    }
     return kept - sent.replaced
 
 
 def _has_moved_items(sent: Content, fresh: Content) -> bool:
     """Whether an item has another number now, so that old and new sections do not fit together."""
-    agenda = fresh.parts[Part.AGENDA][0]
-    before = _list_titles(sent.find_drafted(Part.AGENDA, agenda.language))
+    agenda = fresh.parts[MinutesPart.AGENDA][0]
+    before = _list_titles(sent.find_drafted(MinutesPart.AGENDA, agenda.language))
     after = _list_titles(agenda)
     return not {title for _, title in before - after}.isdisjoint(title for _, title in after - before)
 
@@ -87,15 +91,20 @@ def _list_titles(agenda: Card) -> set[tuple[int, str]]:
 
 
 def _merge_part(
-    part: Part, sent: Content, fresh: Content, new: Card, unsent: Unsent, corrected: Collection[Part]
+    part: MinutesPart,
+    sent: Content,
+    fresh: Content,
+    new: Card,
+    unsent: Unsent,
+    corrected: Collection[MinutesPart],
 ) -> Card:
     old = sent.find_drafted(part, new.language)
     if old.language != new.language:  # the community has added this language
         return new
-    if part is Part.AGENDA and (part, new.language) not in sent.replaced | fresh.replaced:
+    if part is MinutesPart.AGENDA and (part, new.language) not in sent.replaced | fresh.replaced:
         return _merge_items(old, new, unsent)
     if (
-        part is Part.MEETING
+        part is MinutesPart.MEETING
         and part in corrected
         and (part, new.language) not in sent.replaced | fresh.replaced
     ):
@@ -106,11 +115,13 @@ def _merge_part(
 def _merge_head(old: Card, new: Card, unsent: Unsent) -> Card:
     """A corrected attendance changes only the line with the place, and a corrected chair only the offices."""
     changes = {correction.change for correction in unsent.corrections}
-    if Change.MEETING in changes:
+    if CorrectionKind.MEETING in changes:
         return new
-    place = (new if Change.ATTENDANCE in changes else old).body[:1]
+    place = (new if CorrectionKind.ATTENDANCE in changes else old).body[:1]
     hours = (element for element in old.body[1:] if not isinstance(element, Fields))
-    offices = (one for one in (new if Change.CHAIR in changes else old).body if isinstance(one, Fields))
+    offices = (
+        one for one in (new if CorrectionKind.CHAIR in changes else old).body if isinstance(one, Fields)
+    )
     return replace(old, body=(*place, *hours, *offices))
 
 
@@ -119,16 +130,16 @@ def _merge_items(old: Card, new: Card, unsent: Unsent) -> Card:
     before = split_sections(old)
     after = split_sections(new)
     touched = {number for _, number in unsent.places if number}
-    if (Part.VOTES, 0) in unsent.places:
+    if (MinutesPart.VOTES, 0) in unsent.places:
         touched |= set(map(read_number, after))
     taken = touched & (set(map(read_number, before)) ^ set(map(read_number, after)))
-    taken |= {number for part, number in unsent.places if part is Part.AGENDA}
+    taken |= {number for part, number in unsent.places if part is MinutesPart.AGENDA}
     sections = [one for one in before if read_number(one) not in taken]
     sections += [one for one in after if read_number(one) in taken]
     return join_sections(old, sorted(sections, key=lambda one: (not read_number(one), read_number(one))))
 
 
-def _merge_outcomes(sent: Content, fresh: Card, corrected: Collection[Part]) -> Card:
+def _merge_outcomes(sent: Content, fresh: Card, corrected: Collection[MinutesPart]) -> Card:
     stored = expect(sent.find_outcomes(fresh.language))
     if stored.language != fresh.language:
         return fresh
@@ -141,10 +152,10 @@ def _merge_outcomes(sent: Content, fresh: Card, corrected: Collection[Part]) -> 
     }
     merged = replace(
         old,
-        participation=(new if Part.ATTENDANCE in corrected else old).participation,
-        votes=(new if Part.VOTES in corrected else old).votes,
-        elections=(new if Part.ELECTIONS in corrected else old).elections,
-        decisions=(new if Part.DECISIONS in corrected else old).decisions,
+        participation=(new if MinutesPart.ATTENDANCE in corrected else old).participation,
+        votes=(new if MinutesPart.VOTES in corrected else old).votes,
+        elections=(new if MinutesPart.ELECTIONS in corrected else old).elections,
+        decisions=(new if MinutesPart.DECISIONS in corrected else old).decisions,
         course=replace(old.course, unreached=unreached),
     )
     return replace_summary(stored, merged)

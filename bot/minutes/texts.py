@@ -11,7 +11,7 @@ from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry, join_notes
 from bot.domain.meetings.minute_texts import MinuteText
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.spelling import hash_text
 from bot.ports import Transaction
 from bot.views import Language
@@ -122,7 +122,7 @@ class Texts:
     def find_action(self, action: ActionPoint) -> Original:
         return Original(Kind.ACTION, action.id, action.text, self._first)
 
-    def find_part(self, part: Part) -> Original | None:
+    def find_part(self, part: MinutesPart) -> Original | None:
         """The text that replaces a whole part, if there is one."""
         wording = self.find_wording(Kind.PART.of(part))
         return Original(Kind.PART, part, wording.text or "", wording.language) if wording else None

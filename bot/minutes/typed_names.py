@@ -13,7 +13,7 @@ from dataclasses import replace
 from typing import assert_never
 
 from bot.domain.meetings.minutes import Minutes
-from bot.domain.people.name_spellings import SEAM, NameList, fold_name
+from bot.domain.people.name_spellings import RUN_SEPARATOR, NameListMatcher, fold_name
 from bot.domain.prose import ProseLine
 from bot.facts.meetings import find_named_chair, read_meeting
 from bot.minutes.content import Content
@@ -67,7 +67,7 @@ def note_typed_names(tx: Transaction, meeting_id: int, content: Content) -> Cont
     cards = (*content.outcomes, *(card for part in content.parts.values() for card in part))
     texts = {*content.corrections.values(), *(text for card in cards for text in _list_texts(card.body))}
     labels = _read_labels(content.typed_names or {}) | _label_people(tx, meeting_id)
-    names = NameList(labels, _list_other_names(tx, meeting_id))
+    names = NameListMatcher(labels, _list_other_names(tx, meeting_id))
     found: dict[str, list[str]] = {}
     for name in sorted({name for text in texts for name in names.find(text)}):
         found.setdefault(labels[name], []).append(name)
@@ -113,7 +113,7 @@ class _Visitor:
         self._says_representative = says_representative
         self._labels = labels
         self._others = _list_other_names(tx, meeting_id)
-        self._names = NameList(labels, self._others)
+        self._names = NameListMatcher(labels, self._others)
         self._l10n = l10n
 
     def blank_names(self, text: str) -> str:
@@ -125,7 +125,7 @@ class _Visitor:
         marks: dict[str, str] = {}
         for name in self._names.find(text):
             mark = marks.setdefault(self._labels[name], chr(_FIRST_MARK + len(marks)))
-            text = self._names.spell(name).replace(text, mark)
+            text = self._names.get_matcher(name).replace(text, mark)
             text = drop_titles(text, mark, with_article=self._says_representative)
         for label, mark in marks.items():
             text = self._fit_label(text, mark, label)
@@ -148,7 +148,7 @@ class _Visitor:
 
     def _blank_addresses(self, text: str) -> str:
         blank = self._l10n.minutes.words("[mail address]")
-        return _MAIL.sub(lambda found: blank + SEAM * found[0].count(SEAM), text)
+        return _MAIL.sub(lambda found: blank + RUN_SEPARATOR * found[0].count(RUN_SEPARATOR), text)
 
 
 def _label_people(tx: Transaction, meeting_id: int) -> dict[str, str]:
@@ -192,7 +192,7 @@ def _settle_namesakes(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
 
 def list_possible_names(tx: Transaction, meeting_id: int, elements: Iterable[Element]) -> list[str]:
     """The words that are part of somebody's name, as “May” is. Only a reader can tell what they mean."""
-    text = "\n".join(_list_texts(elements)).replace(SEAM, "")
+    text = "\n".join(_list_texts(elements)).replace(RUN_SEPARATOR, "")
     parts = {word.casefold() for name in _label_people(tx, meeting_id) for word in _WORD.findall(name)}
     words = (word for word in _WORD.finditer(text) if not word[0].islower() and word[0].casefold() in parts)
     return sorted(set(_drop_words_of_names(text, words, set(_list_other_names(tx, meeting_id)))))
@@ -266,7 +266,9 @@ def _change_span(span: Span, change: Change) -> Span:
 
 def _change_line(line: ProseLine, change: Change) -> ProseLine:
     """A name may be bold only in part. A link is dropped if its address would change."""
-    texts = change(SEAM.join(run.text.replace(SEAM, "") for run in line.runs)).split(SEAM)
+    texts = change(RUN_SEPARATOR.join(run.text.replace(RUN_SEPARATOR, "") for run in line.runs)).split(
+        RUN_SEPARATOR
+    )
     runs = (
         replace(run, text=text, url=run.url if change(run.url) == run.url else "")
         for run, text in zip(line.runs, texts, strict=False)

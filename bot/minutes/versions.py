@@ -14,7 +14,7 @@ from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import Minutes, MinutesState
 from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
-from bot.domain.votes.consensus import LEFT
+from bot.domain.votes.consensus import MIN_TIME_LEFT
 from bot.domain.votes.history import Step
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
@@ -105,9 +105,9 @@ def _circulate_again(
 ) -> None:
     """Gives everybody at least 48 hours to object to a correction, as after an objection."""
     call = vote_facts.find_call(tx, vote)
-    if not call.objections and call.closes_at < tx.now + LEFT:
-        tx.votes.extend(vote.id, tx.now + LEFT)
-        tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + LEFT)
+    if not call.objections and call.closes_at < tx.now + MIN_TIME_LEFT:
+        tx.votes.extend(vote.id, tx.now + MIN_TIME_LEFT)
+        tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + MIN_TIME_LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
     objectors = ask_objectors(tx, vote, answered, minutes.latest.number, by)
     readers = vote_facts.list_asked(tx, vote) - objectors - {by}

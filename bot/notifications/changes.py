@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 from typing import Self
 
 from bot.domain.keys import join_key
-from bot.domain.prompts.daytime import TIME_TO_ACT
+from bot.domain.prompts.daytime import MIN_TIME_TO_ACT
 from bot.domain.spelling import hash_text
 from bot.facts.changes import Facts, find_differences, find_outdated, find_telling_time
 from bot.notifications.notification import Notification
@@ -66,7 +66,7 @@ class ChangeNotice(Notification):
         for data, members in alike.items():
             key = join_key(cls.name, subject_id, tx.now, hash_text(data)[:12])
             cls.load(subject_id, data).send(tx, members, key=key, deadline=deadline)
-        earlier_limits = (prompt.deadline for prompt in waiting if prompt.deadline - TIME_TO_ACT > tx.now)
+        earlier_limits = (prompt.deadline for prompt in waiting if prompt.deadline - MIN_TIME_TO_ACT > tx.now)
         tx.deliveries.hold(cls.name, subject_id, find_telling_time(tx.now, min([starts_at, *earlier_limits])))
 
 

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from bot.domain.instants import to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import choose_send_time
-from bot.domain.prompts.prompts import find_wanted_time
+from bot.domain.prompts.prompts import find_time_after_pause
 from bot.facts.channels import list_outside_channels
 from bot.notifications.audience import Way, choose_audience, list_recipients
 from bot.notifications.notification import Notification
@@ -68,7 +68,7 @@ def find_reach(
         if not kind.timing.waits_for_working_hours:
             return tx.now
         paused_until = member.snoozed_until if issubclass(kind, Reminder) else None
-        wanted = find_wanted_time(paused_until, deadline, tx.now)
+        wanted = find_time_after_pause(paused_until, deadline, tx.now)
         return wanted if member.id in awake else choose_send_time(wanted, deadline, member.zone, member.hours)
 
     arrivals = {one.member.id: find_arrival(one.member) for one, way in audience if way.arrives}

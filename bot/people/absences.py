@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.commands.due_timers import DueTimer
-from bot.domain.instants import END_OF_DAY, to_local, write_moment
+from bot.domain.instants import END_OF_WORKING_DAY, format_local_time, to_local
 from bot.domain.keys import Key, join_key
 from bot.facts.people import list_mandate_partners
 from bot.people.cards.absences import AbsenceChanged
@@ -44,4 +44,4 @@ def begin_absence(due: DueTimer) -> None:
 def write_last_day(until: datetime, zone: str) -> str:
     """The end of an absence or a pause for a form: its day, with the time unless that is the usual one."""
     local = to_local(until, zone)
-    return local.date().isoformat() if local.time() == END_OF_DAY else write_moment(until, zone)
+    return local.date().isoformat() if local.time() == END_OF_WORKING_DAY else format_local_time(until, zone)

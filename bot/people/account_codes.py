@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from bot.domain.keys import join_key
-from bot.domain.people.codes import BETWEEN_CODES, CODE_REQUEST, MOST_WRONG_CODES
+from bot.domain.people.codes import CODE_REPLY_WINDOW, MAX_WRONG_CODES, MIN_CODE_INTERVAL
 from bot.domain.people.people import Identity, Member
 from bot.facts.second_accounts import SecondAccount, find_provable
 from bot.people.signing_in import LETTERS, make_code, read_code
@@ -32,23 +32,23 @@ def find_request(tx: Transaction, account_id: int) -> Mapping[str, Any] | None:
 
 def has_just_asked(tx: Transaction, account: Identity) -> bool:
     request = find_request(tx, account.id)
-    if request is None or request["tries"] >= MOST_WRONG_CODES:
+    if request is None or request["tries"] >= MAX_WRONG_CODES:
         return False
-    return tx.now < datetime.fromisoformat(request["at"]) + BETWEEN_CODES
+    return tx.now < datetime.fromisoformat(request["at"]) + MIN_CODE_INTERVAL
 
 
 def store_request(tx: Transaction, account: Identity) -> None:
     """Notes that an account waits for a code. Its earlier codes stop working."""
     _revoke_codes(tx, account.id)
     request = {"member": account.member_id, "at": tx.now.isoformat(), "tries": 0}
-    tx.codes.issue(_name_request(account.id), _REQUEST, request, tx.now + CODE_REQUEST)
+    tx.codes.issue(_name_request(account.id), _REQUEST, request, tx.now + CODE_REPLY_WINDOW)
 
 
 def issue_code(tx: Transaction, account: Identity, known: Member, until: datetime) -> str | None:
     """A new code that joins the account to `known`. None if a code is no longer enough for that."""
     request = find_request(tx, account.id)
     pair = find_provable(tx, tx.people.member(account.member_id))
-    if request is None or request["tries"] >= MOST_WRONG_CODES or pair is None or pair.known.id != known.id:
+    if request is None or request["tries"] >= MAX_WRONG_CODES or pair is None or pair.known.id != known.id:
         return None
     code = ""
     while not _SHAPE.fullmatch(code):
@@ -79,8 +79,10 @@ def use_code(tx: Transaction, account: Identity, member: Member, code: str) -> S
 def count_wrong_try(tx: Transaction, account: Identity, request: Mapping[str, Any]) -> bool:
     """Returns whether the account may try again. Otherwise its code stops working."""
     tries = request["tries"] + 1
-    tx.codes.renew(_name_request(account.id), _REQUEST, {**request, "tries": tries}, tx.now + CODE_REQUEST)
-    if tries < MOST_WRONG_CODES:
+    tx.codes.renew(
+        _name_request(account.id), _REQUEST, {**request, "tries": tries}, tx.now + CODE_REPLY_WINDOW
+    )
+    if tries < MAX_WRONG_CODES:
         return True
     _revoke_codes(tx, account.id)
     return False

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.domain.keys import join_key
-from bot.domain.people.codes import SESSION
-from bot.domain.people.people import Closure, IdentityKey, Platform
+from bot.domain.people.codes import SESSION_CODE_KIND
+from bot.domain.people.people import ClosureState, IdentityKey, Platform
 from bot.facts.closed_accounts import has_way_in, is_in_question
 from bot.facts.prompts import list_secretary_ids
 from bot.people.cards.closed_accounts import AccountClosed
@@ -41,7 +41,9 @@ def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
         close_browser_accounts(tx, member_id)
         tx.feeds.delete(member_id)
     accounts = tx.accounts.of_member(member_id)
-    asked_about = [account for account in accounts if account.is_in_chat and account.closure is Closure.ASKED]
+    asked_about = [
+        account for account in accounts if account.is_in_chat and account.closure is ClosureState.ASKED
+    ]
     if len(asked_about) <= 1 and is_in_question(tx, tx.people.member(member_id)):
         secretaries = set(list_secretary_ids(tx)) - {member_id}
         AccountClosed(member_id).send(tx, secretaries, key=join_key("closed", member_id, tx.now))
@@ -51,6 +53,8 @@ def end_sign_ins(tx: Transaction, member_id: int) -> None:
     """Ends all of a person's sessions and codes, because each session can make links for further ones."""
     keys = (account.key for account in tx.accounts.of_member(member_id))
     own = {(key.platform.value, key.tenant, key.user) for key in keys}
-    tx.codes.revoke(SESSION, lambda payload: (payload["platform"], payload["tenant"], payload["user"]) in own)
+    tx.codes.revoke(
+        SESSION_CODE_KIND, lambda payload: (payload["platform"], payload["tenant"], payload["user"]) in own
+    )
     for kind in _OWN_CODES:
         tx.codes.revoke(kind, lambda payload: payload.get("member") == member_id)

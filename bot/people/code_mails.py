@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from urllib.parse import quote
 
 from bot.domain.keys import join_key
-from bot.domain.people.codes import INVITATION, SIGN_IN
+from bot.domain.people.codes import INVITATION_LIFETIME, SIGN_IN_LINK_LIFETIME
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text, hash_text
 from bot.facts.closed_accounts import list_kept_accounts
@@ -34,11 +34,13 @@ def send_invitation(tx: Transaction, member_id: int, inviter_id: int) -> None:
     """Mails an invitation, at most once a minute to the same address, because people press twice."""
     address = hash_text(tx.people.member(member_id).mail)[:8]
     key = join_key("invitation", f"{tx.now:%Y-%m-%dT%H:%M}", address)
-    InvitationMail(member_id, inviter_id).send(tx, [member_id], key=key, deadline=tx.now + INVITATION)
+    InvitationMail(member_id, inviter_id).send(
+        tx, [member_id], key=key, deadline=tx.now + INVITATION_LIFETIME
+    )
 
 
 def welcome_secretary(tx: Transaction, member_id: int) -> None:
-    plan_mail(tx, WelcomeMail(member_id), INVITATION)
+    plan_mail(tx, WelcomeMail(member_id), INVITATION_LIFETIME)
 
 
 def send_sign_in_link(tx: Transaction, address: str, to: str = "") -> None:
@@ -48,7 +50,7 @@ def send_sign_in_link(tx: Transaction, address: str, to: str = "") -> None:
     """
     person = _find_person(tx, address)
     if person:
-        plan_mail(tx, SignInMail(person.id, to), SIGN_IN)
+        plan_mail(tx, SignInMail(person.id, to), SIGN_IN_LINK_LIFETIME)
 
 
 def _find_person(tx: Transaction, address: str) -> Member | None:
@@ -132,7 +134,7 @@ def _write_sign_in(mail: Notification, ctx: RenderContext) -> tuple[str, Card] |
     if isinstance(mail, InvitationMail) and member.organisation_id is None:
         return None  # they were removed while it waited
     code, link = make_link(ctx.url)
-    until = ctx.deadline if invited else tx.now + SIGN_IN
+    until = ctx.deadline if invited else tx.now + SIGN_IN_LINK_LIFETIME
     issue_link(tx, code, member, until, is_listed=listed)
     if isinstance(mail, SignInMail):
         return member.mail, cards.render_sign_in(f"{link}&to={quote(mail.path)}" if mail.path else link, l10n)
@@ -150,7 +152,7 @@ def move_mail(tx: Transaction, member: Member) -> bool:
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
     if not list_kept_accounts(tx, member.id) and tx.deliveries.list_about((InvitationMail.name,), member.id):
         key = join_key(InvitationMail.name, member.id, tx.now)
-        InvitationMail(member.id).send(tx, [member.id], key=key, deadline=tx.now + INVITATION)
+        InvitationMail(member.id).send(tx, [member.id], key=key, deadline=tx.now + INVITATION_LIFETIME)
         return True
     accounts = [
         identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB

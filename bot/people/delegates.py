@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.domain.keys import Key, join_key
-from bot.domain.people.delegations import Delegation, Rank, find_present_holders
+from bot.domain.people.delegations import Delegation, Rank, list_current_holders
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.organisations import list_people_of
@@ -39,7 +39,7 @@ def find_present_holder(
     tx: Transaction, concerned: Organisation, rank: Rank, group_id: int | None
 ) -> Member | None:
     """The delegate or alternate who acts now and has an account."""
-    held = find_present_holders(rank, group_id, tx.delegations.of_organisation(concerned.id))
+    held = list_current_holders(rank, group_id, tx.delegations.of_organisation(concerned.id))
     return next((tx.people.member(member_id) for member_id in held if tx.accounts.of_member(member_id)), None)
 
 

@@ -7,10 +7,10 @@ sign-ups, rolls and elections need no second way for people. `Organisation.is_pe
 from __future__ import annotations
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import IN_CHARGE
+from bot.domain.groups.groups import OFFICE_ROLES
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
-from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
 from bot.people.claims import end_claim, end_waiting
 from bot.ports import Transaction
@@ -30,21 +30,21 @@ def enrol(tx: Transaction, member: Member) -> Member:
 
 def may_enrol_at_once(tx: Transaction, member: Member) -> bool:
     """Whether somebody of an admitted workspace needs no confirmation, because they have never left."""
-    if member.organisation_id is not None or not tx.community.is_of_people:
+    if member.organisation_id is not None or not tx.community.is_club:
         return False
     own = tx.organisations.find_own(member.id)
-    return own is None or own.unlisted is not Unlisted.ENDED
+    return own is None or own.unlisted is not UnlistedReason.ENDED
 
 
-def find_or_add_own(tx: Transaction, member: Member, unlisted: Unlisted | None) -> Organisation:
+def find_or_add_own(tx: Transaction, member: Member, unlisted: UnlistedReason | None) -> Organisation:
     own = tx.organisations.find_own(member.id)
     return own or tx.organisations.add_own(member, tx.community.kinds[0].slug, unlisted)
 
 
 def require_confirmation(tx: Transaction, member: Member) -> None:
     """Keeps an account that was split off from becoming a second voter by itself."""
-    if tx.community.is_of_people:
-        find_or_add_own(tx, member, Unlisted.ENDED)
+    if tx.community.is_club:
+        find_or_add_own(tx, member, UnlistedReason.ENDED)
 
 
 def give_up_own(tx: Transaction, gone: Member, kept: Member) -> None:
@@ -58,7 +58,7 @@ def give_up_own(tx: Transaction, gone: Member, kept: Member) -> None:
         tx.sign_ups.drop(meeting.id, gone.organisation_id)
     tx.memberships.transfer(gone.id, kept.organisation_id)
     tx.delegations.end_all(gone.id)
-    tx.organisations.unlist(gone.organisation_id, Unlisted.ENDED)
+    tx.organisations.unlist(gone.organisation_id, UnlistedReason.ENDED)
 
 
 def change_members(tx: Transaction) -> None:
@@ -66,7 +66,7 @@ def change_members(tx: Transaction) -> None:
 
     People become members at once. Otherwise they keep their groups as wishes until they are confirmed.
     """
-    is_of_people = tx.community.is_of_people
+    is_of_people = tx.community.is_club
     other_kind = {o.id for o in tx.organisations.by_id().values() if o.is_person != is_of_people}
     if not other_kind:
         return
@@ -79,7 +79,7 @@ def change_members(tx: Transaction) -> None:
 
 
 def _end_listed(tx: Transaction, listed: Organisation) -> None:
-    tx.organisations.unlist(listed.id, Unlisted.ENDED)
+    tx.organisations.unlist(listed.id, UnlistedReason.ENDED)
     for meeting in tx.meetings.upcoming():
         tx.sign_ups.drop(meeting.id, listed.id)
     for member in tx.people.list_confirmed(listed.id):
@@ -93,6 +93,6 @@ def _end_listed(tx: Transaction, listed: Organisation) -> None:
 
 
 def _keep_groups_as_wishes(tx: Transaction, member: Member) -> None:
-    for held in sorted(tx.memberships.of_member(member.id), key=lambda held: held.role in IN_CHARGE):
+    for held in sorted(tx.memberships.of_member(member.id), key=lambda held: held.role in OFFICE_ROLES):
         tx.join_wishes.keep(member.id, held.group_id, held.role)
         tx.memberships.leave(held.group_id, member.id)

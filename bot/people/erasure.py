@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
-from bot.domain.people.retention import COOLING, WARNING, Kept
+from bot.domain.people.retention import ERASURE_DELAY, INACTIVITY_NOTICE, PersonalDataKind
 from bot.facts.channel_people import leave_out_erased
 from bot.facts.minutes import plan_indexing
 from bot.facts.own_data import list_kept_files
@@ -31,10 +31,12 @@ class ErasureForecast:
     """The people who will be erased, each with the date, and how many entries of each kind will go."""
 
     people: tuple[tuple[datetime, Member], ...]
-    entries: Mapping[Kept, int]
+    entries: Mapping[PersonalDataKind, int]
 
 
-def schedule_erasure(tx: Transaction, person: Member, by: int | None, after: timedelta = COOLING) -> datetime:
+def schedule_erasure(
+    tx: Transaction, person: Member, by: int | None, after: timedelta = ERASURE_DELAY
+) -> datetime:
     """Schedules an erasure and returns its date. Tells the person if they did not ask for it themselves."""
     refuse_last_secretary(tx, person)
     due_at = tx.now + after
@@ -121,9 +123,9 @@ def erase_expired(tx: Transaction) -> None:
     tx.channel_people.prune_left_out()
     has_more_files = expire_files(tx)
     more = tx.retention.prune(tx.community.keep, MANY) or has_more_files
-    unseen = () if more else tx.retention.list_inactive(tx.now - tx.community.keep[Kept.PEOPLE])
+    unseen = () if more else tx.retention.list_inactive(tx.now - tx.community.keep[PersonalDataKind.PEOPLE])
     for member_id in (unseen_id for unseen_id in unseen if tx.erasures.get(unseen_id) is None):
-        schedule_erasure(tx, tx.people.member(member_id), None, WARNING)
+        schedule_erasure(tx, tx.people.member(member_id), None, INACTIVITY_NOTICE)
     again = tx.now if more else tx.now + timedelta(days=1)
     tx.timers.set(TimerKind.RETENTION, TimerKind.RETENTION, 0, again)
 

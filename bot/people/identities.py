@@ -92,7 +92,7 @@ def _name_tenant(tx: Transaction, request: Request) -> None:
 def _add_member(tx: Transaction, request: Request, localizers: Localizers) -> None:
     hints, languages = request.hints, tx.community.languages
     language = next((code for code in languages if hints.locale.casefold().startswith(code)), languages[0])
-    zone = hints.zone if zones.is_known(hints.zone) else tx.community.zone
+    zone = hints.zone if zones.is_iana_zone(hints.zone) else tx.community.zone
     name = hints.name or invent_name(request.identity.platform, localizers, language)
     member = tx.people.add(name, language, zone)
     # The mail address is left out, so that it counts as new when the member is met next. Then we look for
@@ -109,7 +109,7 @@ def _update_profile(tx: Transaction, sender: KnownPerson, before: Hints, now: Hi
     }
     says = {
         "name": now.name,
-        "zone": now.zone if zones.is_known(now.zone) else "",
+        "zone": now.zone if zones.is_iana_zone(now.zone) else "",
         "mail": now.mail if sender.admitted else "",
     }
     changes = find_profile_changes(sender.member, was, says)
@@ -131,7 +131,9 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
     others = [m for m in tx.people.find_by_address(request.hints.mail) if m.id != sender.member.id]
     owner = find_account_owner(tx, sender.identity)
     likeness = {
-        m.id: compare_members(sender.member, m, has_account=bool(tx.accounts.of_member(m.id)), said_by=owner)
+        m.id: compare_members(
+            sender.member, m, has_account=bool(tx.accounts.of_member(m.id)), workspace_owner_id=owner
+        )
         for m in others
     }
     candidates = [m for m in others if likeness[m.id] is not Likeness.OTHER]

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.domain.groups.groups import IN_CHARGE
+from bot.domain.groups.groups import OFFICE_ROLES
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal, phrase
@@ -61,7 +61,7 @@ def leave_organisation(
     if organisation.is_person:
         _unlist(tx, organisation, person.id)
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.memberships.of_member(person.id)}
-    was_in_charge = any(m.role in IN_CHARGE for m in tx.memberships.of_member(person.id))
+    was_in_charge = any(m.role in OFFICE_ROLES for m in tx.memberships.of_member(person.id))
     for group in groups.values():
         leave_group(tx, group, person.id)
     vacated = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]
@@ -107,7 +107,7 @@ def end_organisation(tx: Transaction, organisation: Organisation, localizers: Lo
 
 
 def _unlist(tx: Transaction, organisation: Organisation, by: int) -> None:
-    tx.organisations.unlist(organisation.id, Unlisted.ENDED)
+    tx.organisations.unlist(organisation.id, UnlistedReason.ENDED)
     tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)
     for meeting in tx.meetings.upcoming():
         if meeting.starts_at > tx.now and tx.sign_ups.registration(meeting.id, organisation.id):

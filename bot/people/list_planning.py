@@ -6,14 +6,20 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 
-from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group, Role
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE_KINDS, Group, Role
 from bot.domain.people.delegations import Rank
-from bot.domain.people.list_choices import ALL_NEW, NEW, SAME, Chosen, name_choice
-from bot.domain.people.list_plans import Entry, Plan, SimilarName
-from bot.domain.people.organisation_import import OrganisationList
-from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.list_choices import (
+    ALL_NEW_CHOICE,
+    NEW_NAME,
+    SAME_NAME_CHOICE,
+    Choices,
+    build_choice_name,
+)
+from bot.domain.people.list_plans import ImportPlan, PlannedPerson, SimilarName
+from bot.domain.people.organisation_import import ParsedList
+from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people_lists import PersonLine
-from bot.domain.people.similar_names import find_similar
+from bot.domain.people.similar_names import find_similar_names
 from bot.domain.refusal import Phrase, Refusal, phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Problem
@@ -28,7 +34,7 @@ _LEFT_OUT = phrase("skipped")
 _RANKS = {rank.value: rank for rank in Rank}
 
 
-def plan_loading(tx: Transaction, listed: OrganisationList, chosen: Chosen) -> Plan:
+def plan_loading(tx: Transaction, listed: ParsedList, chosen: Choices) -> ImportPlan:
     planning = _Planning(tx, dict(chosen))
     for note in listed.notes:
         for line in (note.line, *note.also):
@@ -42,7 +48,7 @@ def plan_loading(tx: Transaction, listed: OrganisationList, chosen: Chosen) -> P
 
 def index_organisations(tx: Transaction) -> dict[str, Organisation]:
     """The listed and the ended organisations, by their folded names and former names."""
-    every = (o for o in tx.organisations.by_id().values() if o.unlisted is not Unlisted.NAMED)
+    every = (o for o in tx.organisations.by_id().values() if o.unlisted is not UnlistedReason.NAMED)
     ended_first = sorted((o for o in every if not o.is_person), key=lambda o: not o.unlisted)
     former = {fold_text(name): o for o in ended_first for name in o.former_names}
     return former | {fold_text(o.name): o for o in ended_first}
@@ -50,28 +56,28 @@ def index_organisations(tx: Transaction) -> dict[str, Organisation]:
 
 class _Planning:
     def __init__(self, tx: Transaction, chosen: Mapping[str, str]) -> None:
-        self.plan = Plan()
+        self.plan = ImportPlan()
         self._tx = tx
         self._chosen = chosen
         self._stored = index_organisations(tx)
         self._meant: dict[str, str] = {}
         """the organisation that each folded name on the list means"""
         self._known: dict[str, Organisation] = {}
-        self._holders: dict[str, dict[Rank, Entry]] = {}
-        self._answered: set[tuple[str, Entry]] = set()
-        self._listed_as: dict[Entry, str] = {}
+        self._holders: dict[str, dict[Rank, PlannedPerson]] = {}
+        self._answered: set[tuple[str, PlannedPerson]] = set()
+        self._listed_as: dict[PlannedPerson, str] = {}
         """the first name that the list has for each person"""
 
     def note(self, line: int, what: Phrase, outcome: Phrase = _LEFT_OUT) -> None:
         self.plan.notes.add(Problem(line, what, outcome))
 
     def _read_answer(self, name: str) -> str:
-        return self._chosen.get(name_choice(SAME, name), "") if self._chosen else ""
+        return self._chosen.get(build_choice_name(SAME_NAME_CHOICE, name), "") if self._chosen else ""
 
     def _ask(self, name: str, other: str, labels: tuple[str, str], *, is_same: bool) -> None:
-        is_new = self._read_answer(name) == NEW or ALL_NEW in self._chosen
+        is_new = self._read_answer(name) == NEW_NAME or ALL_NEW_CHOICE in self._chosen
         self.plan.similar.append(
-            SimilarName(name, other, other if is_same else NEW if is_new else "", labels)
+            SimilarName(name, other, other if is_same else NEW_NAME if is_new else "", labels)
         )
 
     def _resolve(self, names: Iterable[str], known: Mapping[str, str], *, among_new: bool) -> dict[str, str]:
@@ -79,7 +85,7 @@ class _Planning:
         new: dict[str, str] = {}
         for name in (name for name in names if fold_text(name) not in known):
             new.setdefault(fold_text(name), name)
-        similar = find_similar(list(new.values()), known, among_new=among_new)
+        similar = find_similar_names(list(new.values()), known, among_new=among_new)
         meant = dict(known)
         for key, name in new.items():
             same = meant.get(fold_text(self._read_answer(name)), "")
@@ -88,7 +94,7 @@ class _Planning:
             meant[key] = same or name
         return meant
 
-    def add_organisations(self, listed: OrganisationList) -> None:
+    def add_organisations(self, listed: ParsedList) -> None:
         known = {key: organisation.name for key, organisation in self._stored.items()}
         self._meant = self._resolve((row.name for row in listed.rows), known, among_new=listed.has_people)
         for line, row in zip(listed.lines, listed.rows, strict=True):
@@ -96,9 +102,11 @@ class _Planning:
             if stored := self._stored.get(fold_text(name)):
                 self._known[name] = stored
             elif name == row.name:
-                self.plan.organisations.append(replace(row, parent=self._find_parent(line, row.parent, name)))
+                self.plan.new_organisations.append(
+                    replace(row, parent=self._find_parent(line, row.parent, name))
+                )
         self.plan.ended = [name for name, stored in self._known.items() if stored.unlisted]
-        self.plan.known = len(self._known) - len(self.plan.ended)
+        self.plan.known_count = len(self._known) - len(self.plan.ended)
 
     def _find_parent(self, line: int, written: str, child: str) -> str:
         parent = self._meant[fold_text(written)] if written else ""
@@ -121,7 +129,7 @@ class _Planning:
         community = self._tx.community
         names = [
             row.name
-            for row in self.plan.organisations
+            for row in self.plan.new_organisations
             if not (row.parent or row.delegate) and community.has_group_vote(row)
         ]
         known = (o for o in self._known.values() if with_known and not o.unlisted and o.parent_id is None)
@@ -133,7 +141,7 @@ class _Planning:
         return Register(self._tx)
 
     def add_people(self, lines: Sequence[PersonLine]) -> None:
-        entries: dict[int, Entry | None] = {}
+        entries: dict[int, PlannedPerson | None] = {}
         for at in sorted(range(len(lines)), key=lambda at: self._rank_line(lines[at])):
             entries[at] = self._find_entry(lines[at])
         taken = [(line, entry) for at, line in enumerate(lines) if (entry := entries[at])]
@@ -153,9 +161,9 @@ class _Planning:
         is_owner = owner is not None and is_named(owner, line)
         return not line.organisation, not line.mail, line.name == line.mail, not is_owner
 
-    def _note_repeats(self, taken: Sequence[tuple[PersonLine, Entry]]) -> None:
+    def _note_repeats(self, taken: Sequence[tuple[PersonLine, PlannedPerson]]) -> None:
         """Names the lines that add nothing to an earlier one, because they may mean a namesake."""
-        firsts: dict[tuple[Entry, tuple[str, ...], tuple[str, ...]], PersonLine] = {}
+        firsts: dict[tuple[PlannedPerson, tuple[str, ...], tuple[str, ...]], PersonLine] = {}
         for line, entry in taken:
             first = firsts.setdefault((entry, line.groups, line.roles), line)
             if first is not line:
@@ -174,11 +182,11 @@ class _Planning:
             return line
         answer = self._read_answer(line.name)
         is_known = bool(self._register.find(line.name, "", organisation))
-        is_other = answer == NEW or (answer != owner.name and (is_known or owner in self._listed_as))
+        is_other = answer == NEW_NAME or (answer != owner.name and (is_known or owner in self._listed_as))
         if not is_known:
             labels = (line.name, owner.label)
             self.plan.similar.append(
-                SimilarName(line.name, owner.name, NEW if is_other else owner.name, labels)
+                SimilarName(line.name, owner.name, NEW_NAME if is_other else owner.name, labels)
             )
         name, other = quote_text(line.name), quote_text(owner.name)
         what = phrase("{word} has the same email address as {other}", word=name, other=other)
@@ -191,7 +199,7 @@ class _Planning:
         self.note(line.line, what, outcome)
         return replace(line, mail="")
 
-    def _find_entry(self, line: PersonLine) -> Entry | None:
+    def _find_entry(self, line: PersonLine) -> PlannedPerson | None:
         """The person whom a line means; None if it is left out."""
         organisation = self._meant[fold_text(line.organisation)] if line.organisation else ""
         if self._has_ended(organisation):
@@ -216,7 +224,7 @@ class _Planning:
         self._listed_as.setdefault(entry, line.name)
         return entry
 
-    def _find_chosen(self, line: PersonLine, organisation: str) -> list[Entry]:
+    def _find_chosen(self, line: PersonLine, organisation: str) -> list[PlannedPerson]:
         """The known person whom the secretariat has chosen for a similar name."""
         found = self._register.find_named(self._read_answer(line.name), organisation)
         if len(found) == 1 and (line.name, found[0]) not in self._answered:
@@ -224,10 +232,10 @@ class _Planning:
             self._ask(line.name, found[0].name, (line.name, found[0].label), is_same=True)
         return found
 
-    def _find_obstacle(self, entry: Entry | None, organisation: str) -> Phrase | None:
+    def _find_obstacle(self, entry: PlannedPerson | None, organisation: str) -> Phrase | None:
         """Why somebody cannot be on the list for this organisation."""
         own = entry.organisation if entry else ""
-        if not (organisation or own or self._tx.community.is_of_people):
+        if not (organisation or own or self._tx.community.is_club):
             return phrase("a person is listed without an organisation")
         if entry is None:
             return None
@@ -260,7 +268,7 @@ class _Planning:
             names += parts if are_known and fold_text(written) not in self._groups else [written]
         return names
 
-    def _add_roles(self, line: PersonLine, entry: Entry, groups: Sequence[str]) -> None:
+    def _add_roles(self, line: PersonLine, entry: PlannedPerson, groups: Sequence[str]) -> None:
         roles = [Role(role) for role in line.roles if role not in _RANKS]
         for rank in (_RANKS[role] for role in line.roles if role in _RANKS):
             self._add_rank(line.line, entry, rank)
@@ -272,13 +280,13 @@ class _Planning:
             for role in roles or [Role.REPRESENTATIVE]:
                 self._add_place(line.line, entry, name, role)
 
-    def _list_holders(self, organisation: str) -> dict[Rank, Entry]:
+    def _list_holders(self, organisation: str) -> dict[Rank, PlannedPerson]:
         if organisation not in self._holders:
             stored = self._stored.get(fold_text(organisation))
             self._holders[organisation] = self._register.list_holders(stored.id) if stored else {}
         return self._holders[organisation]
 
-    def _add_rank(self, line: int, entry: Entry, rank: Rank) -> None:
+    def _add_rank(self, line: int, entry: PlannedPerson, rank: Rank) -> None:
         holders = self._list_holders(entry.organisation)
         holder = holders.get(rank)
         if holder is entry:
@@ -293,7 +301,7 @@ class _Planning:
             holders[rank] = entry
             entry.rank = rank
 
-    def _add_place(self, line: int, entry: Entry, name: str, role: Role) -> None:
+    def _add_place(self, line: int, entry: PlannedPerson, name: str, role: Role) -> None:
         group = self._groups.get(fold_text(name))
         held = self._register.find_membership(entry, group.id, role) if group else None
         if held and held.until is None:
@@ -310,15 +318,15 @@ class _Planning:
 
     def _add_group(self, name: str) -> Phrase | None:
         """Plans a new group, or returns why there can be none."""
-        if name in self.plan.groups:
+        if name in self.plan.new_groups:
             return None
-        if len(self.plan.groups) >= MOST_GROUPS:
+        if len(self.plan.new_groups) >= MOST_GROUPS:
             return phrase("the list has more than {limit} new groups", limit=MOST_GROUPS)
         try:
             check_names(self._tx, ((self._tx.community.languages[0], name),))
         except Refusal:
             return phrase("{word} is too long or is not a valid group name", word=quote_text(name))
-        self.plan.groups[name] = None
+        self.plan.new_groups[name] = None
         return None
 
 
@@ -326,6 +334,6 @@ def _find_closed(group: Group, name: str, role: Role) -> Phrase | None:
     """Why nobody can get this role in a group."""
     if group.state not in ACTIVE_STATES:
         return phrase("{word} is not active", word=quote_text(name))
-    if role is Role.REPRESENTATIVE and group.kind not in JOINABLE:
+    if role is Role.REPRESENTATIVE and group.kind not in JOINABLE_KINDS:
         return phrase("{word} is not open for people to join", word=quote_text(name))
     return None

@@ -26,7 +26,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
         raise obstacle
     if find_personal_vote(tx, gone):
         gone, kept = kept, gone
-    if tx.community.is_of_people:
+    if tx.community.is_club:
         give_up_own(tx, gone, kept)
     tx.merge_members(gone.id, kept.id)
     tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)

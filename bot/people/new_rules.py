@@ -11,7 +11,7 @@ from bot.domain.keys import join_key
 from bot.domain.meetings.meetings import Phase, schedule_phases
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile
-from bot.domain.settings import Settings, describe_settings, list_timed_profiles
+from bot.domain.settings import Settings, describe_settings, list_open_for_profiles
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import VoteState
 from bot.facts.changes import Facts, find_outdated
@@ -43,7 +43,7 @@ def _collect_facts(community: Community) -> Facts:
 
 def _hash_own_rules(community: Community, profile: Profile) -> str:
     plenary = community.plenary_profiles
-    timed = list_timed_profiles(community)
+    timed = list_open_for_profiles(community)
     quorum = None if profile in plenary and profile.quorum == plenary[0].quorum else profile.quorum
     window = None if profile in timed and profile.window == timed[0].window else profile.window
     rules = (quorum, window, profile.threshold, profile.secrecy, profile.kind, profile.body, profile.roll)
@@ -134,8 +134,8 @@ def follow_new_rules(tx: Transaction, before: Community) -> None:
 def _update_drafts(tx: Transaction, before: Community) -> None:
     """A vote that has not opened yet gets the new quorum."""
     for vote in tx.votes.list_in_state(states=(VoteState.DRAFT, VoteState.SCHEDULED), limit=_MOST_DRAFTS):
-        old = before.profile(vote.rule.profile)
-        new = tx.community.profile(vote.rule.profile)
+        old = before.find_profile(vote.rule.profile)
+        new = tx.community.find_profile(vote.rule.profile)
         if old and new and old.quorum != new.quorum:
             tx.votes.redraft(vote.id, replace(vote.rule, quorum=new.quorum))
 
@@ -160,6 +160,8 @@ def _take_back_reminders(tx: Transaction, before: Community) -> None:
 def tell_lost_settings(tx: Transaction, lost: Settings) -> None:
     """Tells the secretaries of values from chat that no longer hold, unless the file says the same."""
     values = describe_settings(tx.community)
-    keys = tuple(key for key, value in lost.items() if value != values[key] or key in tx.community.overruled)
+    keys = tuple(
+        key for key, value in lost.items() if value != values[key] or key in tx.community.overridden_settings
+    )
     if keys:
         SettingsOverruled(keys).send(tx, list_secretary_ids(tx), key=join_key(SettingsOverruled.name, tx.now))

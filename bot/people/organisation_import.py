@@ -7,14 +7,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from bot.domain.community import GroupEntry, GroupKind, OrganisationRow
 from bot.domain.counting.motion import NO, YES
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import IN_CHARGE, LEADING, WITHOUT_VOTE, Group, GroupState, Role
+from bot.domain.groups.groups import LEAD_ROLES, NON_VOTING_ROLES, OFFICE_ROLES, Group, GroupState, Role
 from bot.domain.keys import Key, join_key
 from bot.domain.people.delegations import Rank
-from bot.domain.people.list_choices import Chosen, name_choice
-from bot.domain.people.list_lines import Names, find_kind, fold_role
-from bot.domain.people.list_plans import Entry, Plan
-from bot.domain.people.organisation_columns import COLUMNS
-from bot.domain.people.organisation_import import OrganisationList, read_list
+from bot.domain.people.list_choices import Choices, build_choice_name
+from bot.domain.people.list_lines import WordMeanings, find_kind, fold_role
+from bot.domain.people.list_plans import ImportPlan, PlannedPerson
+from bot.domain.people.organisation_columns import TRANSLATED_COLUMNS
+from bot.domain.people.organisation_import import ParsedList, read_list
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text
 from bot.facts.agenda import suggest_to_coming
@@ -34,8 +34,8 @@ from bot.ports import Transaction
 
 
 def read_organisations(
-    tx: Transaction, text: str, localizers: Localizers, chosen: Chosen = (), *, infers_names: bool = False
-) -> OrganisationList:
+    tx: Transaction, text: str, localizers: Localizers, chosen: Choices = (), *, infers_names: bool = False
+) -> ParsedList:
     """Reads a list. Its columns and roles may be named in English and in any language of the community.
 
     `chosen` says how the list is meant; classes are remembered from earlier lists. Raises ListRefused with
@@ -52,7 +52,7 @@ def read_organisations(
     )
     remembered = tx.organisations.list_class_words().items()
     earlier = (
-        (name_choice("class", word), kind)
+        (build_choice_name("class", word), kind)
         for word, kind in remembered
         if not find_kind(community.kinds, word)
     )
@@ -64,23 +64,23 @@ def read_organisations(
         truths,
         languages,
         (*earlier, *chosen),
-        roles=list_role_names(spoken, is_of_people=community.is_of_people),
+        roles=list_role_names(spoken, is_of_people=community.is_club),
         former=tuple(index_organisations(tx)),
-        is_of_people=community.is_of_people,
-        infers_names=infers_names and community.is_of_people,
+        is_of_people=community.is_club,
+        infers_names=infers_names and community.is_club,
     )
 
 
-def list_column_names(spoken: Iterable[Localizer]) -> Names:
+def list_column_names(spoken: Iterable[Localizer]) -> WordMeanings:
     localizers = tuple(spoken)
     return tuple(
         (fold_text(word), column)
-        for column in COLUMNS
+        for column in TRANSLATED_COLUMNS
         for word in (column, *(word for l10n in localizers for word in l10n.names("column", column)))
     )
 
 
-def list_role_names(spoken: Sequence[Localizer], *, is_of_people: bool) -> Names:
+def list_role_names(spoken: Sequence[Localizer], *, is_of_people: bool) -> WordMeanings:
     """The words for ranks and roles. “Representative” is a role here, although it may head the delegates."""
     ranks = () if is_of_people else tuple(Rank)
     names = [(word, rank.value) for rank in ranks for s in spoken for word in s.names("column", rank.value)]
@@ -90,20 +90,20 @@ def list_role_names(spoken: Sequence[Localizer], *, is_of_people: bool) -> Names
     return tuple((fold_role(word), role) for word, role in names)
 
 
-def load_plan(tx: Transaction, plan: Plan, by: int | None) -> None:
+def load_plan(tx: Transaction, plan: ImportPlan, by: int | None) -> None:
     """Carries out a plan. `by` is None on the command line. It sends no invitations."""
-    load_organisations(tx, plan.organisations)
+    load_organisations(tx, plan.new_organisations)
     if not plan.people:
         return
     homes = {organisation.name: organisation.id for organisation in tx.organisations.all()}
     members = {entry: _load_person(tx, entry, homes, by) for entry in plan.people}
     # A group needs a founder, and the operator may load a list before there is a secretary.
     founder = by or (*list_secretary_ids(tx), *(member.id for member in members.values()))[0]
-    for name in plan.groups:
+    for name in plan.new_groups:
         names = ((tx.community.languages[0], name),)
         founded = tx.groups.found(GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, ()), founder)
         tx.log.append("group-founded", Key.GROUP.of(founded.id), {"group": founded.slug}, by)
-    if plan.groups:
+    if plan.new_groups:
         suggest_to_coming(tx)
     groups = {group.name_in(tx.community.languages[0]): group for group in tx.groups.all()}
     for entry, member in members.items():
@@ -115,8 +115,8 @@ def load_plan(tx: Transaction, plan: Plan, by: int | None) -> None:
         plan_next_step(tx, group)
 
 
-def _load_person(tx: Transaction, entry: Entry, homes: Mapping[str, int], by: int | None) -> Member:
-    home = None if tx.community.is_of_people else homes[entry.organisation]
+def _load_person(tx: Transaction, entry: PlannedPerson, homes: Mapping[str, int], by: int | None) -> Member:
+    home = None if tx.community.is_club else homes[entry.organisation]
     member = entry.member
     if member is None:
         defaults = (tx.community.languages[0], tx.community.zone)
@@ -147,9 +147,9 @@ def _confirm(tx: Transaction, member: Member, home: int | None, by: int | None) 
 
 def _give_role(tx: Transaction, group: Group, member: Member, role: Role, by: int | None) -> None:
     home = expect(member.organisation_id)
-    if role in LEADING or role is Role.REPRESENTATIVE:
-        tx.memberships.leave(group.id, member.id, WITHOUT_VOTE)
-    if role in IN_CHARGE or role is Role.GUEST:
+    if role in LEAD_ROLES or role is Role.REPRESENTATIVE:
+        tx.memberships.leave(group.id, member.id, NON_VOTING_ROLES)
+    if role in OFFICE_ROLES or role is Role.GUEST:
         tx.memberships.join(group.id, member.id, home, role)
         tx.log.append("role-given", Key.GROUP.of(group.id), {"member": member.id, "role": role.value}, by)
     else:  # an earlier line may have made an approved group active

@@ -14,7 +14,7 @@ from bot.requests import Request
 
 def introduce_picked(tx: Transaction, request: Request, localizers: Localizers) -> None:
     """Treats each of them as if they had written here. Only a community of people needs no confirmation."""
-    if not tx.community.is_of_people:
+    if not tx.community.is_club:
         return
     sender = identify_sender(tx, request, localizers)
     if not (sender.admitted and "secretary" in sender.member.community_roles):

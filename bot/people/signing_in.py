@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.domain.people.people import IdentityKey, Member, Platform
-from bot.domain.refusal import Refusal, phrase, to_type
+from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
@@ -38,14 +38,14 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
 
     If the invitation is for somebody who was listed before, the account is added to that member.
     """
-    is_of_people = tx.community.is_of_people
+    is_of_people = tx.community.is_club
     organisation = None if is_of_people else payload.get("organisation")
     if organisation is not None and member.organisation_id not in (None, organisation):
         raise Refusal(
             "You already belong to another organisation in this community.",
             remedy=phrase(
                 "If you have left your previous organisation, type {command} first.",
-                command=to_type("left", phrase("me")),
+                command=command_hint("left", phrase("me")),
             ),
         )
     listed = payload.get("member")

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from bot.domain.keys import Key
-from bot.domain.people.codes import INVITATION
+from bot.domain.people.codes import INVITATION_LIFETIME
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal
 from bot.people.enrolment import enrol
@@ -49,7 +49,7 @@ def issue_start_code(tx: Transaction, places: Sequence[Connection]) -> str:
         "member": awaited.id if awaited else None,
     }
     tx.codes.revoke(_KIND, lambda _: True)
-    tx.codes.issue(_strip_code(code), _KIND, payload, tx.now + INVITATION)
+    tx.codes.issue(_strip_code(code), _KIND, payload, tx.now + INVITATION_LIFETIME)
     return code
 
 
@@ -72,7 +72,7 @@ def use_start_code(tx: Transaction, typed: str, account: IdentityKey, member: Me
         if tenant is None or tenant.admitted_at is None:
             admit_workspace(tx, place, None, member.id)
     member = tx.people.member(member.id)
-    return enrol(tx, member) if tx.community.is_of_people else member
+    return enrol(tx, member) if tx.community.is_club else member
 
 
 def _strip_code(typed: str) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from itertools import islice
 
-from bot.domain.people.people import Member, Unreachable
+from bot.domain.people.people import Member, UnreachableReason
 from bot.facts.addresses import find_private_address
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.people.cards.code_mails import InvitationMail
@@ -18,48 +18,50 @@ LOOKED_AT = 20
 """How many people to check for the next one to invite."""
 Invited = Mapping[int, tuple[datetime, str]]
 """The due time and state of the last invitation, by member."""
-_INVITED: Mapping[str, Unreachable] = {
-    PromptState.NEW: Unreachable.INVITED,
-    PromptState.SENT: Unreachable.INVITED,
-    PromptState.PARKED: Unreachable.BOUNCED,
+_INVITED: Mapping[str, UnreachableReason] = {
+    PromptState.NEW: UnreachableReason.INVITED,
+    PromptState.SENT: UnreachableReason.INVITED,
+    PromptState.PARKED: UnreachableReason.BOUNCED,
 }
 """The reason by the state of the last invitation, for people without an account."""
 
 
-def find_obstacle(tx: Transaction, member: Member, invited: Invited | None = None) -> Unreachable | None:
+def find_obstacle(
+    tx: Transaction, member: Member, invited: Invited | None = None
+) -> UnreachableReason | None:
     """Why messages do not reach a member; None if they do. `invited` saves a query for each member."""
     cut = tx.senders.list_broken()
     if way := find_private_address(tx, member, mails=BY_MAIL in cut):
         if way.connection not in cut:
             return None
-        return Unreachable.UNMAILED if way.connection == BY_MAIL else Unreachable.CUT
+        return UnreachableReason.UNMAILED if way.connection == BY_MAIL else UnreachableReason.CUT
     accounts = list_kept_accounts(tx, member.id)
     if known := next((account.unreachable for account in accounts if account.unreachable), None):
         return known
     if member.has_stopped_mail:
-        return Unreachable.STOPPED
+        return UnreachableReason.STOPPED
     if not accounts and not member.mail:
-        return Unreachable.ADDRESSLESS
+        return UnreachableReason.ADDRESSLESS
     if invited is None:
         mails = tx.deliveries.list_about((InvitationMail.name,), member.id)
         fate: str = mails[-1].fate if mails else ""
     else:
         _, fate = invited.get(member.id, (None, ""))
-    return _INVITED.get(fate, Unreachable.NEW)
+    return _INVITED.get(fate, UnreachableReason.NEW)
 
 
-def list_unreached(tx: Transaction) -> list[tuple[Member, Unreachable]]:
+def list_unreached(tx: Transaction) -> list[tuple[Member, UnreachableReason]]:
     acting = tx.people.list_acting_without_chat()
     tx.read_people(acting)
     return select_unreached(tx, acting)
 
 
-def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, Unreachable]]:
+def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, UnreachableReason]]:
     """The first of them with a number above `after`. Few are checked, because votes may wait for this."""
     following = (member for member in tx.people.list_acting_without_chat() if member.id > after)
     return select_unreached(tx, islice(following, LOOKED_AT))
 
 
-def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, Unreachable]]:
+def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, UnreachableReason]]:
     invited = tx.deliveries.latest_by_member(InvitationMail.name)
     return [(member, why) for member in members if (why := find_obstacle(tx, member, invited))]

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
-from bot.domain.people.people import IdentityKey, Unreachable
+from bot.domain.people.people import IdentityKey, UnreachableReason
 from bot.facts.client_secrets import list_expiring_secrets
 from bot.facts.prompts import list_secretary_ids, replan_prompts
 from bot.notifications.audience import list_secretaries
@@ -75,7 +75,7 @@ def record_removal(tx: Transaction, connection: Connection, at: datetime) -> Non
 def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) -> None:
     """Sends nothing more there until somebody writes or installs the app again: nobody might see it."""
     if here.personal:
-        tx.accounts.mark_unreachable(by, Unreachable.BLOCKED)
+        tx.accounts.mark_unreachable(by, UnreachableReason.BLOCKED)
     else:
         doubt_channel(tx, here)
         tx.conversations.park(here, REMOVED)

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 
 from bot.domain.people.people import Identity, Member, Platform
-from bot.domain.people.retention import Kept
+from bot.domain.people.retention import PersonalDataKind
 from bot.ports.messenger import Connection
 from bot.requests import ConversationKey, Hints
 
@@ -72,7 +72,7 @@ class StoredRow:
     """A stored row about a person, without data about others."""
 
     table: str
-    kept: Kept
+    kept: PersonalDataKind
     values: Mapping[str, Any]
 
 

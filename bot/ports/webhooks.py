@@ -37,7 +37,7 @@ class CallFailed(Exception):
     def __init__(self, trouble: str, wait: timedelta = timedelta(0)) -> None:
         super().__init__(trouble)
         self.trouble = trouble
-        """a `Trouble`, or the status code of the answer"""
+        """a `WebhookFailure`, or the status code of the answer"""
         self.wait = wait
         """the pause that it asked for"""
 

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from bot.domain.expecting import expect
-from bot.domain.people.people import Unreachable
-from bot.domain.prompts.arrivals import Arrival, SendingProgress, Stage, count_arrivals
+from bot.domain.people.people import UnreachableReason
+from bot.domain.prompts.arrivals import DeliveryStage, DeliveryStatus, SendingProgress, summarise_deliveries
 from bot.people.cards.code_mails import InvitationMail
 from bot.people.unreachable import Invited, find_obstacle
 from bot.ports import Transaction
@@ -17,27 +17,27 @@ from bot.prompts.kinds import KINDS
 from bot.prompts.planning import DAY, find_delivery_time, list_schedules
 
 
-def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, Arrival]:
+def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, DeliveryStatus]:
     tx.read_people(sent)
     invited = tx.deliveries.latest_by_member(InvitationMail.name)
     return {reader: find_arrival(tx, posted, invited) for reader, posted in sent.items()}
 
 
-def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None = None) -> Arrival:
+def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None = None) -> DeliveryStatus:
     if posted.sent_at:
-        return Arrival(Stage.DELIVERED, posted.sent_at)
+        return DeliveryStatus(DeliveryStage.DELIVERED, posted.sent_at)
     prompt = posted.prompt
     member = tx.people.member(expect(prompt.member_id))
     why = find_obstacle(tx, member, invited)
-    if why is Unreachable.INVITED and KINDS[prompt.kind].overrides("render_for_invited"):
+    if why is UnreachableReason.INVITED and KINDS[prompt.kind].overrides("render_for_invited"):
         why = None
     if why or posted.fate is PromptState.PARKED:
-        return Arrival(Stage.UNREACHED, prompt.due_at, why)
+        return DeliveryStatus(DeliveryStage.UNREACHED, prompt.due_at, why)
     at = max(prompt.due_at, find_delivery_time(tx, prompt, member, tx.now))
-    return Arrival(Stage.WAITS if at > tx.now else Stage.UNDER_WAY, at)
+    return DeliveryStatus(DeliveryStage.POSTPONED if at > tx.now else DeliveryStage.UNDER_WAY, at)
 
 
-def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
+def _find_recent_arrivals(tx: Transaction) -> Mapping[int, DeliveryStatus]:
     """How far the latest reminder of each member has come, among those of the last day."""
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
     for schedule in list_schedules(tx):
@@ -52,10 +52,10 @@ def _find_recent_arrivals(tx: Transaction) -> Mapping[int, Arrival]:
     return find_arrivals(tx, {reader: posted for reader, (_, posted) in newest.items()})
 
 
-_INVITED: Mapping[str, Stage] = {
-    PromptState.NEW: Stage.UNDER_WAY,
-    PromptState.SENT: Stage.DELIVERED,
-    PromptState.PARKED: Stage.UNREACHED,
+_INVITED: Mapping[str, DeliveryStage] = {
+    PromptState.NEW: DeliveryStage.UNDER_WAY,
+    PromptState.SENT: DeliveryStage.DELIVERED,
+    PromptState.PARKED: DeliveryStage.UNREACHED,
 }
 
 
@@ -63,6 +63,6 @@ def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProg
     invited = tx.deliveries.latest_by_member(InvitationMail.name).values()
     stages = dict(_INVITED)
     if BY_MAIL in tx.senders.list_broken():
-        stages[PromptState.NEW] = Stage.UNREACHED
-    fresh = [Arrival(stages[fate], at) for at, fate in invited if fate in stages and at > tx.now - DAY]
-    return count_arrivals(_find_recent_arrivals(tx).values()), count_arrivals(fresh)
+        stages[PromptState.NEW] = DeliveryStage.UNREACHED
+    fresh = [DeliveryStatus(stages[fate], at) for at, fate in invited if fate in stages and at > tx.now - DAY]
+    return summarise_deliveries(_find_recent_arrivals(tx).values()), summarise_deliveries(fresh)

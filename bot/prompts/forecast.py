@@ -47,7 +47,7 @@ def forecast_prompts(
     """The reminders of one `reader` or of all, in order. People who act in the meantime get none."""
     forecast: list[ForecastPrompt] = []
     for schedule in list_schedules(tx):
-        if schedule.times[0].at - rules.AHEAD <= until:
+        if schedule.times[0].at - rules.MAX_ADVANCE <= until:
             forecast += _forecast_schedule(tx, schedule, until, reader, mails=mails)
     return sorted(
         forecast, key=lambda prompt: (prompt.at, prompt.member.name, prompt.about, prompt.subject_id)

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.instants import from_local, to_local
 from bot.domain.people.people import Member
-from bot.domain.prompts.daytime import FRIDAY, MIDNIGHT, find_next_decent
+from bot.domain.prompts.daytime import FRIDAY, MIDNIGHT, find_next_within_hours
 from bot.domain.prompts.prompts import Prompt
 from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.notifications.notification import MessageEdit
@@ -27,7 +27,9 @@ def find_time_after_full_week(tx: Transaction, prompts: Sequence[Prompt], member
     if today.weekday() < FRIDAY or not can_wait:
         return None
     monday = datetime.combine(today - timedelta(days=today.weekday()), MIDNIGHT)
-    at = find_next_decent(from_local(monday + timedelta(weeks=1), member.zone), member.zone, member.hours)
+    at = find_next_within_hours(
+        from_local(monday + timedelta(weeks=1), member.zone), member.zone, member.hours
+    )
     if any(prompt.deadline <= at for prompt in prompts):
         return None
     return at if _count_messages(tx, member, from_local(monday, member.zone)) >= ENOUGH else None

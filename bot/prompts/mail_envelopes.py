@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.domain.community import choose_name
-from bot.domain.people.mail import is_address
+from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.addresses import reads_in_chat
@@ -83,7 +83,7 @@ def say_replies_unread(l10n: Localizer) -> Text:
 def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
     """Addresses with other characters than ASCII are left out, because many servers would refuse the mail."""
     known = (member.mail for member in members)
-    return tuple(dict.fromkeys(mail for mail in known if is_address(mail) and mail.isascii()))
+    return tuple(dict.fromkeys(mail for mail in known if is_email_address(mail) and mail.isascii()))
 
 
 def _explain_membership(tx: Transaction, member: Member, community: str, l10n: Localizer) -> Text:

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from bot.commands.context import Context
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member, Platform
-from bot.domain.prompts.arrivals import Arrival, Stage
+from bot.domain.prompts.arrivals import DeliveryStage, DeliveryStatus
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.facts.addresses import find_private_address
 from bot.facts.people import describe_member
 from bot.notifications.audience import list_reached, list_recipients
@@ -85,7 +85,7 @@ def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
     return (Several("to", ctx.l10n.words("Recipients"), options, tuple(value for value, _ in options)),)
 
 
-@name_parameter("to")
+@blame_parameter("to")
 def list_chosen(ctx: Context, readers: Collection[int]) -> list[int]:
     """The readers who were selected; all of them if nobody was asked."""
     ticked = ctx.request.args.by_name.get("to")
@@ -135,10 +135,12 @@ def _join_readers(ctx: Context, readers: Sequence[int]) -> str:
     return ctx.l10n.join_some(names, len(readers))
 
 
-def describe_way(ctx: Context, member: Member, arrival: Arrival) -> str:
+def describe_way(ctx: Context, member: Member, arrival: DeliveryStatus) -> str:
     """How and when somebody gets a message: “Slack · English · now”."""
     when = (
-        ctx.l10n.words("after their quiet hours") if arrival.stage is Stage.WAITS else ctx.l10n.words("now")
+        ctx.l10n.words("after their quiet hours")
+        if arrival.stage is DeliveryStage.POSTPONED
+        else ctx.l10n.words("now")
     )
     return " · ".join((_name_place(ctx, member), name_language(ctx, member), when))
 

@@ -8,8 +8,8 @@ from datetime import datetime
 
 from bot.domain.meetings.agenda import SourceKind
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.routine import NOTICE, Routine
-from bot.domain.votes.drafts import calculate_close
+from bot.domain.meetings.routine import ROUTINE_NOTICE_PERIOD, Routine
+from bot.domain.votes.drafts import calculate_deadline
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_timetable
 from bot.facts.routine import find_notice, will_plenary_take
@@ -91,21 +91,21 @@ def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterat
         yield Forecast(meeting.ends_at, l10n.words("Draft the minutes"))
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
     if notice and will_plenary_take(tx, Routine.PUBLISH, meeting.id):
-        at = notice.announced_at + NOTICE
+        at = notice.announced_at + ROUTINE_NOTICE_PERIOD
         yield Forecast(at, l10n.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
 
 
 def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, l10n: Localizer) -> Iterator[Forecast]:
     closes_at = vote.closed_at or vote.closes_at
     if vote.state is VoteState.DRAFT:
-        profile = tx.community.profile(vote.rule.profile)
+        profile = tx.community.find_profile(vote.rule.profile)
         if profile is None or not will_plenary_take(tx, Routine.OPEN, vote.id):
             return
         yield Forecast(item_at, l10n.words("Open vote {number}", number=vote.id))
-        closes_at = calculate_close(vote, profile, item_at)
+        closes_at = calculate_deadline(vote, profile, item_at)
     if will_plenary_take(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
-        earliest = (notice.announced_at if notice else tx.now) + NOTICE
+        earliest = (notice.announced_at if notice else tx.now) + ROUTINE_NOTICE_PERIOD
         at = max(closes_at + vote.rule.challenge, earliest)
         hold = (Routine.FINAL, vote.id) if vote.result else None
         yield Forecast(at, l10n.words("Make the results final"), hold)

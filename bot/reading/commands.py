@@ -8,7 +8,7 @@ from bot.commands.command import Takes
 from bot.commands.fitting import FREE_TEXT_TYPES, NUMERIC_PARAM_NAMES, ParseAttempt
 from bot.commands.unused_words import split_leftovers
 from bot.domain.spelling import fold_text
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.reading.line import LONGEST_READ, OPENING, Line
 from bot.requests import Args, split_command
 
@@ -104,7 +104,7 @@ def _is_no_name(line: Line, attempt: ParseAttempt) -> bool:
     name = attempt.values.get("name", "") if attempt.is_only_text else ""
     if not name[:1].isalpha():
         return False
-    return line.has("staff") or (name[0].islower() and line.vocabulary.is_known(split_texts(name)[0]))
+    return line.has("staff") or (name[0].islower() and line.vocabulary.is_known(split_normalised(name)[0]))
 
 
 def _is_one_word(line: Line, attempt: ParseAttempt) -> bool:
@@ -129,7 +129,7 @@ def _may_begin_with_group(line: Line, attempt: ParseAttempt) -> bool:
         return False
     words = attempt.args.tokens
     names = line.fitter.names[Takes.GROUP]
-    is_slight = line.vocabulary.is_slight(fold_text(words[0]), in_text=True)
+    is_slight = line.vocabulary.is_too_common(fold_text(words[0]), in_text=True)
     may_be_misspelt = names.resembles(words[0]) and not is_slight
     return bool(names.count_name_words(words)) or may_be_misspelt
 
@@ -137,7 +137,11 @@ def _may_begin_with_group(line: Line, attempt: ParseAttempt) -> bool:
 def _try_mended(text: str, line: Line) -> ParseAttempt | None:
     """The command with one wrong letter, unless any words would fit it: “tomen nota …” makes no token."""
     (word, args), registry = split_command(text), line.fitter.registry
-    near = [] if line.vocabulary.is_word(word) else sorted(registry.verbs.find_near(word.strip(".,:;!?")))
+    near = (
+        []
+        if line.vocabulary.is_ordinary_word(word)
+        else sorted(registry.verbs.list_corrections(word.strip(".,:;!?")))
+    )
     is_clear = len({registry.resolve(verb, Args())[0] for verb in near}) == 1
     attempt = line.fitter.try_command(f"{near[0]} {args.source}") if is_clear else None
     if attempt and attempt.is_only_text and not attempt.command.reads:
@@ -191,7 +195,7 @@ def read_wrong_word(line: Line) -> ParseAttempt | None:
         or not attempt.given_params
     ):
         return None
-    has_number = "".join(line.vocabulary.write_digits(line.texts)[1:2]).isdecimal()
+    has_number = "".join(line.vocabulary.convert_number_words(line.texts)[1:2]).isdecimal()
     is_numbered = has_number and attempt.given_params[0].takes in (Takes.NUMBER, Takes.MEETING, Takes.WORD)
     texts = (attempt.values[param.name] for param in attempt.given_params if param.takes in FREE_TEXT_TYPES)
     is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
@@ -212,7 +216,9 @@ def read_refusable(line: Line) -> ParseAttempt | None:
     values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.leftover_words)
     wrong = [p for p in attempt.invalid_params if not line.fitter.accepts(attempt.command, p, values[p.name])]
     is_long = len(line.words) > 3 and not line.has_quotes
-    is_plain = attempt.command.reads and all(map(line.vocabulary.is_word, line.texts))  # “briefing pack”
+    is_plain = attempt.command.reads and all(
+        map(line.vocabulary.is_ordinary_word, line.texts)
+    )  # “briefing pack”
     kinds = (*FREE_TEXT_TYPES, Takes.MOMENT, Takes.PERIOD, *([Takes.MEETING] if is_plain else ()))
     is_sentence = any(not param.keyword and (is_long or param.takes in kinds) for param in wrong)
     return None if is_sentence or (rest and (wrong or not attempt.given_params)) else attempt

@@ -43,7 +43,7 @@ class DateWords:
         self._line = line
         self._words = words
         self._known = known = line.vocabulary
-        figures = {at for at, word in enumerate(known.write_digits(words)) if word.isdecimal()}
+        figures = {at for at, word in enumerate(known.convert_number_words(words)) if word.isdecimal()}
         self._around = self._find_values("around") | self._find_phrases("more")
         self._around -= self._find_phrases("no date") | (self._find_phrases("roughly") - _shift(figures, -1))
         # “I am”, “Friday’s”, “d’accord”
@@ -115,7 +115,7 @@ class DateWords:
         needed = range(places.start, max(kept) + 1)
         is_relative = line.texts[needed[-1]] in known.words("relative")
         zones = (line.between([at]) for at in self._places.intersection(places))
-        is_word = any(len(zone) < 4 and known.is_word(zone) for zone in zones)  # “15h est possible”
+        is_word = any(len(zone) < 4 and known.is_ordinary_word(zone) for zone in zones)  # “15h est possible”
         is_cut = len(places) > _LONGEST_DATE or (not is_last and (is_relative or is_word))
         is_numbered = self._figures.intersection(places) and self._months.intersection(places)
         is_firm = self._firm.intersection(places) or is_numbered or _FIGURES.search(line.between(places))

@@ -10,11 +10,11 @@ from datetime import datetime, timedelta
 
 from bot.commands.periods import join_period, split_period
 from bot.domain.date_grammar import ISO_DATE
-from bot.domain.dates import read_date, read_hours
-from bot.domain.instants import LONGEST, read_instant, to_local
+from bot.domain.dates import find_dates_and_remark, normalise_time_range
+from bot.domain.instants import MAX_DURATION, parse_instant, to_local
 from bot.domain.refusal import Refusal
-from bot.domain.rhythm_grammar import find_rhythms
-from bot.domain.typed_words import split_texts
+from bot.domain.rhythm_grammar import find_rhythm_spans
+from bot.domain.typed_words import split_normalised
 from bot.reading.date_words import DateWords, Run
 from bot.reading.line import LONGEST_READ, Line
 
@@ -53,7 +53,7 @@ class TypedDates:
         self.labels: dict[str, str] = {}
         self.day = ""
         """the day or month that may say which call or meeting is meant: “2027-05-15” or “2027-05”"""
-        phrases = find_rhythms(line.text[:LONGEST_READ], self._known)
+        phrases = find_rhythm_spans(line.text[:LONGEST_READ], self._known)
         located = (line.locate(phrase.start, phrase.stop) for phrase in phrases)
         rhythms = [places for places in located if all(words[at] for at in places)]
         self._rhythms = rhythms if event >= 0 else []
@@ -71,7 +71,7 @@ class TypedDates:
     def _is_date(self, run: Run) -> bool:
         words = self._quote(run.needed)
         if words != self._line.between(run.needed):  # the rest next to a rhythm: “every Tuesday at 10”
-            return any(self._known.find_number("around", word) is None for word in split_texts(words))
+            return any(self._known.find_number("around", word) is None for word in split_normalised(words))
         return run.is_firm or run.is_vague or bool(self._read(words))
 
     def _quote(self, places: range) -> str:
@@ -84,7 +84,7 @@ class TypedDates:
     def _has_mark(self, places: range, *kinds: str) -> bool:
         """Whether these places have a word of these classes, or follow one. “3 to 4pm” has no “to”."""
         before = self._line.texts[: places.start][-1:]
-        around = (*before, *split_texts(split_period(self._line.between(places)).start))
+        around = (*before, *split_normalised(split_period(self._line.between(places)).start))
         return not self._known.words(*kinds).isdisjoint(around)
 
     def _read(self, words: str) -> _Date | None:
@@ -92,12 +92,14 @@ class TypedDates:
         ctx = self._line.ctx
         own = ctx.member.zone
         period = split_period(words, is_date=self._line.fitter.is_date)
-        meant, remark = read_date(period.start, ctx.now, own, self._known, ctx.l10n.zones_of, None)
+        meant, remark = find_dates_and_remark(
+            period.start, ctx.now, own, self._known, ctx.l10n.zones_of, None
+        )
         if not meant or remark:
             return None
         value = join_period(meant[0], period.length) if len(meant) == 1 else words
         with suppress(Refusal):
-            return _Date(to_local(read_instant(meant[0], ctx.now, own), own), value, words)
+            return _Date(to_local(parse_instant(meant[0], ctx.now, own), own), value, words)
         return None
 
     def _put(self, name: str, read: _Date) -> None:
@@ -111,7 +113,7 @@ class TypedDates:
 
     def _drop_preposition(self, words: str) -> str:
         first, _, rest = words.partition(" ")
-        return rest if self._known.words("small", "ending").intersection(split_texts(first)) else words
+        return rest if self._known.words("small", "ending").intersection(split_normalised(first)) else words
 
     def _read_runs(self, runs: Sequence[Run]) -> bool:
         """Returns whether they are one time or one range, or there are none."""
@@ -125,7 +127,7 @@ class TypedDates:
         words = self._quote(places)
         if self._rhythms:
             return self._read_with_rhythm(places, words)
-        if hours := read_hours(words, self._known):
+        if hours := normalise_time_range(words, self._known):
             self.values["hours"] = self.labels["hours"] = hours
             return True
         if read := self._read(words):
@@ -219,7 +221,9 @@ class TypedDates:
 
     def _read_both(self, start: str, end: str) -> tuple[_Date, _Date] | None:
         """Two dates may share their month if they are in order: “from 3 to 10 May”, “du 3 mai au 10”."""
-        months = (word for word in split_texts(f"{start} {end}") if self._known.find_number("months", word))
+        months = (
+            word for word in split_normalised(f"{start} {end}") if self._known.find_number("months", word)
+        )
         with_month = rf"\g<0> {next(months, '')}"
         first = self._read(start) or self._read(_NUMBER.sub(with_month, start, count=1))
         last = self._read(end) or self._read(_NUMBER.sub(with_month, end, count=1))
@@ -230,7 +234,7 @@ class TypedDates:
     def _put_range(self, first: _Date, last: _Date) -> bool:
         """A length counts from the first date. Returns False for hours that follow a day without an hour."""
         length = last.at - self._now
-        if last.is_length and length < LONGEST:  # “Friday 3pm for 90 minutes”
+        if last.is_length and length < MAX_DURATION:  # “Friday 3pm for 90 minutes”
             period = join_period(first.value, length)
             if period == first.value:
                 return False

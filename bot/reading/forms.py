@@ -9,7 +9,7 @@ from itertools import pairwise, takewhile
 from bot.commands.command import Command, Takes
 from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
 from bot.domain.spelling import fold_text
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.reading.commands import has_marks
 from bot.reading.intents import Intent
 from bot.reading.line import Line
@@ -24,11 +24,13 @@ _ANY_FLAG = re.compile(rf"(?<!\S)(?:{FLAG.pattern}|-[a-z](?!\S))")
 def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Intent:
     """The form with these values, and the typed line above it if a button can carry both."""
     filled = {name: value for name, value in values.items() if value}
-    if "options" in filled and len(typed) < LONGEST_ARGUMENT // 2:  # the line above the form shows the rest
+    if (
+        "options" in filled and len(typed) < MAX_BUTTON_ARGUMENT_LENGTH // 2
+    ):  # the line above the form shows the rest
         filled["options"] = "\n".join(
             takewhile(lambda one: not _ANY_FLAG.match(one), filled["options"].splitlines())
         )
-    has_room = len(typed) + sum(map(len, filled.values())) <= LONGEST_ARGUMENT
+    has_room = len(typed) + sum(map(len, filled.values())) <= MAX_BUTTON_ARGUMENT_LENGTH
     said = {SENTENCE_FIELD: typed} if has_room else {}
     return Intent(command, Args.from_names({**filled, **said, OPEN_FORM_FIELD: "yes"}), is_certain=True)
 

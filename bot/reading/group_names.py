@@ -5,13 +5,13 @@ from __future__ import annotations
 from bot.commands.context import Context
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Group
-from bot.domain.typed_words import Names, cache_names, split_words
+from bot.domain.typed_words import NameIndex, build_name_index, split_words
 
 
-def collect_group_names(ctx: Context) -> Names:
+def collect_group_names(ctx: Context) -> NameIndex:
     groups = (group for group in ctx.tx.groups.all() if group.kind is not GroupKind.PLENARY)
     called = {group.slug: group.entry.list_names() for group in groups}
-    return cache_names(called, ctx.l10n.vocabulary.words("small", "group"))
+    return build_name_index(called, ctx.l10n.vocabulary.words("small", "group"))
 
 
 def list_named_groups(ctx: Context, text: str) -> list[Group]:

@@ -10,7 +10,7 @@ from functools import cached_property
 from bot.commands.fitting import Fitter, ParseAttempt
 from bot.commands.values import index_meetings_by_name
 from bot.domain.groups.groups import Role
-from bot.domain.typed_words import Names, begins_a_word, cache_names, split_texts
+from bot.domain.typed_words import NameIndex, build_name_index, matches_word_start, split_normalised
 from bot.domain.zones import find_zones
 from bot.facts.people import name_organisation
 from bot.reading.group_names import collect_group_names
@@ -50,7 +50,7 @@ class Line:
         self.words = self.vocabulary.split_line(text[:LONGEST_READ])
         self._typed = [word.text for word in self.words]
         self.texts = [*map(self._correct, self._typed)] if mended else self._typed
-        left = self.vocabulary.blank_phrases("courtesy", self.texts, "request")
+        left = self.vocabulary.mask_phrases("courtesy", self.texts, "request")
         for own in self.own:
             left[own.start : own.stop] = [None] * len(own)
         self.plain = [word if word and (word.isalnum() or word[0] == "<") else None for word in left]
@@ -59,9 +59,9 @@ class Line:
     def _correct(self, word: str) -> str:
         if word in self._group_names.words or self.vocabulary.is_known(word):
             return word
-        every = self.vocabulary.slips.find_near(word)
-        near = every & self.vocabulary.own or every
-        if near or self.vocabulary.is_word(word):
+        every = self.vocabulary.typo_corrector.list_corrections(word)
+        near = every & self.vocabulary.first_language_words or every
+        if near or self.vocabulary.is_ordinary_word(word):
             return near.pop() if len(near) == 1 else word
         return self._group_names.correct_word(word)
 
@@ -143,7 +143,7 @@ class Line:
     @cached_property
     def is_unclear(self) -> bool:
         """Whether it asks or tells something, or only looks like a choice. “Can you add us?” is a request."""
-        find, plain = self.vocabulary.blank_phrases, [*filter(None, self.plain)]
+        find, plain = self.vocabulary.mask_phrases, [*filter(None, self.plain)]
         if any(None in find("asking", words)[:1] for words in (plain, self.texts)):
             return True
         is_question = self.text.rstrip(' "”»').endswith("?") and None not in find("request", self.texts)
@@ -152,7 +152,7 @@ class Line:
     @cached_property
     def is_question(self) -> bool:
         """Whether it asks something. “Can you add us?” is a request."""
-        find = self.vocabulary.blank_phrases
+        find = self.vocabulary.mask_phrases
         if self.text.rstrip(' "”»').endswith("?"):
             return None not in find("request", self.texts)
         return None in find("asking", [*filter(None, self.plain)])[:1] and not self.text.rstrip().endswith(
@@ -171,26 +171,30 @@ class Line:
     @cached_property
     def answer(self) -> str:
         """The same without words that only acknowledge a message, such as “ok”."""
-        text, left = self.ballot, self.vocabulary.blank_phrases("acknowledging", self.texts)
+        text, left = self.ballot, self.vocabulary.mask_phrases("acknowledging", self.texts)
         for word, kept in zip(self.words, left, strict=True):
             text = text if kept else _blank(text, word.start, word.end)
         return text
 
-    def find_named(self, names: Names, words: Sequence[str] = ()) -> list[Named]:
+    def find_named(self, names: NameIndex, words: Sequence[str] = ()) -> list[Named]:
         """The things that the line names clearly."""
         mentions = names.find_mentions(words or self.texts)
         return [Named(next(iter(m.keys)), range(m.start, m.end)) for m in mentions if len(m.keys) == 1]
 
     def find_spelled(self, context: str, keys: Iterable[str]) -> list[Named]:
         """The things that it names with their words in the catalogues."""
-        return self.find_named(cache_names({key: self.ctx.list_spellings(context, key) for key in keys}))
+        return self.find_named(build_name_index({key: self.ctx.list_spellings(context, key) for key in keys}))
 
     def find_complete(self, names: Iterable[str]) -> Sequence[Named]:
-        known = cache_names({name: (name,) for name in {split_texts(name): name for name in names}.values()})
-        return [n for n in self.find_named(known, self._typed) if len(n.places) == len(split_texts(n.value))]
+        known = build_name_index(
+            {name: (name,) for name in {split_normalised(name): name for name in names}.values()}
+        )
+        return [
+            n for n in self.find_named(known, self._typed) if len(n.places) == len(split_normalised(n.value))
+        ]
 
     @cached_property
-    def _group_names(self) -> Names:
+    def _group_names(self) -> NameIndex:
         return collect_group_names(self.ctx)
 
     @cached_property
@@ -214,7 +218,9 @@ class Line:
     @cached_property
     def plenary_words(self) -> set[str]:
         """The words in the names of the global meeting, in all languages."""
-        return {word for name in self.ctx.tx.groups.plenary.entry.list_names() for word in split_texts(name)}
+        return {
+            word for name in self.ctx.tx.groups.plenary.entry.list_names() for word in split_normalised(name)
+        }
 
     @cached_property
     def languages(self) -> Sequence[Named]:
@@ -242,11 +248,11 @@ class Line:
             return [Named(mention.group(), self.locate(*mention.span())) for mention in mentions]
         starts = [at for at in range(len(self.words)) if self.before(at).endswith("@")]
         if not starts and (self.roles or self.has("staff")):
-            starts = [at for at, word in enumerate(self.texts) if word not in self.vocabulary.known]
+            starts = [at for at, word in enumerate(self.texts) if word not in self.vocabulary.known_words]
         for at in starts[:_MOST_NAMES]:
             for end in range(min(at + _MOST_NAMES, len(self.words)), at, -1):
                 people = self.ctx.tx.people.find_by_name(name := self.between(range(at, end)))
-                if any(begins_a_word(name, person.name) for person in people):
+                if any(matches_word_start(name, person.name) for person in people):
                     return [Named(name, range(at, end))]
         return self._find_person_before_role()
 
@@ -255,7 +261,7 @@ class Line:
         joints = {named.places.start for named in self.find_spelled("keyword", ["as"])} if self.roles else ()
         for at in sorted(joint - 1 for joint in joints if joint)[:_MOST_NAMES]:
             people = self.ctx.tx.people.find_by_name(name := self.between([at]))
-            if any(self.texts[at] in split_texts(person.name) for person in people):
+            if any(self.texts[at] in split_normalised(person.name) for person in people):
                 return [Named(name, range(at, at + 1))]
         return ()
 
@@ -263,7 +269,9 @@ class Line:
     def numbers(self) -> Sequence[Named]:
         """Numbers, except in “3 more days”, “3pm” and “May 3”. They are spelt only after, say, “vote”."""
         known, numbers = self.vocabulary, []
-        for at, (word, digits) in enumerate(zip(self.plain, known.write_digits(self.texts), strict=True)):
+        for at, (word, digits) in enumerate(
+            zip(self.plain, known.convert_number_words(self.texts), strict=True)
+        ):
             before = self.texts[at - 1] if at else ""
             after = next((one for one in self.texts[at + 1 : at + 3] if one not in known.words("more")), "")
             number = digits if before in known.words("vote") and word not in known.words("single") else word

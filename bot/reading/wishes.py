@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from bot.commands.command import Command, Param, Takes
 from bot.commands.forms import build_one_group_refusal
-from bot.domain.vocabulary import Wish
+from bot.domain.vocabulary import KeywordPattern
 from bot.reading.dates import TypedDates
 from bot.reading.intents import Intent
 from bot.reading.line import Line, Named
@@ -28,7 +28,9 @@ _SIGNS: Mapping[str, Callable[[Line], object]] = {
 """Whether a line has what a placeholder of the vocabulary stands for."""
 
 
-def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> dict[str, list[set[int]]]:
+def find_wished(
+    line: Line, commands: Sequence[tuple[str, Sequence[KeywordPattern]]]
+) -> dict[str, list[set[int]]]:
     """The commands that the line may ask for, each with the places of the words that do."""
     forms, wished = [*map(line.vocabulary.list_forms, line.texts)], dict[str, list[set[int]]]()
     present = frozenset[str]().union(*forms)
@@ -44,7 +46,7 @@ def find_wished(line: Line, commands: Sequence[tuple[str, Sequence[Wish]]]) -> d
 
 def read_wish(line: Line) -> Intent | None:
     """The command in which every word has a meaning. A question changes nothing."""
-    wished = find_wished(line, line.vocabulary.wants).items()
+    wished = find_wished(line, line.vocabulary.command_patterns).items()
     wishes = ((line.ctx.commands[name], places) for name, several in wished for places in several)
     for command, places in sorted(wishes, key=lambda wish: -len(wish[1])):
         values, left = _fill_params(line, command, places)
@@ -88,7 +90,7 @@ def find_names(line: Line, command: Command) -> dict[str, str]:
 def _is_small(line: Line, at: int, command: Command) -> bool:
     """Whether a word never changes what the command means."""
     known, word = line.vocabulary, line.texts[at]
-    asks = word in known.words("it") or not known.blank_phrases("asking", line.texts)[at]
+    asks = word in known.words("it") or not known.mask_phrases("asking", line.texts)[at]
     is_dated = any(param.takes is Takes.MOMENT and not param.keyword for param in command.params)
     if is_dated and word in known.words("beginning") and not line.has("ending"):
         return False  # “away from Friday” has no last day
@@ -143,7 +145,7 @@ def read_text(line: Line) -> Intent | None:
         return None
     opening, small = Line(line.before(at), line.fitter), line.vocabulary.words("small", "group", "that")
     group = opening.groups[0] if opening.groups else Named("", range(0))
-    for name, several in find_wished(opening, line.vocabulary.tells).items():
+    for name, several in find_wished(opening, line.vocabulary.text_command_patterns).items():
         ticked = _find_flags(opening, line.ctx.commands[name])
         taken = set(group.places).union(*several, *(flag.places for flag in ticked))
         if all(not word or at in taken or word in small for at, word in enumerate(opening.plain)):

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 
 from bot.domain.keys import split_key
-from bot.domain.tools.webhooks import KINDS, News, Trouble, schedule_retry
+from bot.domain.tools.webhooks import TOPIC_BY_EVENT, WebhookFailure, WebhookTopic, schedule_retry
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.ports import Store, Transaction
 from bot.ports.webhooks import Call, Caller, CallFailed
@@ -84,7 +84,7 @@ class WebhookCaller:
         if call is None:
             return None
         if not tx.people.member(call.webhook.member_id).is_in_community:
-            tx.webhooks.mark_failed(call, Trouble.LEFT, None)
+            tx.webhooks.mark_failed(call, WebhookFailure.LEFT, None)
             return None
         return call, describe_event(tx, call, self.url)
 
@@ -106,7 +106,7 @@ GONE = "410"
 
 def describe_event(tx: Transaction, call: Call, url: str) -> Mapping[str, object] | None:
     """The news about an entry: links, but no member's text. None if it is no news for this webhook."""
-    webhook, entry, news = call.webhook, call.entry, KINDS[call.entry.kind]
+    webhook, entry, news = call.webhook, call.entry, TOPIC_BY_EVENT[call.entry.kind]
     about, key = split_key(entry.subject)
     number = int(key)
     event = {"type": "ping", "timestamp": entry.at.isoformat(timespec="seconds").replace("+00:00", "Z")}
@@ -114,7 +114,7 @@ def describe_event(tx: Transaction, call: Call, url: str) -> Mapping[str, object
         return {**event, "data": {}} if number == webhook.id else None
     if news not in webhook.news:
         return None
-    if news is News.ENDORSED and not ((vote := tx.votes.get(number)) and gives_endorsement(vote)):
+    if news is WebhookTopic.ENDORSED and not ((vote := tx.votes.get(number)) and gives_endorsement(vote)):
         return None
     resource = {"note": "meetings", "vote": "results"}.get(about, f"{about}s")
     data = {"id": number, "url": f"{url}/{about}s/{number}", "api_url": f"{url}/api/v1/{resource}/{number}"}

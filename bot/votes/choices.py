@@ -8,12 +8,12 @@ from collections.abc import Iterable
 from bot.commands.context import Context
 from bot.domain.counting import choices
 from bot.domain.counting.ballot_reader import BallotReader
-from bot.domain.counting.motion import ABSTAIN, CHOICES
+from bot.domain.counting.motion import ABSTAIN, MOTION_CHOICES
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.refusal import Phrase, Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.requests import INVALID_RANK_PREFIX
 from bot.votes.cards.ballots import build_ballot_buttons, name_choice, name_option, name_with_letter
@@ -41,8 +41,10 @@ def read_choice(ctx: Context, vote: Vote, words: str) -> str:
     other = (
         vote.rule.kind.ballot_form is BallotForm.ONE and exact and choice.choice and exact != choice.choice
     )
-    if choice.unsure or other:
-        raise _ask_which_option(ctx, vote, words, choice.named if choice.unsure else (choice.choice, exact))
+    if choice.is_ambiguous or other:
+        raise _ask_which_option(
+            ctx, vote, words, choice.mentioned_keys if choice.is_ambiguous else (choice.choice, exact)
+        )
     if refusal and not choice.choice:
         raise refusal
     return exact or choice.choice
@@ -61,7 +63,7 @@ def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely: str = "")
     refusal.remedy = _suggest_options(ctx, vote)
     first = name_choice(vote.rule, likely, ctx.l10n) if likely else ""
     if first:
-        refusal.offer(phrase("{name}", name=first), "vote", stamp_number(vote), likely)
+        refusal.offer(phrase("{name}", name=first), "vote", format_stamped_number(vote), likely)
     for button in build_ballot_buttons(ctx.tx, vote, ctx.l10n).buttons:
         if button.label != first:
             refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
@@ -85,7 +87,7 @@ def _ask_which_option(ctx: Context, vote: Vote, words: str, possible: Iterable[s
     )
     for choice in possible:
         label = name_choice(vote.rule, choice, ctx.l10n)
-        refusal.offer(phrase("{name}", name=label), "vote", stamp_number(vote), choice)
+        refusal.offer(phrase("{name}", name=label), "vote", format_stamped_number(vote), choice)
     return refusal
 
 
@@ -115,7 +117,7 @@ def build_ballot_reader(ctx: Context, rule: Rule) -> BallotReader:
 
 def build_motion_reader(ctx: Context) -> BallotReader:
     """Reads typed answers to any question with yes or no."""
-    return _build_reader(ctx, BallotForm.ONE, {}, CHOICES, ())
+    return _build_reader(ctx, BallotForm.ONE, {}, MOTION_CHOICES, ())
 
 
 def _build_reader(

@@ -8,10 +8,10 @@ from datetime import UTC, datetime, timedelta
 
 from bot.commands.context import Context
 from bot.domain.dates import find_dates
-from bot.domain.instants import read_instant, to_local
+from bot.domain.instants import parse_instant, to_local
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.domain.text_limits import LONGEST_OPTIONS
-from bot.domain.votes.drafts import MOST_OPTIONS
+from bot.domain.text_limits import MAX_OPTIONS_LENGTH
+from bot.domain.votes.drafts import MAX_VOTE_OPTIONS
 
 _NUMBERED_DAY = re.compile(r"(?!\d\. ).*\d")
 
@@ -19,7 +19,7 @@ _NUMBERED_DAY = re.compile(r"(?!\d\. ).*\d")
 def _read_options(ctx: Context, options: Sequence[str]) -> dict[str, tuple[str, ...]]:
     """What each option can mean, or nothing if they are no dates. It leaves out one like “none of these”."""
     different = dict.fromkeys(options)
-    if len(different) > MOST_OPTIONS or sum(map(len, different)) > LONGEST_OPTIONS:
+    if len(different) > MAX_VOTE_OPTIONS or sum(map(len, different)) > MAX_OPTIONS_LENGTH:
         return {}  # no poll or vote takes them, and reading dates is slow
     readings = {one: find_dates(one, ctx.now, ctx.member.zone, ctx.l10n.vocabulary) for one in different}
     dates = {option: _skip_today(ctx, meant) for option, meant in readings.items() if meant}
@@ -41,7 +41,7 @@ def write_instants(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
     dates = _read_options(ctx, options)
     if not dates or any(len(meant) != 1 or ":" not in meant[0] for meant in dates.values()):
         return ()
-    instants = {option: read_instant(meant[0], ctx.now, ctx.member.zone) for option, meant in dates.items()}
+    instants = {option: parse_instant(meant[0], ctx.now, ctx.member.zone) for option, meant in dates.items()}
     return tuple(instants[one].astimezone(UTC).isoformat() if one in instants else one for one in options)
 
 
@@ -62,4 +62,4 @@ def list_starts(ctx: Context, options: Sequence[str]) -> list[datetime]:
     """Every instant at which one of these dates may begin."""
     dates = _read_options(ctx, options).values() if are_dates(ctx, options) else ()
     starts = (one if ":" in one else f"{one[:10]} 00:00" for meant in dates for one in meant)
-    return [read_instant(start, BEGINNING_OF_TIME, ctx.member.zone) for start in starts]
+    return [parse_instant(start, BEGINNING_OF_TIME, ctx.member.zone) for start in starts]

@@ -9,16 +9,16 @@ from datetime import datetime
 from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.instants import read_instant, to_local
+from bot.domain.instants import parse_instant, to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.routine import Routine
 from bot.domain.policy import Action, Actor
 from bot.domain.profiles import Body, Profile
-from bot.domain.refusal import name_parameter
+from bot.domain.refusal import blame_parameter
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import Vote, VoteState, may_close_after
+from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
 from bot.facts.agenda import suggest_items, was_on_agenda
 from bot.facts.channel_people import find_channel_to_add
 from bot.facts.hall import find_voting_meeting
@@ -92,7 +92,7 @@ def create_draft(
     return vote
 
 
-@name_parameter("closes")
+@blame_parameter("closes")
 def _read_close(
     ctx: Context,
     group: Group,
@@ -105,10 +105,10 @@ def _read_close(
     words = ctx.text("closes")
     if not words:
         window = ctx.tx.phases.of_meeting(meeting.id).get(Phase.VOTING) if meeting and opens_at else None
-        if window and opens_at and may_close_after(profile, opens_at, window):
+        if window and opens_at and is_open_long_enough(profile, opens_at, window):
             return window
         return None
-    closes_at = read_instant(words, ctx.now, ctx.member.zone)
+    closes_at = parse_instant(words, ctx.now, ctx.member.zone)
     opening = opens_at or ctx.now
     if closes_at - opening < profile.shortest <= _read_clock(closes_at, ctx) - _read_clock(opening, ctx):
         return opening + profile.shortest  # clocks go forward in between: “2 days” are 47 hours

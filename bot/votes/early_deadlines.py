@@ -11,7 +11,7 @@ from bot.domain.counting.motion import ABSTAIN
 from bot.domain.groups.groups import Group
 from bot.domain.profiles import Profile
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.drafts import is_secret
 from bot.domain.votes.rule import Rule
 from bot.requests import Args
@@ -61,6 +61,6 @@ def _carry_to_poll(ctx: Context, group: Group, profile: Profile, rule: Rule) -> 
         "several": ctx.text("several"),
         "anonymous": "--anonymous" if is_secret(profile) else "",
     }
-    if sum(map(len, values.values())) > LONGEST_ARGUMENT:
+    if sum(map(len, values.values())) > MAX_BUTTON_ARGUMENT_LENGTH:
         return {}
     return {name: words for name, words in values.items() if words}

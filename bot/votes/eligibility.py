@@ -52,7 +52,7 @@ def ask_for_organisation(ctx: Context) -> Reply:
                 "You can do this once you have been confirmed. You will receive a message when that happens."
             ),
         ).offer("Contact the secretariat", "contact")
-    if ctx.tx.community.is_of_people:
+    if ctx.tx.community.is_club:
         raise Refusal("Your vote was not counted because you are not a member yet.").offer(
             "Ask to join", "organisation"
         )

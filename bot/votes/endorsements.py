@@ -14,9 +14,9 @@ from bot.domain.groups.groups import Group
 from bot.domain.instants import find_end_of_day
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.profiles import Profile
-from bot.domain.refusal import Phrase, Refusal, name_parameter, phrase
+from bot.domain.refusal import Phrase, Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text, read_number
-from bot.domain.votes.endorsements import Subject, is_under_way
+from bot.domain.votes.endorsements import EndorsementSubject, is_undecided
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import list_agenda_items
@@ -48,12 +48,12 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
             "This draft does not specify what is to be endorsed.",
             remedy="Create a new draft vote and choose the output or mandate to be endorsed.",
         )
-    subject = Subject.parse(rule.subject)
+    subject = EndorsementSubject.parse(rule.subject)
     if refusal := find_moot(tx, subject, withdraws=rule.withdraws, but=but) or find_waiting_file(tx, subject):
         raise refusal
 
 
-def find_waiting_file(tx: Transaction, subject: Subject) -> Refusal | None:
+def find_waiting_file(tx: Transaction, subject: EndorsementSubject) -> Refusal | None:
     """A vote needs the hash of the version's file, which is unknown until the download has ended."""
     file = find_subject_file(tx, subject)
     if file is None or not file.is_waiting:
@@ -65,9 +65,11 @@ def find_waiting_file(tx: Transaction, subject: Subject) -> Refusal | None:
     )
 
 
-def find_moot(tx: Transaction, subject: Subject, *, withdraws: bool, but: int = 0) -> Refusal | None:
+def find_moot(
+    tx: Transaction, subject: EndorsementSubject, *, withdraws: bool, but: int = 0
+) -> Refusal | None:
     for other in tx.votes.about_subject(str(subject)):
-        if other.id != but and (other.state is VoteState.SCHEDULED or is_under_way(other)):
+        if other.id != but and (other.state is VoteState.SCHEDULED or is_undecided(other)):
             refusal = Refusal(
                 "There is already a vote on the endorsement of this version (vote {number}).",
                 number=other.id,
@@ -98,7 +100,7 @@ MOST_OFFERED = 8
 class Candidate:
     """A version that can be endorsed. `spellings` contains all names that members can type, folded."""
 
-    subject: Subject
+    subject: EndorsementSubject
     label: str
     spellings: frozenset[str]
     latest: bool
@@ -108,7 +110,9 @@ class Candidate:
 def _list_candidates(tx: Transaction, l10n: Localizer) -> list[Candidate]:
     """The latest version of each output and mandate, then earlier versions that are endorsed."""
     outputs = tx.outputs.list_latest()
-    names: dict[Subject, Iterable[str]] = {Subject.of_output(o): (str(o.id), o.title) for o in outputs}
+    names: dict[EndorsementSubject, Iterable[str]] = {
+        EndorsementSubject.of_output(o): (str(o.id), o.title) for o in outputs
+    }
     groups = {group.id: group for group in tx.groups.all()}
     names |= {s: groups[g].entry.list_names() for g, s in find_mandates_in_force(tx, groups.values()).items()}
     by_subject = {subject.unversioned: spellings for subject, spellings in names.items()}
@@ -177,7 +181,7 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
     return endorsing
 
 
-def _translate_own_question(ctx: Context, question: Names, subject: Subject) -> Names:
+def _translate_own_question(ctx: Context, question: Names, subject: EndorsementSubject) -> Names:
     """Adds all languages to a question that Plenary has written. Other questions stay as they are."""
     wordings = {
         language: list_own_questions(ctx.tx, subject, ctx.localizers(language))
@@ -209,8 +213,8 @@ def _refuse_given(ctx: Context) -> None:
         )
 
 
-@name_parameter("on")
-def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
+@blame_parameter("on")
+def _read_subject(ctx: Context, *, withdraws: bool) -> EndorsementSubject:
     """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
     words = ctx.text("on")
     candidates = _list_candidates(ctx.tx, ctx.l10n)
@@ -242,7 +246,7 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> Subject:
     raise _offer_candidates(ctx, refusal, close)
 
 
-def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) -> Subject | None:
+def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) -> EndorsementSubject | None:
     """The earlier version that a draft is about already. An old button for another one is refused."""
     name, _, number = words.rpartition(":")
     latest = next((c.subject for c in candidates if c.latest and c.subject.unversioned == name), None)
@@ -291,7 +295,7 @@ def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidat
     return refusal
 
 
-@name_parameter("until")
+@blame_parameter("until")
 def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
     """The last day of the endorsement as an ISO date, or ""."""
     words = ctx.text("until").strip()
@@ -319,7 +323,7 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
 
 
 def build_endorsement_buttons(
-    tx: Transaction, actor: Actor, subject: Subject | None, l10n: Localizer
+    tx: Transaction, actor: Actor, subject: EndorsementSubject | None, l10n: Localizer
 ) -> tuple[Button, ...]:
     """*Ask for endorsement*, for members who may ask. Without a subject it opens a form."""
     profile = next((p for p in select_offered(tx, tx.community.profiles) if p.endorses), None)
@@ -335,7 +339,7 @@ def build_endorsement_buttons(
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
 
 
-def is_handed_in(tx: Transaction, subject: Subject) -> bool:
+def is_handed_in(tx: Transaction, subject: EndorsementSubject) -> bool:
     """Whether a draft about it waits for a meeting that is still to end."""
     drafts = [vote for vote in tx.votes.about_subject(str(subject)) if vote.state is VoteState.DRAFT]
     agendas = (list_agenda_items(tx, meeting) for meeting in tx.meetings.upcoming()) if drafts else ()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.commands.context import Context
 from bot.domain.profiles import Secrecy
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts.entered_ballots import EntryLimit, read_entry_limit
 from bot.facts.meetings import find_current_meeting
@@ -40,7 +40,7 @@ def require_entry_limit(ctx: Context, vote: Vote) -> EntryLimit:
     return limit
 
 
-@name_parameter("organisation")
+@blame_parameter("organisation")
 def check_entry(ctx: Context, vote: Vote, unit: Unit) -> None:
     """The caller holds the vote's lock, so that two entries cannot both take the last place."""
     limit = require_entry_limit(ctx, vote)

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.prompts.prompts import Deadline
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
 from bot.facts.prompts import NEWS_FOR
@@ -79,7 +79,7 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         return l10n.card(
             _write_title(tx, vote, l10n),
             l10n.paragraph(*words),
-            l10n.button("Comment", "comment", stamp_number(vote), form=True),
+            l10n.button("Comment", "comment", format_stamped_number(vote), form=True),
             build_details_button(vote, l10n),
         )
 

@@ -14,7 +14,7 @@ from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.profiles import Body, Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes import stamps
-from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.rights import DRAFT_ACTION_BY_BODY, OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.facts.votes import lock_vote
@@ -30,7 +30,7 @@ def is_private(tx: Transaction, vote: Vote) -> bool:
     if not is_unseen:
         return False
     mover = MemberActor(tx, tx.people.member(vote.mover_id), admitted=True)
-    hands_in = can_be_handed_in(tx, vote) and has_right(mover, MAY_DRAFT, vote)
+    hands_in = can_be_handed_in(tx, vote) and has_right(mover, DRAFT_ACTION_BY_BODY, vote)
     return hands_in or may_open(mover, vote)
 
 
@@ -42,7 +42,7 @@ def can_be_handed_in(tx: Transaction, vote: Vote) -> bool:
 
 
 def has_right(actor: Actor, rights: Mapping[Body, Action], vote: Vote) -> bool:
-    """Whether somebody has the right that a table such as `MAY_OPEN` names for the vote's body."""
+    """Whether somebody has the right that a table such as `OPEN_ACTION_BY_BODY` names for the vote's body."""
     return is_allowed(actor, rights[Body(vote.rule.body)], Target(group_id=vote.group_id))
 
 
@@ -51,14 +51,14 @@ def authorise_vote(ctx: Context, rights: Mapping[Body, Action], vote: Vote) -> N
 
 
 def may_open(actor: Actor, vote: Vote) -> bool:
-    return has_right(actor, MAY_OPEN, vote)
+    return has_right(actor, OPEN_ACTION_BY_BODY, vote)
 
 
 def may_change(tx: Transaction, actor: Actor, vote: Vote) -> bool:
     """Whether somebody may change or discard a draft: its mover, then also those who may open it."""
     if vote.mover_id != actor.member_id:
         return may_open(actor, vote) and not is_private(tx, vote)
-    return has_right(actor, MAY_DRAFT, vote)
+    return has_right(actor, DRAFT_ACTION_BY_BODY, vote)
 
 
 def may_see(tx: Transaction, actor: Actor, vote: Vote) -> bool:
@@ -80,7 +80,7 @@ def find_vote(ctx: Context) -> Vote:
     ):
         raise _build_unknown_refusal(ctx)
     refuse_other_vote(ctx, vote)
-    ctx.pinned_values["vote"] = stamps.stamp_number(vote)
+    ctx.pinned_values["vote"] = stamps.format_stamped_number(vote)
     return vote
 
 
@@ -117,13 +117,13 @@ def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:
     named = args.by_name.get("vote", "")
     stamped = [] if named == stamps.drop_stamp(named) else [named]
     if args.fields:
-        return stamps.match_stamp(vote, [*args.fields.get(stamps.FIELD, "").split(), *stamped])
-    return stamps.match_stamp(vote, stamped) if stamped else stamps.StampMatch.THIS
+        return stamps.match_stamp(vote, [*args.fields.get(stamps.STAMP_FIELD, "").split(), *stamped])
+    return stamps.match_stamp(vote, stamped) if stamped else stamps.StampMatch.THIS_VOTE
 
 
 def refuse_other_vote(ctx: Context, vote: Vote) -> None:
     """Refuses a button or form that belongs to an earlier vote with the same number."""
-    if _match_vote(ctx, vote) is stamps.StampMatch.ANOTHER:
+    if _match_vote(ctx, vote) is stamps.StampMatch.OTHER_VOTE:
         raise Refusal(
             "This button or form belongs to an earlier vote (number {number}) that no longer exists. "
             "Your vote was not counted.",
@@ -133,7 +133,7 @@ def refuse_other_vote(ctx: Context, vote: Vote) -> None:
 
 def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str) -> None:
     """Asks for confirmation if a ballot without a stamp may belong to an earlier vote."""
-    if _match_vote(ctx, vote) is not stamps.StampMatch.UNSAID or _is_numbered_by_hand(ctx, vote, choice):
+    if _match_vote(ctx, vote) is not stamps.StampMatch.NO_STAMP or _is_numbered_by_hand(ctx, vote, choice):
         return
     refusal = Refusal(
         "Your ballot has not been counted yet. "
@@ -148,8 +148,8 @@ def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str)
     # A message must not repeat the words of a secret ballot from a form.
     if ctx.request.args.pressed or vote.rule.secrecy is Secrecy.OPEN:
         because = ("because", reason) if reason else ()
-        refusal.offer("Yes, count my vote", "vote", stamps.stamp_number(vote), words, *because)
-    raise refusal.offer("Details", "vote", stamps.stamp_number(vote))
+        refusal.offer("Yes, count my vote", "vote", stamps.format_stamped_number(vote), words, *because)
+    raise refusal.offer("Details", "vote", stamps.format_stamped_number(vote))
 
 
 def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
@@ -161,5 +161,5 @@ def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
 def lock_as_opener(ctx: Context) -> Vote:
     """The named vote, locked, if the member may open and close it."""
     vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_OPEN, vote)
+    authorise_vote(ctx, OPEN_ACTION_BY_BODY, vote)
     return lock_vote(ctx.tx, vote.id)

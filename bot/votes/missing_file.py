@@ -6,7 +6,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.outputs import Output
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal
-from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import find_subject_file, find_version_file
 from bot.files.cards import offer_upload
@@ -23,7 +23,7 @@ def warn_of_missing_file(
     """With *Add a file*, if the reader still can. The caller checks that storage is on."""
     if not vote.rule.subject or vote.rule.withdraws:
         return []
-    subject = Subject.parse(vote.rule.subject)
+    subject = EndorsementSubject.parse(vote.rule.subject)
     if subject.kind is not SubjectKind.OUTPUT or find_subject_file(tx, subject):
         return []
     warning = l10n.text(
@@ -39,7 +39,7 @@ def warn_of_missing_file(
 
 
 def offer_subject_file(
-    tx: Transaction, actor: Actor, subject: Subject, l10n: Localizer
+    tx: Transaction, actor: Actor, subject: EndorsementSubject, l10n: Localizer
 ) -> tuple[Button, ...]:
     """*Add a file* for a version of an output, if the reader can."""
     output = expect(tx.outputs.get(int(subject.key)))
@@ -56,7 +56,7 @@ def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version:
             version=version,
             remedy="To share another file, publish a new version.",
         )
-    votes = tx.votes.about_subject(str(Subject.of_output(output, version)))
+    votes = tx.votes.about_subject(str(EndorsementSubject.of_output(output, version)))
     asked = [vote for vote in votes if _is_request(tx, vote)]
     if not asked:
         return None

@@ -7,11 +7,11 @@ from dataclasses import dataclass, replace
 
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.groups.groups import ACTIVE_STATES, Group
-from bot.domain.instants import write_moment
+from bot.domain.instants import format_local_time
 from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.votes import rights
-from bot.domain.votes.drafts import choose_profile, has_chosen_close, is_secret, takes_options
+from bot.domain.votes.drafts import choose_profile, has_chosen_deadline, is_secret, takes_options
 from bot.domain.votes.variants import drop_variants
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import select_offered
@@ -41,7 +41,7 @@ class Offer:
 
 
 def may_start(actor: Actor) -> bool:
-    return any(can_be_allowed(actor, action) for action in rights.MAY_DRAFT.values())
+    return any(can_be_allowed(actor, action) for action in rights.DRAFT_ACTION_BY_BODY.values())
 
 
 def list_profiles(tx: Transaction, group: Group) -> list[Profile]:
@@ -51,7 +51,9 @@ def list_profiles(tx: Transaction, group: Group) -> list[Profile]:
 
 def find_usual_profile(possible: Sequence[Profile], *, options: bool, secret: bool) -> Profile | None:
     """The rules for the answers of the form. Those of the room last only minutes, so they are left out."""
-    return choose_profile((one for one in possible if not is_for_room(one)), options=options, secret=secret)
+    return choose_profile(
+        (one for one in possible if not is_for_room(one)), has_options=options, wants_secrecy=secret
+    )
 
 
 def list_offers(tx: Transaction, actor: Actor, named: str = "") -> list[Offer]:
@@ -62,7 +64,7 @@ def list_offers(tx: Transaction, actor: Actor, named: str = "") -> list[Offer]:
         fit = tuple(
             profile
             for profile in select_offered(tx, list_profiles(tx, group))
-            if is_allowed(actor, rights.MAY_DRAFT[profile.body], Target(group_id=group.id))
+            if is_allowed(actor, rights.DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
             and (meets or not profile.needs_meeting or group.slug == named)
         )
         if fit and group.state in ACTIVE_STATES:
@@ -114,7 +116,7 @@ def _describe_choices(
         [(one.slug, choose_name(one.names, l10n.language)) for one in rules],
         has_options=any(map(takes_options, usable)),
         has_secrecy=any(map(is_secret, usable)),
-        has_two_thirds=tx.community.is_of_people,
+        has_two_thirds=tx.community.is_club,
         subjects=list_endorsable(tx, l10n) if any(one.endorses for one in profiles) else None,
     )
 
@@ -135,8 +137,8 @@ def build_poll_form(tx: Transaction, actor: Actor, values: Mapping[str, str], l1
 
 def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
     """What a draft says, as its form shows it."""
-    profile = tx.community.profile(vote.rule.profile)
-    closes = write_moment(vote.closes_at, zone) if profile and has_chosen_close(vote, profile) else ""
+    profile = tx.community.find_profile(vote.rule.profile)
+    closes = format_local_time(vote.closes_at, zone) if profile and has_chosen_deadline(vote, profile) else ""
     return {**_list_values(tx, vote, vote.rule.question[0][0]), "closes": closes}
 
 
@@ -155,9 +157,9 @@ def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10
 
 def list_repeated_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[str, str]:
     values = _list_values(tx, vote, l10n.language) | {"group": tx.groups.get(vote.group_id).slug}
-    profile = tx.community.profile(vote.rule.profile)
+    profile = tx.community.find_profile(vote.rule.profile)
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
-    if profile and has_chosen_close(vote, profile):
+    if profile and has_chosen_deadline(vote, profile):
         values["closes"] = f"{max(round(window.total_seconds() / 3600), 1)}h"
     return values
 
@@ -180,7 +182,7 @@ def _list_values(tx: Transaction, vote: Vote, language: str) -> dict[str, str]:
         "secret": "secret" if is_secret(rule) else "",
         "profile": "" if usual and usual.slug == rule.profile else rule.profile,
         "seats": str(rule.seats) if rule.seats > 1 else "",
-        TWO_THIRDS.name: write_box(rule, tx.community.profile(rule.profile)),
+        TWO_THIRDS.name: write_box(rule, tx.community.find_profile(rule.profile)),
         "on": rule.subject,
         "until": rule.expires,
         "withdrawing": "withdrawing" if rule.withdraws else "",

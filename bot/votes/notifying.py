@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
-from bot.domain.votes.history import WITHOUT_RESULT, is_final, list_open_challenges
+from bot.domain.votes.history import INCONCLUSIVE_RESULTS, is_final, list_open_challenges
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
@@ -85,7 +85,7 @@ def _is_news_to(tx: Transaction, vote: Vote, opener_id: int) -> bool:
     actor_id = tx.vote_history.steps(vote.id)[-1].member_id
     if vote.state is VoteState.VOID:
         return actor_id is None  # otherwise `VoteCancelled` tells them
-    if vote.result in WITHOUT_RESULT:
+    if vote.result in INCONCLUSIVE_RESULTS:
         return tx.elections.of_vote(vote.id) is not None  # otherwise `VoteWithoutResult` tells them
     return actor_id != opener_id
 

@@ -7,8 +7,8 @@ from datetime import datetime
 
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
-from bot.domain.prompts.daytime import find_latest_decent
-from bot.domain.prompts.prompts import LAST_DAY
+from bot.domain.prompts.daytime import find_latest_within_hours
+from bot.domain.prompts.prompts import FINAL_DAY_WINDOW
 from bot.domain.votes.consensus import ConsensusCall
 from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Vote, VoteState
@@ -26,7 +26,7 @@ def withdraw_objection(tx: Transaction, vote: Vote, objection: Step, by: int | N
     tx.vote_history.add_step(vote.id, StepKind.WITHDREW, by, objection.unit)
     tx.log.append("objection-withdrawn", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
     if len(call.objections) == 1:
-        tx.votes.extend(vote.id, call.close_if_resumed(tx.now))
+        tx.votes.extend(vote.id, call.deadline_if_resumed(tx.now))
     announce_objection(tx, facts.read_vote(tx, vote.id), ObjectionWithdrawn, by)
 
 
@@ -58,7 +58,9 @@ def ask_objectors(
     for objection in objections:
         tx.vote_history.add_step(vote.id, StepKind.ANSWERED, by, objection.unit)
         tx.log.append("objection-answered", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
-    undelivered = [answer for answer in facts.find_call(tx, vote).awaited if answer.delivered_at is None]
+    undelivered = [
+        answer for answer in facts.find_call(tx, vote).awaiting_reaction if answer.delivered_at is None
+    ]
     asked: set[int] = set()
     for answer in undelivered:
         readers = facts.list_objectors(tx, vote, answer.objection)
@@ -86,7 +88,7 @@ def follow_objections(tx: Transaction, vote_id: int) -> None:
     vote = tx.votes.lock(vote_id)
     if vote is None or vote.state is not VoteState.OPEN or tx.minutes.find_by_call(vote_id) is None:
         return
-    for answer in facts.find_call(tx, vote).awaited:
+    for answer in facts.find_call(tx, vote).awaiting_reaction:
         if answer.lapses_at and answer.lapses_at <= tx.now:
             withdraw_objection(tx, vote, answer.objection, None)
     vote = facts.read_vote(tx, vote_id)
@@ -102,7 +104,7 @@ def follow_objections(tx: Transaction, vote_id: int) -> None:
 def _remind_objectors(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[datetime]:
     """Sends the reminders that are due, and returns when each of these objections needs its next step."""
     next_times = []
-    for answer in call.awaited:
+    for answer in call.awaiting_reaction:
         if answer.lapses_at is None:
             continue
         readers = facts.list_objectors(tx, vote, answer.objection)
@@ -131,5 +133,7 @@ def _warn_secretariat(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[
 
 def _find_day_before(deadline: datetime, readers: Iterable[Member]) -> datetime:
     """A day before the deadline, or earlier if that is in a reader's quiet hours."""
-    day_before = deadline - LAST_DAY
-    return min((find_latest_decent(day_before, one.zone, one.hours) for one in readers), default=day_before)
+    day_before = deadline - FINAL_DAY_WINDOW
+    return min(
+        (find_latest_within_hours(day_before, one.zone, one.hours) for one in readers), default=day_before
+    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import LEADING
+from bot.domain.groups.groups import LEAD_ROLES
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.votes.votes import Vote, VoteState
@@ -55,7 +55,7 @@ def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
         case Body.PLENARY:
             return [*tx.people.list_with_role("chair"), *tx.people.list_with_role("secretary")]
         case Body.GROUP | Body.PERSONS:
-            leads = (m for m in tx.memberships.of_group(vote.group_id) if m.role in LEADING)
+            leads = (m for m in tx.memberships.of_group(vote.group_id) if m.role in LEAD_ROLES)
             return [*(tx.people.member(m.member_id) for m in leads), *tx.people.list_with_role("secretary")]
 
 

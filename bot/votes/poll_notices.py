@@ -137,5 +137,5 @@ def tell_date(tx: Transaction, poll: QuickPoll) -> None:
     """Sends the result to the person who asked, if the time has run out."""
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
         key = Key.POLL.of(poll.id, "found", poll.closes_at.isoformat())
-        deadline = min([tx.now + NEWS_FOR, *(at for at in poll.instants.values() if at > tx.now)])
+        deadline = min([tx.now + NEWS_FOR, *(at for at in poll.times_by_number.values() if at > tx.now)])
         DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)

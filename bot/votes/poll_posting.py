@@ -7,8 +7,8 @@ from bot.domain.groups.groups import Group
 from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.domain.refusal import Refusal, phrase, to_type
-from bot.domain.votes.quick_polls import BETWEEN_SENDINGS, QuickPoll
+from bot.domain.refusal import Refusal, command_hint, phrase
+from bot.domain.votes.quick_polls import POLL_SENDING_INTERVAL, QuickPoll
 from bot.facts.groups import list_polled_ids
 from bot.notifications.reach import find_reach, render_reach
 from bot.ports.timers import TimerKind
@@ -85,7 +85,7 @@ def check_daily_limit(ctx: Context) -> None:
     """Refuses a plain member if a poll of theirs has begun to send private messages in the last day."""
     if ctx.actor.leads or ctx.is_allowed(Action.ADMINISTER):
         return
-    since = ctx.now - BETWEEN_SENDINGS
+    since = ctx.now - POLL_SENDING_INTERVAL
     asked = ctx.tx.quick_polls.list_asked(ctx.member.id, BEGINNING_OF_TIME)
     recent = (poll for poll in asked if poll.group_id is not None and poll.closes_at > since)
     kinds = (PollOpened.name, PollReminder.name)
@@ -97,13 +97,13 @@ def check_daily_limit(ctx: Context) -> None:
         remedy = phrase(
             "You can send another poll after {at}. "
             "In the meantime, ask your group’s lead to send it, or post it in a channel: {command}",
-            at=latest + BETWEEN_SENDINGS,
-            command=to_type("poll"),
+            at=latest + POLL_SENDING_INTERVAL,
+            command=command_hint("poll"),
         )
     else:
         remedy = phrase(
             "You can send another poll after {at}. In the meantime, ask your group’s lead to send it.",
-            at=latest + BETWEEN_SENDINGS,
+            at=latest + POLL_SENDING_INTERVAL,
         )
     raise Refusal("You can only send one poll per day by private message.", remedy=remedy)
 
@@ -117,8 +117,8 @@ def _preview_poll(ctx: Context, poll: QuickPoll, where: Text | None, *, must_ask
         else ctx.l10n.words("Send this poll to {group}?", group=ctx.tx.groups.get(poll.group_id)),
         ctx.l10n.paragraph(Strong(poll.question)),
         ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
-        ctx.muted("Choose up to {most}", most=poll.limit) if poll.limit else None,
-        ctx.muted("Allow multiple answers") if poll.several and not poll.limit else None,
+        ctx.muted("Choose up to {most}", most=poll.choice_limit) if poll.choice_limit else None,
+        ctx.muted("Allow multiple answers") if poll.several and not poll.choice_limit else None,
         ctx.muted("Names are hidden") if poll.anonymous else ctx.muted("Names are visible"),
         ctx.muted("Allow anyone to add options") if poll.allows_additions else None,
         ctx.muted("Voting closes {at}.", at=poll.closes_at),

@@ -25,7 +25,7 @@ def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, la
         raise Refusal("The secretariat closed this poll, so only the secretariat can reopen it.")
     if poll.group_id is not None:
         require_active(tx.groups.get(poll.group_id), language)
-    if poll.dates and max(poll.instants.values()) <= tx.now:
+    if poll.dates and max(poll.times_by_number.values()) <= tx.now:
         raise Refusal(
             "All the dates in this poll have passed.", remedy="Start a new poll with different dates."
         )

@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target
-from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
+from bot.domain.votes.remarks import ReasonBallot, Remark, RemarkKind, RemarkOrigin
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
@@ -82,23 +82,23 @@ def find_discussed_vote(ctx: Context) -> Vote | None:
     return ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
 
 
-def find_place(ctx: Context) -> Place | None:
+def find_place(ctx: Context) -> RemarkOrigin | None:
     return _locate(ctx, ctx.request.message)
 
 
-def _locate(ctx: Context, message: str) -> Place | None:
+def _locate(ctx: Context, message: str) -> RemarkOrigin | None:
     conversation = ctx.tx.conversations.get(ctx.request.conversation) if message else None
-    return Place(conversation.id, message) if conversation else None
+    return RemarkOrigin(conversation.id, message) if conversation else None
 
 
-def find_place_under(ctx: Context, subject: str) -> Place | None:
+def find_place_under(ctx: Context, subject: str) -> RemarkOrigin | None:
     """The typed message, if everybody can read it in a thread of this vote or update."""
     return find_place(ctx) if find_discussed(ctx) == subject else None
 
 
 def find_repeated(ctx: Context, earlier: Iterable[Remark], kind: RemarkKind, text: str) -> Remark | None:
     """The remark with which the writer has just said the same."""
-    recent = (remark for remark in earlier if remark.stands and remark.at > ctx.now - DUPLICATE_WINDOW)
+    recent = (remark for remark in earlier if remark.is_visible and remark.at > ctx.now - DUPLICATE_WINDOW)
     return next((r for r in recent if (r.member_id, r.kind, r.text) == (ctx.member.id, kind, text)), None)
 
 

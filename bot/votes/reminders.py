@@ -9,11 +9,11 @@ from bot.domain.profiles import Kind, Secrecy
 from bot.domain.prompts.prompts import (
     BEGINNING_OF_TIME,
     Deadline,
-    build_key,
+    build_prompt_key_prefix,
     list_send_times,
     schedule_reader,
 )
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Unit, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.hall import is_show_of_hands
@@ -100,7 +100,7 @@ class BallotRequest(VoteNotice):
         zone = ctx.reader.zone
         hours = ctx.reader.hours
         planned = [
-            (time.at, build_key(rule, time, deadline))
+            (time.at, build_prompt_key_prefix(rule, time, deadline))
             for rule in ctx.tx.community.prompts
             if rule.about == self.name
             for time in schedule_reader(
@@ -194,7 +194,7 @@ def list_sitting(tx: Transaction, meeting_id: int | None) -> Collection[int]:
     """The people who take part in a session of this meeting now."""
     if meeting_id is None:
         return ()
-    is_sitting = any(session.admits(tx.now) for session in tx.sessions.of_meeting(meeting_id))
+    is_sitting = any(session.is_open_for_check_in(tx.now) for session in tx.sessions.of_meeting(meeting_id))
     return list_attendees(tx, read_meeting(tx, meeting_id)) if is_sitting else ()
 
 
@@ -219,7 +219,7 @@ def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> C
     words = join_sentences(
         say_voted(tx, vote, unit, ballot, ctx.reader, l10n), say_withdrawn(tx, vote, l10n), until
     )
-    change = l10n.button("Change", "change", stamp_number(vote))
+    change = l10n.button("Change", "change", format_stamped_number(vote))
     return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), change)
 
 

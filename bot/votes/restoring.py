@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.domain.high_water import HighWater
+from bot.domain.high_water import HighWaterMark
 from bot.domain.keys import Key
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote, VoteState
@@ -52,16 +52,16 @@ def begin_epoch(tx: Transaction) -> Restored:
     return Restored(epoch, tuple(vote.id for vote in opened), held_back)
 
 
-def adopt_copy(tx: Transaction, before: HighWater, given: Mapping[str, int]) -> Restored | None:
+def adopt_copy(tx: Transaction, before: HighWaterMark, given: Mapping[str, int]) -> Restored | None:
     """Treats an older copy like a restored backup. Returns None if another replica has already done this."""
     copied = tx.epochs.read_progress()
-    if copied.life != before.life or copied.at is None or before.at is None:
+    if copied.life_id != before.life_id or copied.last_entry_at is None or before.last_entry_at is None:
         return None
     tx.epochs.skip_numbers(given)
-    tx.epochs.mark_as_backup(copied.at)
+    tx.epochs.mark_as_backup(copied.last_entry_at)
     restored = begin_epoch(tx)
-    missing = {"missing": before.entries - copied.entries, "until": before.at.isoformat()}
-    tx.log.append(COPY_FOUND, "database", {"since": copied.at.isoformat(), **missing})
+    missing = {"missing": before.entry_count - copied.entry_count, "until": before.last_entry_at.isoformat()}
+    tx.log.append(COPY_FOUND, "database", {"since": copied.last_entry_at.isoformat(), **missing})
     return restored
 
 

@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.domain.votes.drafts import split_link
-from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote
 from bot.facts.routine import find_vote_item
@@ -55,9 +55,9 @@ def _find_closed_agenda(tx: Transaction, actor: Actor, vote: Vote) -> Refusal | 
     ).offer("Contact the secretariat", "contact")
 
 
-def switch_rule(tx: Transaction, rule: Rule, newer: Subject, localizers: Localizers) -> Rule:
+def switch_rule(tx: Transaction, rule: Rule, newer: EndorsementSubject, localizers: Localizers) -> Rule:
     """The rule about another version. Its question names that version in every language."""
-    older = Subject.parse(rule.subject)
+    older = EndorsementSubject.parse(rule.subject)
     question: Names = tuple(
         (language, _switch_question(tx, text, older, newer, localizers(language)))
         for language, text in rule.question
@@ -65,18 +65,22 @@ def switch_rule(tx: Transaction, rule: Rule, newer: Subject, localizers: Localiz
     return replace(rule, question=question, subject=str(newer))
 
 
-def switch_item_title(tx: Transaction, vote: Vote, newer: Subject, localizers: Localizers) -> None:
+def switch_item_title(tx: Transaction, vote: Vote, newer: EndorsementSubject, localizers: Localizers) -> None:
     """An item has a title of its own if somebody has renamed it. Its language is unknown."""
     item = find_vote_item(tx.agenda.of_meeting(vote.meeting_id), vote) if vote.meeting_id else None
     if item is None or not item.title:
         return
     title = item.title
     for language in tx.community.languages:
-        title = _switch_question(tx, title, Subject.parse(vote.rule.subject), newer, localizers(language))
+        title = _switch_question(
+            tx, title, EndorsementSubject.parse(vote.rule.subject), newer, localizers(language)
+        )
     tx.agenda.change(item.id, title=title)
 
 
-def _switch_question(tx: Transaction, text: str, older: Subject, newer: Subject, l10n: Localizer) -> str:
+def _switch_question(
+    tx: Transaction, text: str, older: EndorsementSubject, newer: EndorsementSubject, l10n: Localizer
+) -> str:
     """A question that somebody has typed keeps its words, because it can contain conditions."""
     if text in list_own_questions(tx, older, l10n):
         return write_endorsement_question(tx, newer, l10n)

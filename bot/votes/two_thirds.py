@@ -8,7 +8,7 @@ from fractions import Fraction
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.domain.profiles import Kind, Profile, Share
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
@@ -24,12 +24,12 @@ TWO_THIRDS = Param(
 _SHARE = Share(Fraction(2, 3), at_least=True)
 
 
-@name_parameter(TWO_THIRDS.name)
+@blame_parameter(TWO_THIRDS.name)
 def raise_threshold(ctx: Context, rule: Rule) -> Rule:
     """Rules that need more than two thirds stay as they are."""
     if not ctx.text(TWO_THIRDS.name):
         return rule
-    if not ctx.tx.community.is_of_people:
+    if not ctx.tx.community.is_club:
         raise Refusal("This feature is not available in this community.")
     if rule.kind is not Kind.MOTION:
         raise Refusal("A two-thirds majority can only be required for a yes/no vote.")
@@ -46,4 +46,4 @@ def write_box(rule: Rule, profile: Profile | None) -> str:
 
 def needs_two_thirds(tx: Transaction, vote: Vote) -> bool:
     """Whether a club's vote must say so, because its members expect a simple majority."""
-    return vote.rule.threshold.share == _SHARE and tx.community.is_of_people
+    return vote.rule.threshold.share == _SHARE and tx.community.is_club

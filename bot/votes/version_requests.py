@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import LEADING
+from bot.domain.groups.groups import LEAD_ROLES
 from bot.domain.keys import join_key
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.versions import (
     find_newer_version,
@@ -28,7 +28,7 @@ def list_undecided(tx: Transaction) -> list[Vote]:
     ]
 
 
-def ask_about_earlier_votes(tx: Transaction, newer: Subject, publisher_id: int) -> list[Vote]:
+def ask_about_earlier_votes(tx: Transaction, newer: EndorsementSubject, publisher_id: int) -> list[Vote]:
     """Asks about each vote that waits on an earlier version, and returns these votes.
 
     Every preview leaves a private draft, so those only count if there is no other vote.
@@ -44,7 +44,7 @@ def ask_which_version(tx: Transaction, vote: Vote, *also: int) -> None:
     """Asks the group's leads, and the secretaries if only they can switch. Nobody is asked twice."""
     newer = expect(find_newer_version(tx, vote))
     officers = tx.memberships.list_officers(find_subject_group(tx, newer).id)
-    readers = {*also, *(officer.member_id for officer in officers if officer.role in LEADING)}
+    readers = {*also, *(officer.member_id for officer in officers if officer.role in LEAD_ROLES)}
     if is_private(tx, vote):
         readers = {vote.mover_id}
     elif is_on_closed_agenda(tx, vote):

@@ -9,7 +9,7 @@ from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.corrections import FactKind
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.meetings.minutes import Erased
+from bot.domain.meetings.minutes import ErasureScope
 from store.schema.types import (
     Choice,
     Flag,
@@ -164,7 +164,7 @@ notes = table(
     Column("year", Integer),
     Column("place", Integer),
     instant_if_any("published_at"),
-    Column("erased", Choice(Erased)),
+    Column("erased", Choice(ErasureScope)),
     Column("says_representative", Flag),
     UniqueConstraint("year", "place"),
     CheckConstraint("(year IS NULL) = (place IS NULL)", name="number"),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text, UniqueConstraint, text
 
 from bot.domain.people.delegations import Rank
-from bot.domain.people.organisations import Unlisted
+from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import Platform
 from store.schema.types import (
     Choice,
@@ -29,7 +29,7 @@ organisations = table(
     Column("votes", Flag, nullable=False),
     Column("parent_id", Id, ForeignKey("organisations.id"), index=True),
     words("constituency"),
-    Column("unlisted", Choice(Unlisted)),
+    Column("unlisted", Choice(UnlistedReason)),
     Column("former_names", Text),
     Column("class_word", Text),
     Column("person_id", Id, index=True),
@@ -174,9 +174,12 @@ identities = table(
     instant_if_any("check_at"),
     UniqueConstraint("platform", "tenant", "external"),
 )
-"""Zone, locale, name and mail are what the platform last said. `unreachable` says why nothing can be sent to
-this account, until it is used again. `contact` is the messenger's note on how to open a private chat.
-`closure` is a `Closure`. `check_at` says when to ask the platform again whether the account is closed."""
+"""Zone, locale, name and mail are what the platform last said.
+
+`unreachable` says why nothing can be sent to this account, until it is used again. `contact` is the
+messenger's note on how to open a private chat. `closure` is a `ClosureState`. `check_at` says when to ask the
+platform again whether the account is closed.
+"""
 
 claims = table(
     "claims",

@@ -5,7 +5,7 @@ from __future__ import annotations
 from sqlalchemy import Column, ForeignKey, Integer, Text, UniqueConstraint, text
 
 from bot.domain.tools.tokens import TokenScope
-from bot.domain.tools.webhooks import KINDS
+from bot.domain.tools.webhooks import TOPIC_BY_EVENT
 from store.schema.record import events
 from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
 
@@ -57,7 +57,7 @@ webhooks = table(
 `next_at` the webhook is paused. The secret is sealed."""
 
 
-NEWS = text(f"kind IN {tuple(sorted(KINDS))}")
+NEWS = text(f"kind IN {tuple(sorted(TOPIC_BY_EVENT))}")
 """Entries that webhooks can get. A new kind needs a new index."""
 partial_index("ix_events_news_2", events.c.number, where=NEWS)
 partial_index(  # for the previous version

@@ -14,7 +14,7 @@ from aiohttp.abc import AbstractResolver, ResolveResult
 from adapters import webhooks as outgoing
 from adapters.encryption.vault import Vault
 from adapters.webhooks import CheckedResolver, Webhooks
-from bot.domain.tools.webhooks import News, Trouble, Webhook, sign_message
+from bot.domain.tools.webhooks import Webhook, WebhookFailure, WebhookTopic, sign_message
 from bot.ports import Transaction
 from bot.ports.webhooks import CallFailed
 from bot.tools.webhook_calls import WebhookCaller
@@ -44,7 +44,7 @@ class Tools:
         def added(tx: Transaction) -> None:
             for one in receivers:
                 sealed = self.calling.caller.seal(SECRET, one.address)
-                tx.webhooks.add(one.address, list(News), sealed, clerk.id)
+                tx.webhooks.add(one.address, list(WebhookTopic), sealed, clerk.id)
 
         office.do(added)
 
@@ -144,7 +144,7 @@ def test_each_hears_only_what_was_chosen_for_it_and_its_own_tests(office: Office
 
         def chosen(tx: Transaction) -> None:
             tx.webhooks.delete(second.id)
-            tx.webhooks.add(other.address, [News.PUBLISHED], second.secret, second.member_id)
+            tx.webhooks.add(other.address, [WebhookTopic.PUBLISHED], second.secret, second.member_id)
 
         office.do(chosen)
         tools.happens("vote-opened", "note-published", subject="note:3")
@@ -273,7 +273,7 @@ def test_who_does_not_answer_is_not_waited_for_long(monkeypatch: pytest.MonkeyPa
     with receiving(Receiver(hangs=True)) as tool, pytest.raises(CallFailed) as unheard:
         told(tool)
 
-    assert unheard.value.trouble == Trouble.SILENT
+    assert unheard.value.trouble == WebhookFailure.SILENT
 
 
 def test_a_port_on_which_nobody_listens_is_told_so() -> None:
@@ -282,14 +282,14 @@ def test_a_port_on_which_nobody_listens_is_told_so() -> None:
         with pytest.raises(CallFailed) as unheard:
             told(Receiver(port=taken.getsockname()[1]))
 
-    assert unheard.value.trouble == Trouble.UNREACHABLE
+    assert unheard.value.trouble == WebhookFailure.UNREACHABLE
 
 
 def test_a_host_that_the_operator_took_out_is_told_nothing() -> None:
     with receiving(Receiver()) as tool, pytest.raises(CallFailed) as unheard:
         told(tool, f"http://127.0.0.1:{tool.port + 1}/")
 
-    assert unheard.value.trouble == Trouble.UNLISTED
+    assert unheard.value.trouble == WebhookFailure.UNLISTED
 
 
 class Book(AbstractResolver):
@@ -316,7 +316,7 @@ def test_of_the_numbers_behind_a_name_only_those_outside_are_left() -> None:
     assert [one["host"] for one in found] == ["93.184.216.34"]
     with pytest.raises(CallFailed) as unheard:
         asyncio.run(CheckedResolver(hosts, Book("10.0.0.1", "::1")).resolve("tools.example.org", 443))
-    assert unheard.value.trouble == Trouble.INSIDE
+    assert unheard.value.trouble == WebhookFailure.INSIDE
 
 
 def test_secrets_are_sealed_for_their_address_and_anew_by_a_newer_key(office: Office) -> None:
@@ -336,7 +336,7 @@ def test_secrets_are_sealed_for_their_address_and_anew_by_a_newer_key(office: Of
         tools.happens("vote-opened")
         tools.round()
 
-    assert [one.trouble for one in tools.stored()] == [Trouble.LOCKED]
+    assert [one.trouble for one in tools.stored()] == [WebhookFailure.LOCKED]
     assert "Create a new webhook" in office.says("clerk", "tools")
 
 

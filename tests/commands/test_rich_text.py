@@ -16,7 +16,7 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.commands.params import format_example
 from bot.commands.parsing import NameMatcher, assign_words
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run
@@ -50,7 +50,7 @@ def send(
 
 def write(office: Office, shape: str, *files: Run, is_addressed: bool = True) -> Reply:
     """The same with the line that Teams sends. A table at the end is only in the shape, as in Slack."""
-    line = "\n".join(line.words for line in read_markdown(shape) if not line.is_row)
+    line = "\n".join(line.plain_text for line in read_markdown(shape) if not line.is_row)
     return send(office, line, shape, *files, is_addressed=is_addressed)
 
 
@@ -221,7 +221,7 @@ def test_a_background_keeps_its_shape(hall: Office) -> None:
 
     write(hall, f"background vote 1 Read {LINK}\n{TABLE}")
 
-    assert hall.do(lambda tx: tx.backgrounds.get(About.VOTE, 1)).text == f"Read {LINK}\n{TABLE}"
+    assert hall.do(lambda tx: tx.backgrounds.get(BackgroundSubject.VOTE, 1)).text == f"Read {LINK}\n{TABLE}"
 
 
 def _is_address(param: Param) -> bool:

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from functools import cache, partial
 from pathlib import Path
 
-from bot.domain.elections.elections import UNDER_WAY
+from bot.domain.elections.elections import ACTIVE_ELECTION_STATES
 from bot.domain.keys import split_key
 from bot.domain.people.delegations import Rank
 from bot.facts.elections import list_current_votes
@@ -47,7 +47,9 @@ def _find_elected_seat(tx: Transaction, things: Mapping[str, str]) -> str | None
     """A seat with a vote that a candidate can take; a vacant one if possible."""
     entries = (one for one in tx.community.seats if one.kind == "elected" and not one.chair)
     fitting = {one.slug for one in entries if (one.constituency or "ngo") == "ngo"}
-    fitting -= {slug for one in tx.elections.list_in_state(*UNDER_WAY, limit=100) for slug in one.seats}
+    fitting -= {
+        slug for one in tx.elections.list_in_state(*ACTIVE_ELECTION_STATES, limit=100) for slug in one.seats
+    }
     seats = sorted(tx.seats.all(), key=lambda one: bool(one.holder_id))
     return next((one.slug for one in seats if one.slug in fitting), None)
 
@@ -250,7 +252,7 @@ class Errands:
             raise NoChoice
         (person,) = self._choose(errand, who, sitting.dice)
         if part == "unit":
-            part = "name" if self._world.read(lambda tx: tx.community.is_of_people) else "organisation"
+            part = "name" if self._world.read(lambda tx: tx.community.is_club) else "organisation"
         return getattr(person, part or "mail")
 
 

@@ -19,7 +19,7 @@ from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING
 
-from bot.domain.prompts.daytime import find_next_decent
+from bot.domain.prompts.daytime import find_next_within_hours
 from bot.domain.votes.stamps import parse_vote_number
 from bot.facts.votes import read_vote
 from bot.home.grammar import NOUNS, Verb
@@ -382,7 +382,7 @@ def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: M
     for prompt in witnesses.list_prompts(judge.world, message):
         ignores_hours = KINDS[prompt.kind].overrides("list_awake")
         is_urgent = ignores_hours or prompt.deadline < message.at + timedelta(days=4)
-        decent = find_next_decent(message.at - timedelta(minutes=5), member.zone, member.hours)
+        decent = find_next_within_hours(message.at - timedelta(minutes=5), member.zone, member.hours)
         if prompt.kind in ASKING and not is_urgent and decent > message.at:
             yield f"outside the reader's hours: {prompt.kind}", f"{message.at}, {member.zone}, {member.hours}"
 

@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, LEADING, Group, Role
+from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, LEAD_ROLES, Group, Role
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.people.hours import Hours
 from bot.domain.people.people import Member, Platform
@@ -98,7 +98,7 @@ class _Preparation:
             leads = {one.member_id for one in self.tx.memberships.of_group(group.id) if one.role is Role.LEAD}
             yield from self._owe(REPORT, group.id, leads, reports_due)
         yield from self._owe(BRIEFING, self.meeting.id, self.readers.keys() - declined, self._find_briefing())
-        if self.tx.community.is_of_people:
+        if self.tx.community.is_club:
             coming = (answers.keys() - declined) & confirmed
             yield from (
                 one for one in self._owe(EVE, self.meeting.id, coming, start) if not self._is_briefed(one)
@@ -153,7 +153,7 @@ class _Preparation:
         for group in (one for one in groups if one.state in ACTIVE_STATES):
             since = last_meeting or group.founded_at
             held = self.tx.memberships.of_group(group.id)
-            leads = {one.member_id for one in held if one.role in LEADING}
+            leads = {one.member_id for one in held if one.role in LEAD_ROLES}
             for one in held:
                 is_asked = one.role is Role.REPRESENTATIVE and one.member_id not in leads
                 if is_asked and not self.tx.updates.has_written(group.id, one.organisation_id, since):

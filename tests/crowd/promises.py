@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, fields
 from datetime import datetime
 
-from bot.domain.prompts.prompts import LAST_DAY
+from bot.domain.prompts.prompts import FINAL_DAY_WINDOW
 from tests.crowd.crowd import Act
 from tests.crowd.previews import Preview
 from tests.crowd.reminders import LATE
@@ -97,7 +97,7 @@ class Promises:
             "SELECT kind, member_id FROM deliveries JOIN members ON members.id = member_id"
             f" JOIN (SELECT ? AS promised_at, ? AS last_day) WHERE subject_id = ? AND {condition}",
             promise.at.timestamp() * 1e6,
-            LAST_DAY.total_seconds() * 1e6,
+            FINAL_DAY_WINDOW.total_seconds() * 1e6,
             promise.subject_id,
         )
         kinds = {kind.name for kind in promise.preview.kinds}

@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 
-from bot.domain.meetings.minutes import Part, Version
+from bot.domain.meetings.minutes import MinutesPart, MinutesVersion
 from bot.facts.minutes import list_minutes_calls
 from bot.minutes.content import read_content
 from bot.ports import Transaction
@@ -16,10 +16,10 @@ from tests.rigs.office import WORDS
 _SUMMARY = "summary"
 _WITHDRAWAL = ("The report was withdrawn.",)
 _ALLOWED = {
-    Part.AGENDA: _WITHDRAWAL,
-    Part.UPDATES: _WITHDRAWAL,
-    Part.VOTES: ("Endorsed",),
-    Part.ELECTIONS: ("not filled", "Not decided"),
+    MinutesPart.AGENDA: _WITHDRAWAL,
+    MinutesPart.UPDATES: _WITHDRAWAL,
+    MinutesPart.VOTES: ("Endorsed",),
+    MinutesPart.ELECTIONS: ("not filled", "Not decided"),
     _SUMMARY: (
         "Endorsed", "Elected", "No seat filled", "Not decided", "The meeting endorsed {subject}.",
         "{yes} for, {no} against, {abstain} abstained.",
@@ -42,14 +42,14 @@ def list_additions(tx: Transaction) -> Iterator[tuple[str, list[str]]]:
             allowed = [
                 l10n.words(one, subject="", yes="", no="", abstain="") for one in _ALLOWED.get(part, ())
             ]
-            if part in (Part.ELECTIONS, _SUMMARY):
-                allowed.append(_write_people(after[Part.ELECTIONS, language]))
+            if part in (MinutesPart.ELECTIONS, _SUMMARY):
+                allowed.append(_write_people(after[MinutesPart.ELECTIONS, language]))
             added = _count_words(card) - _count_words(before[part, language])
             if words := added.keys() - _split_words(" ".join(allowed)):
                 yield part, sorted(words)
 
 
-def _read_cards(version: Version) -> dict[tuple[str, str], Card]:
+def _read_cards(version: MinutesVersion) -> dict[tuple[str, str], Card]:
     content = read_content(version.content)
     parts = {**content.parts, _SUMMARY: content.outcomes}
     return {(part, card.language): card for part, cards in parts.items() for card in cards}

@@ -207,7 +207,7 @@ def carry_no_deadline(patch: pytest.MonkeyPatch) -> None:
 
 
 def forget_files_of_draft(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(update_drafts, "write_ids", lambda _: "")
+    patch.setattr(update_drafts, "format_file_ids", lambda _: "")
 
 
 def forget_office(patch: pytest.MonkeyPatch) -> None:
@@ -224,7 +224,11 @@ def tell_nobody_of_leaving(patch: pytest.MonkeyPatch) -> None:
 
 
 def let_anybody_read(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(policy, "_TABLE", {**policy._TABLE, policy.Action.SEE: (policy.Who.ADMITTED,)})
+    patch.setattr(
+        policy,
+        "_ALLOWED_RELATIONS",
+        {**policy._ALLOWED_RELATIONS, policy.Action.SEE: (policy.Relation.ADMITTED,)},
+    )
 
 
 def bar_nobody(patch: pytest.MonkeyPatch) -> None:

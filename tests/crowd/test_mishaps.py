@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.people.people import Unreachable
+from bot.domain.people.people import UnreachableReason
 from bot.ports import Transaction, Undelivered
 from bot.ports.outgoing import Delivery
 from bot.service.messages import failed_edits, message_builder
@@ -33,7 +33,7 @@ def plant_faults(patch: pytest.MonkeyPatch) -> None:
     def give_up_reader(tx: Transaction, error: Undelivered, edit: Delivery) -> None:
         tx.deliveries.skip(edit, str(error))
         for account in tx.accounts.of_member(edit.prompt.member_id):
-            tx.accounts.mark_unreachable(account.key, Unreachable.REFUSED)
+            tx.accounts.mark_unreachable(account.key, UnreachableReason.REFUSED)
 
     patch.setattr(failed_edits, "_is_still_needed", lambda *_: True)
     patch.setattr(message_builder, "handle_private_failure", give_up_reader)

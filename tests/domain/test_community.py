@@ -26,12 +26,12 @@ COMMUNITY = Community(
 
 
 def test_each_is_found_by_its_own_short_name() -> None:
-    assert [COMMUNITY.profile(profile.slug) for profile in PROFILES] == [*PROFILES]
-    assert [COMMUNITY.seat(seat.slug) for seat in SEATS] == [*SEATS]
-    assert [COMMUNITY.group(group.slug) for group in GROUPS] == [*GROUPS]
+    assert [COMMUNITY.find_profile(profile.slug) for profile in PROFILES] == [*PROFILES]
+    assert [COMMUNITY.find_seat(seat.slug) for seat in SEATS] == [*SEATS]
+    assert [COMMUNITY.find_group(group.slug) for group in GROUPS] == [*GROUPS]
 
 
 def test_there_is_none_of_another_things_short_name() -> None:
-    assert COMMUNITY.profile("training") is None
-    assert COMMUNITY.seat("motion") is None
-    assert COMMUNITY.group("seat") is None
+    assert COMMUNITY.find_profile("training") is None
+    assert COMMUNITY.find_seat("motion") is None
+    assert COMMUNITY.find_group("seat") is None

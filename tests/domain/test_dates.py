@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 import pytest
 
 from adapters.text.catalogues import load_localizers
-from bot.domain.dates import describe_date, find_dates, read_hours, shorten_units
-from bot.domain.instants import is_exact
+from bot.domain.dates import describe_date, find_dates, normalise_time_range, shorten_units
+from bot.domain.instants import is_exact_time
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)  # a Tuesday
 WORDS = load_localizers()
@@ -203,7 +203,7 @@ def test_a_length_that_moves_a_date_never_counts_from_today(words: str) -> None:
 
 
 def test_pm_after_an_exact_date_is_no_time_zone() -> None:
-    assert not is_exact("2026-09-04 5:30 PM")
+    assert not is_exact_time("2026-09-04 5:30 PM")
     assert meanings("en", "2026-09-04 5:30 PM") == ("2026-09-04 17:30",)
 
 
@@ -344,7 +344,7 @@ def test_anything_else_is_no_date(words: str) -> None:
     ],
 )
 def test_two_hours_are_a_span_of_the_day(words: str, meant: str) -> None:
-    assert read_hours(words, WORDS("en").vocabulary) == meant
+    assert normalise_time_range(words, WORDS("en").vocabulary) == meant
 
 
 def test_a_date_is_shown_in_words_that_cannot_be_mistaken() -> None:

@@ -9,9 +9,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.instants import find_instant_start, from_local, read_instant, read_length, shift, to_local
+from bot.domain.instants import (
+    find_instant_start,
+    from_local,
+    parse_duration,
+    parse_instant,
+    parse_new_time,
+    to_local,
+)
 from bot.domain.refusal import Refusal
-from bot.domain.zones import find_abbreviated_zones, read_zone
+from bot.domain.zones import find_abbreviated_zones, parse_zone
 from tests.domain.clocks import SECOND, read_by_hand, shows, transitions
 from tests.domain.refusals import refusal_of
 
@@ -40,7 +47,7 @@ def test_a_length_counts_from_now_in_both_languages(
 
     days = unit[0] >= 24 * HOUR
     later = from_local(to_local(NOW, ROME) + number * unit[0], ROME) if days else NOW + number * unit[0]
-    assert read_instant(words, NOW, ROME) == later
+    assert parse_instant(words, NOW, ROME) == later
 
 
 @pytest.mark.parametrize(
@@ -60,21 +67,21 @@ def test_by_counts_from_what_is_moved_and_days_keep_the_hour_over_a_change_of_cl
 ) -> None:
     now, planned = datetime(2026, 10, 20, 7, 30, tzinfo=UTC), datetime(2026, 10, 24, 15, tzinfo=UTC)
 
-    assert f"{to_local(shift(words, planned, now, ROME), ROME):%Y-%m-%d %H:%M}" == moved_to
+    assert f"{to_local(parse_new_time(words, planned, now, ROME), ROME):%Y-%m-%d %H:%M}" == moved_to
 
 
 def test_a_month_ends_with_the_last_day_of_a_shorter_one() -> None:
     january = datetime(2028, 1, 31, 9, tzinfo=UTC)
 
-    assert shift("by 1 month", january, NOW, ROME) == datetime(2028, 2, 29, 9, tzinfo=UTC)
-    assert shift("by 13mo", january, NOW, ROME) == datetime(2029, 2, 28, 9, tzinfo=UTC)
+    assert parse_new_time("by 1 month", january, NOW, ROME) == datetime(2028, 2, 29, 9, tzinfo=UTC)
+    assert parse_new_time("by 13mo", january, NOW, ROME) == datetime(2029, 2, 28, 9, tzinfo=UTC)
 
 
 def test_whole_days_end_at_a_usual_hour_and_hours_do_not() -> None:
     night = datetime(2026, 4, 21, 1, 2, tzinfo=UTC)
 
-    assert read_instant("in 3 days", night, ROME, time(9)) == datetime(2026, 4, 24, 7, tzinfo=UTC)
-    assert read_instant("in 3 hours", night, ROME, time(9)) == night + 3 * HOUR
+    assert parse_instant("in 3 days", night, ROME, time(9)) == datetime(2026, 4, 24, 7, tzinfo=UTC)
+    assert parse_instant("in 3 hours", night, ROME, time(9)) == night + 3 * HOUR
 
 
 @given(
@@ -84,8 +91,8 @@ def test_whole_days_end_at_a_usual_hour_and_hours_do_not() -> None:
 def test_a_date_with_a_time_is_that_wall_time_in_the_zone(local: datetime, zone: str) -> None:
     local = local.replace(second=0, microsecond=0)
 
-    named = read_instant(f"{local:%Y-%m-%d %H:%M} {zone}", NOW, ROME)
-    own = read_instant(f"{local:%Y-%m-%dT%H:%M}", NOW, zone)
+    named = parse_instant(f"{local:%Y-%m-%d %H:%M} {zone}", NOW, ROME)
+    own = parse_instant(f"{local:%Y-%m-%dT%H:%M}", NOW, zone)
 
     assert named == own
     assert own.tzinfo is UTC
@@ -115,17 +122,17 @@ def test_a_date_with_a_time_is_that_wall_time_in_the_zone(local: datetime, zone:
     ],
 )
 def test_a_date_alone_ends_at_five_and_a_zone_may_be_named(words: str, expected: datetime) -> None:
-    assert read_instant(words, NOW, ROME) == expected
+    assert parse_instant(words, NOW, ROME) == expected
 
 
 def test_in_a_gap_the_later_reading_and_in_a_fold_the_first() -> None:
-    assert read_instant("2027-03-28 02:30", NOW, ROME) == datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
-    assert read_instant("2026-10-25 02:30", NOW, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
+    assert parse_instant("2027-03-28 02:30", NOW, ROME) == datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
+    assert parse_instant("2026-10-25 02:30", NOW, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
 
 
 @pytest.mark.parametrize("words", ["2026-04-21 14:00", "2026-04-21 13:59", "2026-04-20", "0d", "1999-01-01"])
 def test_what_has_passed_is_refused_with_its_instant(words: str) -> None:
-    refusal = refusal_of(read_instant, words, NOW, ROME)
+    refusal = refusal_of(parse_instant, words, NOW, ROME)
 
     assert refusal.phrase.message == "That time is in the past. The requested time was {at}."
     assert refusal.remedy is not None
@@ -133,7 +140,7 @@ def test_what_has_passed_is_refused_with_its_instant(words: str) -> None:
 
 
 def test_a_minute_ahead_is_not_the_past() -> None:
-    assert read_instant("2026-04-21 14:01", NOW, ROME) == NOW + timedelta(minutes=1)
+    assert parse_instant("2026-04-21 14:01", NOW, ROME) == NOW + timedelta(minutes=1)
 
 
 @pytest.mark.parametrize(
@@ -148,7 +155,7 @@ def test_a_minute_ahead_is_not_the_past() -> None:
     ],
 )  # fmt: skip
 def test_what_is_no_time_is_refused_with_what_to_write(words: str) -> None:
-    refusal = refusal_of(read_instant, words, NOW, ROME)
+    refusal = refusal_of(parse_instant, words, NOW, ROME)
 
     assert refusal.phrase.values == {"words": words}
     assert refusal.remedy is not None
@@ -160,7 +167,7 @@ def test_what_is_no_time_is_refused_with_what_to_write(words: str) -> None:
 )
 def test_whatever_is_typed_gives_a_later_instant_or_a_refusal(words: str, zone: str) -> None:
     try:
-        at = read_instant(words, NOW, zone)
+        at = parse_instant(words, NOW, zone)
     except Refusal:
         return
     assert at > NOW
@@ -215,12 +222,12 @@ def test_an_instant_begins_with_a_number_or_the_word_before_it(words: str, index
     ],
 )
 def test_a_length_is_a_span_of_up_to_a_day(words: str, lasts: timedelta) -> None:
-    assert read_length(words) == lasts
+    assert parse_duration(words) == lasts
 
 
 @pytest.mark.parametrize("words", ["", "long", "0h", "25h", "1441 min", "2d", "-1h", "4"])
 def test_any_other_length_is_refused_with_what_to_write(words: str) -> None:
-    refusal = refusal_of(read_length, words)
+    refusal = refusal_of(parse_duration, words)
 
     assert refusal.phrase.values == {"words": words}
     assert refusal.remedy is not None
@@ -238,12 +245,12 @@ def test_any_other_length_is_refused_with_what_to_write(words: str) -> None:
     ],
 )
 def test_a_zone_is_named_by_area_and_city_or_by_the_city_alone(words: str, zone: str) -> None:
-    assert read_zone(words) == zone
+    assert parse_zone(words) == zone
 
 
 @pytest.mark.parametrize("words", ["", "Atlantis", "Europe", "Rome/Europe", "+02:00", "../../etc/passwd"])
 def test_any_other_zone_is_refused_with_what_to_write(words: str) -> None:
-    refusal = refusal_of(read_zone, words)
+    refusal = refusal_of(parse_zone, words)
 
     assert refusal.phrase.values == {"zone": words}
     assert refusal.remedy is not None

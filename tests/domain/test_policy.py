@@ -8,7 +8,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.policy import ANYTHING, Action, Target, Who, can_be_allowed, is_allowed, list_allowed
+from bot.domain.policy import (
+    NO_TARGET,
+    Action,
+    Relation,
+    Target,
+    can_be_allowed,
+    is_allowed,
+    list_allowed_relations,
+)
 
 GROUP, ORGANISATION, MEMBER = 1, 10, 100
 
@@ -118,8 +126,9 @@ def applies(word: str, actor: Actor, target: Target) -> bool:
         "any-delegate": len(actor.delegate_of) > 0,
         "focal-point": target.group_id in actor.focal_of,
         "self": itself,
-        "related": actor.organisation_id in target.unit,
-        "related-delegate": target.vacant and not actor.delegate_of.isdisjoint(target.unit),
+        "related": actor.organisation_id in target.unit_organisation_ids,
+        "related-delegate": target.lacks_delegate
+        and not actor.delegate_of.isdisjoint(target.unit_organisation_ids),
         "own-delegate": target.organisation_id in actor.delegate_of,
         "secretary": "secretary" in actor.community_roles,
         "chair": "chair" in actor.community_roles,
@@ -128,7 +137,7 @@ def applies(word: str, actor: Actor, target: Target) -> bool:
 
 
 def test_every_action_is_in_the_table_and_names_who_may_in_its_order() -> None:
-    assert {action.value: " ".join(list_allowed(action)) for action in Action} == TABLE
+    assert {action.value: " ".join(list_allowed_relations(action)) for action in Action} == TABLE
 
 
 @given(ACTORS, TARGETS)
@@ -184,7 +193,7 @@ def test_rights_over_one_object_are_none_over_another(action: Action) -> None:
 
     assert is_allowed(actor, action, own) is (action not in for_offices)
     assert is_allowed(actor, action, foreign) is (action in general | of_any)
-    assert is_allowed(actor, action, ANYTHING) is (action in general | of_any)
+    assert is_allowed(actor, action, NO_TARGET) is (action in general | of_any)
 
 
 def test_a_vote_of_a_group_needs_a_lead_and_a_ballot_needs_an_organisation() -> None:
@@ -200,11 +209,15 @@ def test_a_related_delegate_names_one_only_while_the_unit_has_none() -> None:
     actor = Actor(admitted=True, organisation_id=ORGANISATION + 1, delegate_of=frozenset({ORGANISATION + 1}))
     unit = frozenset({ORGANISATION, ORGANISATION + 1})
 
-    assert is_allowed(actor, Action.NAME_DELEGATE, Target(None, ORGANISATION, unit=unit, vacant=True))
-    assert not is_allowed(actor, Action.NAME_DELEGATE, Target(None, ORGANISATION, unit=unit))
-    assert not is_allowed(actor, Action.NAME_DELEGATE, Target(None, ORGANISATION, vacant=True))
+    assert is_allowed(
+        actor,
+        Action.NAME_DELEGATE,
+        Target(None, ORGANISATION, unit_organisation_ids=unit, lacks_delegate=True),
+    )
+    assert not is_allowed(actor, Action.NAME_DELEGATE, Target(None, ORGANISATION, unit_organisation_ids=unit))
+    assert not is_allowed(actor, Action.NAME_DELEGATE, Target(None, ORGANISATION, lacks_delegate=True))
 
 
-@pytest.mark.parametrize("who", Who)
-def test_every_relation_is_used_by_an_action(who: Who) -> None:
-    assert any(who in list_allowed(action) for action in Action)
+@pytest.mark.parametrize("who", Relation)
+def test_every_relation_is_used_by_an_action(who: Relation) -> None:
+    assert any(who in list_allowed_relations(action) for action in Action)

@@ -65,4 +65,4 @@ def test_what_shares_of_a_whole_need(share: Share, whole: int, needed: int) -> N
 def test_what_ballots_of_a_kind_say_and_whether_it_may_come_to_a_lot(
     kind: Kind, says: BallotForm, draws_lots: bool
 ) -> None:
-    assert (kind.ballot_form, kind.draws_lots) == (says, draws_lots)
+    assert (kind.ballot_form, kind.may_need_draw) == (says, draws_lots)

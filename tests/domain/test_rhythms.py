@@ -7,7 +7,7 @@ from itertools import islice
 
 import pytest
 
-from bot.domain.rhythm_grammar import Repetition, find_rhythms, read_repetition
+from bot.domain.rhythm_grammar import Repetition, find_rhythm_spans, parse_repetition
 from bot.domain.rhythms import Rhythm, iterate_days
 from tests.rigs.office import WORDS
 
@@ -33,9 +33,9 @@ REFUSED = (
 
 def read(line: str) -> Repetition:
     vocabulary = WORDS("en").vocabulary
-    (place,) = find_rhythms(f"24 Sept 16:00 {line} 17:00", vocabulary)
+    (place,) = find_rhythm_spans(f"24 Sept 16:00 {line} 17:00", vocabulary)
     assert len(place) == len(line)
-    return read_repetition(line, vocabulary)
+    return parse_repetition(line, vocabulary)
 
 
 @pytest.mark.parametrize("rhythm", Rhythm)
@@ -56,7 +56,7 @@ def test_every_second_tuesday_has_two_meanings(line: str) -> None:
 
 @pytest.mark.parametrize("line", ["last Friday", "in two weeks", "el jueves a las 16:00", "le 2 mars à 15h"])
 def test_a_date_is_no_rhythm(line: str) -> None:
-    assert not find_rhythms(line, WORDS("en").vocabulary)
+    assert not find_rhythm_spans(line, WORDS("en").vocabulary)
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.spelling import clean_text, find_nearest, is_printable, quote_text, replace_ids
+from bot.domain.spelling import clean_text, find_nearest, is_printable, quote_text, spell_out_markup
 
 
 @pytest.mark.parametrize(
@@ -54,4 +54,4 @@ def test_the_nearest_of_the_known_words_is_meant_in_any_case() -> None:
     ],
 )
 def test_mentions_are_shown_as_names_where_they_bring_one(text: str, shown: str) -> None:
-    assert replace_ids(text) == shown
+    assert spell_out_markup(text) == shown

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.text_limits import LIMIT, check_text
+from bot.domain.text_limits import MAX_TEXT_LENGTH, check_text
 from tests.domain.refusals import refusal_of
 
 
@@ -18,9 +18,9 @@ def test_an_empty_text_is_refused(text: str) -> None:
 
 
 def test_a_text_may_be_as_long_as_the_limit_and_no_longer() -> None:
-    assert LIMIT == 3000
-    assert check_text(f" {'é' * LIMIT} ") == "é" * LIMIT
+    assert MAX_TEXT_LENGTH == 3000
+    assert check_text(f" {'é' * MAX_TEXT_LENGTH} ") == "é" * MAX_TEXT_LENGTH
 
-    refusal = refusal_of(check_text, "é" * (LIMIT + 1))
+    refusal = refusal_of(check_text, "é" * (MAX_TEXT_LENGTH + 1))
 
-    assert refusal.phrase.values == {"length": LIMIT + 1, "limit": LIMIT}
+    assert refusal.phrase.values == {"length": MAX_TEXT_LENGTH + 1, "limit": MAX_TEXT_LENGTH}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.typed_words import Slips, cache_names, split_texts, split_words
+from bot.domain.typed_words import TypoCorrector, build_name_index, split_normalised, split_words
 
 
 @pytest.mark.parametrize(
@@ -21,7 +21,7 @@ from bot.domain.typed_words import Slips, cache_names, split_texts, split_words
     ],
 )
 def test_words_are_compared_without_case_accents_and_marks(line: str, words: tuple[str, ...]) -> None:
-    assert split_texts(line) == words
+    assert split_normalised(line) == words
     assert tuple(word.text for word in split_words(line)) == words
 
 
@@ -46,12 +46,12 @@ def test_a_word_knows_where_it_stands() -> None:
     ],
 )
 def test_a_slip_is_mended_where_one_word_alone_is_a_letter_away(typed: str, meant: str) -> None:
-    slips = Slips(["vote", "update", "group", "groups", "no", "yes"])
+    slips = TypoCorrector(["vote", "update", "group", "groups", "no", "yes"])
 
     assert slips.correct(typed) == (meant if typed != "grou" else "group")
 
 
-CITIES = cache_names({"a": ["Dakar, Senegal"], "b": ["Lima, Peru"], "c": ["New Lima"]})
+CITIES = build_name_index({"a": ["Dakar, Senegal"], "b": ["Lima, Peru"], "c": ["New Lima"]})
 
 
 @pytest.mark.parametrize(
@@ -66,11 +66,11 @@ CITIES = cache_names({"a": ["Dakar, Senegal"], "b": ["Lima, Peru"], "c": ["New L
     ],
 )
 def test_a_word_that_one_name_alone_has_is_enough(line: str, named: list[set[str]]) -> None:
-    assert [set(mention.keys) for mention in CITIES.find_mentions(split_texts(line))] == named
+    assert [set(mention.keys) for mention in CITIES.find_mentions(split_normalised(line))] == named
 
 
 def test_a_part_of_a_synonym_names_nothing() -> None:
-    names = cache_names({"yes": ["Yes"]}, synonyms={"yes": ["in favour"]})
+    names = build_name_index({"yes": ["Yes"]}, synonyms={"yes": ["in favour"]})
 
     assert [mention.keys for mention in names.find_mentions(("in", "favour"))] == [{"yes"}]
     assert names.find_mentions(("in",)) == []
@@ -86,6 +86,6 @@ def test_a_part_of_a_synonym_names_nothing() -> None:
     ],
 )
 def test_only_long_synonyms_may_have_two_wrong_letters(typed: str, meant: str) -> None:
-    names = cache_names({"a": ["Slovenia"]}, synonyms={"b": ["abstain", "abstention"], "c": ["against"]})
+    names = build_name_index({"a": ["Slovenia"]}, synonyms={"b": ["abstain", "abstention"], "c": ["against"]})
 
     assert names.correct_word(typed) == meant

@@ -8,8 +8,8 @@ from zoneinfo import available_timezones
 import pytest
 
 from adapters.text.catalogues import load_localizers
-from bot.domain.instants import read_instant
-from bot.domain.zones import find_zones, is_known, read_offset, read_zone
+from bot.domain.instants import parse_instant
+from bot.domain.zones import find_zones, is_iana_zone, parse_utc_offset, parse_zone
 
 SUMMER = datetime(2026, 7, 1, 9, tzinfo=UTC)
 WINTER = datetime(2026, 12, 1, 9, tzinfo=UTC)
@@ -28,11 +28,11 @@ WINTER = datetime(2026, 12, 1, 9, tzinfo=UTC)
     ],
 )
 def test_hours_ahead_of_utc_are_counted_as_people_count_them(words: str, hours: float | None) -> None:
-    assert read_offset(words) == (None if hours is None else timedelta(hours=hours))
+    assert parse_utc_offset(words) == (None if hours is None else timedelta(hours=hours))
 
 
 def test_an_instant_may_name_them() -> None:
-    assert read_instant("2027-05-14 17:00 GMT+3", SUMMER, "Europe/Rome") == datetime(
+    assert parse_instant("2027-05-14 17:00 GMT+3", SUMMER, "Europe/Rome") == datetime(
         2027, 5, 14, 14, tzinfo=UTC
     )
 
@@ -79,7 +79,7 @@ def test_hours_ahead_of_utc_are_the_time_of_several_places_by_the_season() -> No
 def test_an_abbreviation_means_the_clocks_of_a_place_with_its_summer_time() -> None:
     assert find_zones("EST", SUMMER) == find_zones("et", SUMMER) == ("America/New_York",)
     assert len(find_zones("IST", SUMMER)) > 1
-    assert read_zone("MST") == "America/Denver"
+    assert parse_zone("MST") == "America/Denver"
 
 
 @pytest.mark.parametrize("words", ["", "what time is it in Nairobi", "Atlantis"])
@@ -90,5 +90,5 @@ def test_other_words_name_none(words: str) -> None:
 def test_a_platform_names_a_zone_as_iana_does_or_not_at_all() -> None:
     every = available_timezones()
 
-    assert all(map(is_known, every))
-    assert not any(map(is_known, ("", "Rome", "europe/rome", "UTC+3", "../UTC")))
+    assert all(map(is_iana_zone, every))
+    assert not any(map(is_iana_zone, ("", "Rome", "europe/rome", "UTC+3", "../UTC")))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.minutes.cards import parts as minutes_parts
 from bot.minutes.cards import persons as minutes_persons
 from bot.minutes.texts import Texts
@@ -19,7 +19,7 @@ def part(harbour: Harbour) -> Card:
     def drafted(tx: Transaction) -> Card:
         meeting = next(m for m in tx.meetings.all() if m.title == "soon")
         return minutes_parts.render_minutes_part(
-            tx, meeting, Part.ELECTIONS, Texts(tx, meeting.id), WORDS("en")
+            tx, meeting, MinutesPart.ELECTIONS, Texts(tx, meeting.id), WORDS("en")
         )
 
     return harbour.do(drafted)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import VoteState
 from bot.meetings.cards.course import build_start_button
 from bot.requests import Args
@@ -120,7 +120,7 @@ def test_one_press_chooses_between_two_candidates(club: Makers) -> None:
 
     (vote,) = club.votes(1)
     for name in PEOPLE:
-        club.asks(name, "vote", Args.from_button(stamp_number(vote), "2"))
+        club.asks(name, "vote", Args.from_button(format_stamped_number(vote), "2"))
     club.fire()
 
     assert club.holders() == {"treasurer": "Ben"}

@@ -9,7 +9,7 @@ import pytest
 
 from bot.commands.access import MemberActor
 from bot.domain.backgrounds import Background, Paper
-from bot.domain.files import MOST_FILES, FileProblem, StoredFile
+from bot.domain.files import MAX_ATTACHED_FILES, FileProblem, StoredFile
 from bot.facts.agenda import list_agenda_items, read_background
 from bot.files.downloads import LEASE
 from bot.home.file_rights import may_read_file
@@ -161,7 +161,9 @@ def test_nothing_is_downloaded_for_somebody_elses_item(club: FileClub) -> None:
 
 
 def test_a_background_has_five_files_at_most(club: FileClub) -> None:
-    club.sends("Sam", "background meeting 1", {f"{n}.pdf": make_pdf(str(n)) for n in range(MOST_FILES)})
+    club.sends(
+        "Sam", "background meeting 1", {f"{n}.pdf": make_pdf(str(n)) for n in range(MAX_ATTACHED_FILES)}
+    )
 
     receipt = club.sends("Sam", "background meeting 1", PLAN)
 
@@ -169,7 +171,7 @@ def test_a_background_has_five_files_at_most(club: FileClub) -> None:
         "Fair plan.pdf was not saved because you can attach no more than 5 files (only one for an output)."
         in read_view(receipt.view)
     )
-    assert sum(file.is_kept for file in club.list_files("meeting:1")) == MOST_FILES
+    assert sum(file.is_kept for file in club.list_files("meeting:1")) == MAX_ATTACHED_FILES
 
 
 def test_the_form_links_to_the_upload_and_removes_only_its_own_files(club: FileClub) -> None:

@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from bot.commands.access import find_actor
-from bot.domain.files import UNPOSTED_FOR, FileState
+from bot.domain.files import UNPOSTED_FILE_LIFETIME, FileState
 from bot.domain.people.people import IdentityKey, Platform
 from bot.groups.removals import remove_again
 from bot.home.file_rights import may_read_file
@@ -209,7 +209,7 @@ def test_a_file_that_was_never_posted_expires_and_a_late_press_says_so(club: Fil
     posted = club.count_stored_bytes()
     preview = club.sends("Kim", NEWS, PLAN, expires=True)
 
-    club.now += UNPOSTED_FOR - timedelta(hours=1)
+    club.now += UNPOSTED_FILE_LIFETIME - timedelta(hours=1)
     club.do(erase_expired)
     assert club.count_stored_bytes() > posted
     club.now += timedelta(hours=2)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.files import LARGEST_FILE, StoredFile
+from bot.domain.files import MAX_FILE_BYTES, StoredFile
 from bot.domain.groups.outputs import Output
 from bot.facts.endorsements import find_version_file
 from bot.requests import Args, Reply
@@ -169,7 +169,7 @@ def test_a_form_with_several_files_also_asks_which_one(club: FileClub) -> None:
     assert get_file(club, version=2).name == "final.pdf"
 
 
-@pytest.mark.parametrize("size", [10, LARGEST_FILE + 1])
+@pytest.mark.parametrize("size", [10, MAX_FILE_BYTES + 1])
 def test_the_receipt_offers_to_add_a_file_if_its_own_was_not_kept(club: FileClub, size: int) -> None:
     receipt = club.sends("Jo", PUBLISH, {"lathe-guide.pdf": b"x" * size})
 

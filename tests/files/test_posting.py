@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.commands.rich_text import build_update_preview_request
-from bot.domain.files import LARGEST_FILE, FileState
+from bot.domain.files import MAX_FILE_BYTES, FileState
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.service.messages.live_answers import render_answer
@@ -72,7 +72,7 @@ def test_an_update_shows_its_files_and_its_receipt_names_each(club: FileClub) ->
     [
         ("plan.pdf", b"<html><script></script></html>", "its content does not match its file extension"),
         ("plan.pdf", b"", "it is empty"),
-        ("plan.pdf", b"%PDF-" + bytes(LARGEST_FILE), "it is larger than 20 MB"),
+        ("plan.pdf", b"%PDF-" + bytes(MAX_FILE_BYTES), "it is larger than 20 MB"),
     ],
     ids=["mislabelled", "empty", "oversize"],
 )

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.domain.community import FileRefused
+from bot.domain.community import CommunityFileRefused
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding
@@ -205,7 +205,7 @@ def test_it_lives_on_when_the_file_is_loaded_again(delegates: Timely) -> None:
         file = replace(tx.community, groups=(*tx.community.groups, taken))
         founding.load_community(tx, file, "with a name taken")
 
-    with pytest.raises(FileRefused, match="already a name of another group: cash-and-markets"):
+    with pytest.raises(CommunityFileRefused, match="already a name of another group: cash-and-markets"):
         delegates.do(load)
 
 

@@ -126,7 +126,7 @@ def test_a_state_alone_is_a_report_and_nothing_to_report_has_no_updates(room: Ro
 def test_the_words_nothing_to_report_in_the_form_are_nothing_to_report(room: Room) -> None:
     send(room, state="on-track", text="Nothing to report")
 
-    assert find_report(room).is_nothing
+    assert find_report(room).is_nothing_to_report
 
 
 def test_in_short_can_be_emptied(room: Room) -> None:
@@ -157,9 +157,9 @@ def test_reports_share_the_lines_of_a_file_and_each_keeps_an_update(
 ) -> None:
     room.says("ana", "update training Three lines with the author.")
     update = expect(room.office.do(lambda tx: tx.updates.get(1)))
-    monkeypatch.setattr(reports, "PRINTED_LINES", lines)
+    monkeypatch.setattr(reports, "MAX_PRINTED_LINES", lines)
 
-    chosen = reports.choose_printed([[update] * count for count in (10, 1, 2, 0)])
+    chosen = reports.choose_printed_updates([[update] * count for count in (10, 1, 2, 0)])
 
     assert list(map(len, chosen)) == printed
 
@@ -170,7 +170,7 @@ def test_the_briefing_in_a_chat_has_the_updates_for_which_a_file_has_no_room(
     room.says("ana", "update training: One.")
     room.says("ana", "update training: Two.")
     send(room, state="on-track", text="We met.")
-    monkeypatch.setattr(reports, "PRINTED_LINES", 3)
+    monkeypatch.setattr(reports, "MAX_PRINTED_LINES", 3)
 
     chat = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), ""))
     file = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), "", is_file=True))

@@ -10,7 +10,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Rank
-from bot.domain.people.people import IdentityKey, Platform, Unreachable
+from bot.domain.people.people import IdentityKey, Platform, UnreachableReason
 from bot.domain.votes.votes import Result
 from bot.ports import Transaction
 from bot.requests import Args, split_command
@@ -267,7 +267,7 @@ def test_the_objection_of_somebody_who_was_never_asked_stands(club: ReviewingClu
         club.does("Jo", "object 1 I was late")
     else:
         account = IdentityKey(Platform.SLACK, "T1", "Lee")
-        club.do(lambda tx: tx.accounts.mark_unreachable(account, Unreachable.REFUSED))
+        club.do(lambda tx: tx.accounts.mark_unreachable(account, UnreachableReason.REFUSED))
     club.wait(days=2)
     sent_at = club.answer_objections(objector)
 

@@ -72,7 +72,7 @@ def list_places(office: Office) -> dict[str, Presence | None]:
 
 
 def count_here(office: Office) -> int:
-    return office.do(lambda tx: count_present(tx, read_meeting(tx, 1)).here)
+    return office.do(lambda tx: count_present(tx, read_meeting(tx, 1)).present)
 
 
 def end_meeting(club: Makers) -> None:

@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.files import FileProblem
 from bot.views import Card, Text
 from tests.rigs.room import Room, words
@@ -41,7 +41,7 @@ def test_a_file_that_is_not_kept_and_has_no_link_is_no_background(room: Room) ->
     file = room.office.do(lambda tx: attach_file(tx, "meeting:1", "drone.mp4", "clerk"))
     room.office.do(lambda tx: tx.files.refuse(file.id, FileProblem.VIDEO))
 
-    assert not room.office.do(lambda tx: tx.backgrounds.get(About.MEETING, 1))
+    assert not room.office.do(lambda tx: tx.backgrounds.get(BackgroundSubject.MEETING, 1))
 
 
 def test_the_preview_the_message_and_the_details_of_a_vote_link_to_its_file(room: Room) -> None:

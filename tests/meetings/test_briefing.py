@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from adapters.mail.render import Mail, Writer
-from bot.domain.backgrounds import About, Background, Paper, read_papers
+from bot.domain.backgrounds import Background, BackgroundSubject, Paper, parse_papers
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
@@ -112,7 +112,7 @@ def test_the_background_of_a_vote_is_fixed_when_it_opens_and_goes_with_it_if_it_
 
     room.office.fills("chair", "void", {"vote": "1", "reason": "Too early.", "sure": "yes"})
     room.office.does("chair", "rerun 1 Now.")
-    kept = room.office.do(lambda tx: tx.backgrounds.get(About.VOTE, 2))
+    kept = room.office.do(lambda tx: tx.backgrounds.get(BackgroundSubject.VOTE, 2))
     assert kept == Background("It is **free**.", (Paper(LINK, "Plan"),))
 
 
@@ -157,7 +157,7 @@ def test_the_form_begins_with_what_is_stored_and_can_empty_it(room: Room) -> Non
 )
 def test_papers_that_cannot_be_kept_as_written_are_refused(papers: str) -> None:
     with pytest.raises(Refusal):
-        read_papers(papers)
+        parse_papers(papers)
 
 
 def test_the_secretariat_accepts_several_items_at_once_and_gives_one_its_time(room: Room) -> None:

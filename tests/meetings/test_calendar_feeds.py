@@ -76,7 +76,7 @@ def test_it_shows_sessions_the_closes_of_own_votes_and_own_actions(office: Offic
     assert (action.title, action.starts_at) == ("Action item due: Write it up", office.now + DAY)
     assert [e.uid for e in events(office, "clerk")] == [session.uid]
     (public,) = events(office, "delegate", sees=False)
-    assert (public.uid, public.place, public.about) == (session.uid, "", "")
+    assert (public.uid, public.place, public.description) == (session.uid, "", "")
 
 
 def test_a_move_raises_the_revision_and_no_leaves_the_meeting_out(office: Office, meeting: object) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
-from bot.domain.people.name_spellings import Spellings
+from bot.domain.people.name_spellings import NameMatcher
 from bot.facts.quorum import count_present
 from bot.minutes.versions import publish_minutes
 from store.mentions import find_mentions
@@ -70,7 +70,7 @@ def test_guests_do_not_count_and_the_minutes_list_only_those_who_came(tmp_path: 
         club.does("Sam", "add-guests 1 Jane Doe absent")
         club.does("Sam", "note 1 draft")
 
-        assert club.do(lambda tx: count_present(tx, meeting)).here == 1
+        assert club.do(lambda tx: count_present(tx, meeting)).present == 1
         minutes = read_edition(club)
         assert "Guests: Omar Said, Li Na\n" in minutes
         assert "Jane" not in minutes
@@ -119,7 +119,7 @@ def test_an_erased_name_also_leaves_the_notes_of_its_meeting(held: HeldMeeting) 
 
     assert "We thanked a guest." in read(held.edition())
     assert "Their hash has changed" in read(held.edition())
-    assert not held.office.do(lambda tx: list(find_mentions(tx._sql, Spellings(["Jane Doe"], (), ()))))
+    assert not held.office.do(lambda tx: list(find_mentions(tx._sql, NameMatcher(["Jane Doe"], (), ()))))
 
 
 def test_a_mistaken_guest_is_not_counted_after_the_erasure(minuted: HeldMeeting) -> None:

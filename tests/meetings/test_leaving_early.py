@@ -43,7 +43,7 @@ def hall(office: Office) -> HeldMeeting:
 
 
 def count_here(office: Office) -> int:
-    return office.do(lambda tx: count_present(tx, read_meeting(tx, 1)).here)
+    return office.do(lambda tx: count_present(tx, read_meeting(tx, 1)).present)
 
 
 def list_leavers(office: Office) -> list[str]:

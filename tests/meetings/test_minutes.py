@@ -13,7 +13,7 @@ from alembic.operations import Operations
 
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.expecting import expect
-from bot.domain.meetings.minutes import Edition, Erased, MinutesState, Part
+from bot.domain.meetings.minutes import Edition, ErasureScope, MinutesPart, MinutesState
 from bot.domain.votes.votes import Result, VoteState
 from bot.facts.minutes import read_minutes_state
 from bot.minutes.content import read_content
@@ -166,9 +166,9 @@ def test_a_correction_of_minutes_from_before_the_summary_replaces_the_words_and_
     minuted: HeldMeeting,
 ) -> None:
     drafted = read_content(minuted.note().latest.content)
-    early = replace(drafted, outcomes=(), corrections={(Part.ATTENDANCE, "en"): "Everybody came."})
+    early = replace(drafted, outcomes=(), corrections={(MinutesPart.ATTENDANCE, "en"): "Everybody came."})
 
-    attendance = read(early.part(Part.ATTENDANCE, "en"))
+    attendance = read(early.part(MinutesPart.ATTENDANCE, "en"))
 
     assert "Everybody came." in attendance
     assert "In the room | Alba Aid" in attendance
@@ -444,7 +444,7 @@ def test_minutes_wait_for_an_open_vote_and_then_have_its_result_even_in_a_correc
 ) -> None:
     late = opens_a_late_vote(held)
     held.says("clerk", "note 1 draft")
-    drafted = held.open_box(Part.VOTES)
+    drafted = held.open_box(MinutesPart.VOTES)
     assert "Adopt the plan?" in drafted
     assert "It is open until" not in drafted
     held.says("clerk", f"correct 1 votes en Both votes were held online.\n{drafted}")
@@ -482,16 +482,18 @@ def test_a_result_that_changes_after_the_agreement_needs_a_new_version_and_a_new
     assert "Minutes: Rome" not in held.says("clerk", "secretariat")
 
 
-@pytest.mark.parametrize("erased", [None, *Erased])
+@pytest.mark.parametrize("erased", [None, *ErasureScope])
 def test_an_upgrade_finds_the_minutes_that_an_earlier_erasure_has_changed(
-    held: HeldMeeting, erased: Erased | None
+    held: HeldMeeting, erased: ErasureScope | None
 ) -> None:
     held.says("clerk", "note 1 draft")
     migration = next((ROOT / "store" / "migrations" / "versions").glob("*_erased_minutes.py"))
 
     def publish(tx: Transaction) -> None:
         published = tx.minutes.publish(1, 2026).latest
-        tx.log.append("note-published", "note:1", {"hash": "0" if erased is Erased.TEXT else published.hash})
+        tx.log.append(
+            "note-published", "note:1", {"hash": "0" if erased is ErasureScope.TEXT else published.hash}
+        )
 
     def upgrade(tx: Transaction) -> None:
         if erased:

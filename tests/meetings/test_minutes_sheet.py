@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.meetings.minutes import Edition, Part
+from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.minutes.cards.minutes import render_edition
 from bot.minutes.content import read_content
 from tests.meetings.noting import HeldMeeting, read
@@ -33,7 +33,7 @@ def fuel(office: Office) -> HeldMeeting:
     return held
 
 
-def correct(held: HeldMeeting, part: Part, old: str, new: str) -> None:
+def correct(held: HeldMeeting, part: MinutesPart, old: str, new: str) -> None:
     text = held.open_box(part)
     held.says("clerk", f"correct 1 {part} en {text.replace(old, new)}")
 
@@ -59,7 +59,7 @@ def test_outcomes_are_under_their_item_and_at_the_top_with_its_number(fuel: Held
 
 def test_the_list_of_decisions_follows_corrections(fuel: HeldMeeting) -> None:
     fuel.says("clerk", "decide 1.1 “We ring Paul.”")
-    correct(fuel, Part.VOTES, "together", "fuel")
+    correct(fuel, MinutesPart.VOTES, "together", "fuel")
 
     minutes = read(fuel.edition())
 

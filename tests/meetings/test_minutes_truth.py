@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.meetings.minutes import Edition, Part
+from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.domain.votes.history import StepKind
 from bot.facts.minutes import Wait, find_obstacle
 from bot.reply_json import decode_reply
@@ -27,7 +27,9 @@ def read_editions(held: HeldMeeting) -> list[str]:
     return [read(held.edition(which, code)) for which in Edition for code in ("en", "fr", "es")]
 
 
-def reword(held: HeldMeeting, part: Part, old: str, new: str, language: str = "en", **more: str) -> str:
+def reword(
+    held: HeldMeeting, part: MinutesPart, old: str, new: str, language: str = "en", **more: str
+) -> str:
     text = held.open_box(part, language)
     assert old in text
     fields = {"meeting": "1", "language": language, f"text-{part}": text.replace(old, new), **more}
@@ -106,7 +108,7 @@ def test_a_report_that_is_withdrawn_after_the_agreement_is_not_published(
     fields = {"meeting": "1", "passage": f"item-{item.id}", "report": "All is well."}
     assert "Correction saved" in minuted.office.fills("clerk", "edit-minutes", fields)
     if is_replaced:
-        reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
+        reword(minuted, MinutesPart.AGENDA, NOTE, "Fuel was discussed.")
     minuted.circulate()
     minuted.passes(days=10)
     (report,) = (one for one in minuted.office.do(lambda tx: tx.updates.list_reports(1)) if one.is_report)
@@ -135,8 +137,8 @@ def test_a_report_stays_in_published_minutes_and_the_question_says_so(
 
 def test_struck_words_are_in_no_edition_up_to_the_published_one(minuted: HeldMeeting) -> None:
     words = " for lower prices"
-    reword(minuted, Part.AGENDA, "Alba Aid asked", "Alba Aid a demandé", "fr", translation="yes")
-    reword(minuted, Part.AGENDA, words, "")
+    reword(minuted, MinutesPart.AGENDA, "Alba Aid asked", "Alba Aid a demandé", "fr", translation="yes")
+    reword(minuted, MinutesPart.AGENDA, words, "")
     minuted.circulate()
     minuted.passes(days=10)
     minuted.office.confirms("clerk", "note 1 publish")
@@ -145,10 +147,10 @@ def test_struck_words_are_in_no_edition_up_to_the_published_one(minuted: HeldMee
 
 
 def test_other_languages_get_new_words_with_a_remark_until_they_are_translated(minuted: HeldMeeting) -> None:
-    assert "Translate: French" in reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
+    assert "Translate: French" in reword(minuted, MinutesPart.AGENDA, NOTE, "Fuel was discussed.")
     assert "Vous lisez ici l’original" in read(minuted.edition(language="fr"))
 
-    answer = reword(minuted, Part.AGENDA, "Fuel was discussed.", "On a parlé du carburant.", "fr")
+    answer = reword(minuted, MinutesPart.AGENDA, "Fuel was discussed.", "On a parlé du carburant.", "fr")
 
     assert "Translate: French" not in answer
     assert all("Fuel was discussed." in read(minuted.edition(language=code)) for code in ("en", "es"))
@@ -157,9 +159,9 @@ def test_other_languages_get_new_words_with_a_remark_until_they_are_translated(m
 
 
 def test_a_correction_that_is_no_translation_becomes_the_original(minuted: HeldMeeting) -> None:
-    reword(minuted, Part.AGENDA, NOTE, "Fuel was discussed.")
+    reword(minuted, MinutesPart.AGENDA, NOTE, "Fuel was discussed.")
 
-    reword(minuted, Part.AGENDA, "Fuel was discussed.", "Rien.", "fr", translation="")
+    reword(minuted, MinutesPart.AGENDA, "Fuel was discussed.", "Rien.", "fr", translation="")
 
     assert not any("Fuel was discussed." in minutes for minutes in read_editions(minuted))
 
@@ -189,7 +191,7 @@ def test_an_undone_correction_needs_no_translation(minuted: HeldMeeting) -> None
 
 
 def test_a_translation_leaves_the_other_languages_alone(minuted: HeldMeeting) -> None:
-    reword(minuted, Part.AGENDA, NOTE, "Des prix plus bas sont demandés.", "fr", translation="yes")
+    reword(minuted, MinutesPart.AGENDA, NOTE, "Des prix plus bas sont demandés.", "fr", translation="yes")
 
     assert NOTE in read(minuted.edition())
     assert NOTE not in read(minuted.edition(language="fr"))

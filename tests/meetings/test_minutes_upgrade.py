@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.minutes.content import Content, read_content
 from bot.minutes.earlier_versions import write_plain_part
 from bot.views import Style
@@ -20,7 +20,9 @@ NOTE = "Alba Aid asked for lower prices."
 OWN = "The bridge is closed."
 
 
-def store(held: HeldMeeting, content: Content, changes: Mapping[tuple[Part, str], tuple[str, str]]) -> None:
+def store(
+    held: HeldMeeting, content: Content, changes: Mapping[tuple[MinutesPart, str], tuple[str, str]]
+) -> None:
     """Stores a version with corrections, each of which replaces some words of a part."""
     corrections = {
         key: write_plain_part(content.find_drafted(*key)).replace(*change) for key, change in changes.items()
@@ -48,9 +50,9 @@ def draft_again(held: HeldMeeting) -> list[str]:
 
 def test_corrections_and_translations_stay_until_somebody_changes_them(minuted: HeldMeeting) -> None:
     changes = {
-        (Part.AGENDA, "en"): (NOTE, OWN),
-        (Part.AGENDA, "fr"): (NOTE, "Le pont est fermé."),
-        (Part.DECISIONS, "fr"): ("We meet in", "Rendez-vous à"),
+        (MinutesPart.AGENDA, "en"): (NOTE, OWN),
+        (MinutesPart.AGENDA, "fr"): (NOTE, "Le pont est fermé."),
+        (MinutesPart.DECISIONS, "fr"): ("We meet in", "Rendez-vous à"),
     }
     store(minuted, read_unmarked(minuted), changes)
     assert "pont est fermé" in minuted.says("clerk", "correct 1 agenda fr")
@@ -65,14 +67,14 @@ def test_corrections_and_translations_stay_until_somebody_changes_them(minuted: 
 
 
 def test_a_correction_of_an_earlier_release_can_be_undone_at_once(minuted: HeldMeeting) -> None:
-    store(minuted, read_unmarked(minuted), {(Part.AGENDA, "en"): (NOTE, OWN)})
+    store(minuted, read_unmarked(minuted), {(MinutesPart.AGENDA, "en"): (NOTE, OWN)})
 
     minuted.says("clerk", "correct 1 agenda en -")
 
     assert NOTE in read(minuted.edition())
 
 
-def store_dc8d765(held: HeldMeeting, part: Part, old: str, new: str) -> None:
+def store_dc8d765(held: HeldMeeting, part: MinutesPart, old: str, new: str) -> None:
     """That release printed empty items and purposes, and had its own numbers."""
     l10n = WORDS("en")
     agenda = l10n.card(
@@ -85,7 +87,7 @@ def store_dc8d765(held: HeldMeeting, part: Part, old: str, new: str) -> None:
     content = read_content(held.note().latest.content)
     outcomes = [l10n.card("Decided", l10n.paragraph("3 organisations"))]
     released = replace(
-        content, parts={**content.parts, Part.AGENDA: [agenda]}, outcomes=outcomes, entries=None
+        content, parts={**content.parts, MinutesPart.AGENDA: [agenda]}, outcomes=outcomes, entries=None
     )
     store(held, released, {(part, "en"): (old, new)})
 
@@ -100,13 +102,13 @@ def store_dc8d765(held: HeldMeeting, part: Part, old: str, new: str) -> None:
     ],
 )
 def test_written_words_stay_under_their_item(minuted: HeldMeeting, old: str, new: str, title: str) -> None:
-    store_dc8d765(minuted, Part.AGENDA, old, new)
+    store_dc8d765(minuted, MinutesPart.AGENDA, old, new)
 
     assert f"{title}\n{OWN}" in draft_again(minuted)[0]
 
 
 def test_a_decision_that_was_written_without_its_number_keeps_these_words(minuted: HeldMeeting) -> None:
-    store_dc8d765(minuted, Part.DECISIONS, "1.1. We meet in Nairobi.", "We meet in Dakar.")
+    store_dc8d765(minuted, MinutesPart.DECISIONS, "1.1. We meet in Nairobi.", "We meet in Dakar.")
 
     english = draft_again(minuted)[0]
 

@@ -76,7 +76,7 @@ def test_planned_later_and_extra_meetings_get_the_item_once(repeating: Makers) -
     assert count_reports(repeating) == [1, 1, 1]
     items = list_items(repeating, 4)
     assert [item.source_kind for item in items] == [SourceKind.OPENING, None, SourceKind.OTHER_BUSINESS]
-    assert (items[1].minutes, items[1].kind, items[1].is_waiting) == (10, "information", False)
+    assert (items[1].minutes, items[1].kind, items[1].is_pending) == (10, "information", False)
     assert REPEATS in repeating.reads("Ana", "agenda 4")
     assert REPEATS in repr(repeating.chats("Ana", "agenda 4"))
 
@@ -158,7 +158,7 @@ def test_an_item_with_the_same_title_joins_the_series(club: Makers) -> None:
     save(club, "Sam", open_form(club, 1), repeat="--repeat")
 
     assert count_reports(club) == [1, 1]
-    assert not find_report(club, 2).is_waiting
+    assert not find_report(club, 2).is_pending
     assert "already exists" in club.does("Sam", f"item “{REPORT}” --repeat at 2")
     assert count_reports(club) == [1, 1]
 

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.domain.instants import write_moment
+from bot.domain.instants import format_local_time
 from bot.prompts import planning
 from tests.meetings.planning import due
 from tests.rigs.office import Office
@@ -102,7 +102,7 @@ def test_an_hour_keeps_the_day_and_a_length_counts_from_the_date(
 
     office.confirms("clerk", f"meeting 1 date {words}")
 
-    assert write_moment(_find_start(office), "Europe/Rome") == moved_to
+    assert format_local_time(_find_start(office), "Europe/Rome") == moved_to
 
 
 @pytest.mark.parametrize(

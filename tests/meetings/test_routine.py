@@ -9,7 +9,7 @@ import pytest
 
 from adapters.formats import community
 from bot.domain.expecting import expect
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import VoteState
@@ -132,7 +132,7 @@ def test_a_vote_that_the_room_has_not_reached_is_left_to_people(
     if is_ended:
         running.office.confirms("chair", "end-meeting 1")
 
-    end = running.office.now if is_ended else running.first.ends_at + OVERRUN
+    end = running.office.now if is_ended else running.first.ends_at + MAX_OVERRUN
     assert reach(running, end) is VoteState.DRAFT
     assert running.told("not-opened") == {"clerk", "chair"}
     running.office.does("clerk", "open 1")
@@ -148,7 +148,7 @@ def test_a_vote_without_a_time_opens_when_the_meeting_is_over_unless_that_is_lon
     assert item != running.office.do(lambda tx: list_agenda_items(tx, running.first))[0].id
 
     assert reach(running, running.first.ends_at) is VoteState.DRAFT
-    assert reach(running, running.first.ends_at + OVERRUN + timedelta(days=days)) is state
+    assert reach(running, running.first.ends_at + MAX_OVERRUN + timedelta(days=days)) is state
 
 
 def test_a_vote_that_is_handed_in_during_the_meeting_opens_at_its_time(running: HeldMeeting) -> None:

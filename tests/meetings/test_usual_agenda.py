@@ -62,7 +62,7 @@ def test_a_new_agenda_has_the_usual_items_with_their_lengths_and_none_waits(plan
 
     assert [place(planned, title) for title in (OPENING, OTHER)] == [1, len(items)]
     assert [items[title].minutes for title in (OPENING, TRAINING, "Adopt the plan?")] == [15, 20, 15]
-    assert not any(item.is_waiting for item in items.values())
+    assert not any(item.is_pending for item in items.values())
     assert "Questions diverses" in read(planned, "fr")
 
 

@@ -13,7 +13,7 @@ import pytest
 from adapters.web import session
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.domain.people.people import IdentityKey, Member, Platform, Unreachable
+from bot.domain.people.people import IdentityKey, Member, Platform, UnreachableReason
 from bot.facts.people import mention
 from bot.people.cards.claims import ClaimConfirmed
 from bot.people.closed_accounts import note_account
@@ -329,9 +329,11 @@ def test_the_only_secretary_is_signed_out_and_a_successor_finds_the_question(sce
     assert "Has Sam left?" in scene.office.says("Ivy", "desk")
 
 
-@pytest.mark.parametrize(("why", "is_asked"), [(Unreachable.CLOSED, True), (Unreachable.BLOCKED, False)])
+@pytest.mark.parametrize(
+    ("why", "is_asked"), [(UnreachableReason.CLOSED, True), (UnreachableReason.BLOCKED, False)]
+)
 def test_a_refused_message_only_closes_a_closed_account(
-    scene: Scene, why: Unreachable, is_asked: bool
+    scene: Scene, why: UnreachableReason, is_asked: bool
 ) -> None:
     scene.slack.closed = {"Ivy"} if is_asked else set()
     scene.slack.failures.append(Gone("refused", why))

@@ -14,7 +14,7 @@ from adapters.web import session
 from bot.domain.community import Charter
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.domain.meetings.minutes import Minutes, Part
+from bot.domain.meetings.minutes import Minutes, MinutesPart
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.briefing import list_votes_to_hold
 from bot.facts.meetings import is_signed_up
@@ -148,7 +148,7 @@ def test_public_minutes_hide_a_typed_name_although_it_is_also_that_of_a_membersh
 
     def hide(tx: Transaction) -> list[Element]:
         note = l10n.paragraph("Bo Lind brings the saw.")
-        content = Content({Part.AGENDA: [l10n.card("", note)]}, {})
+        content = Content({MinutesPart.AGENDA: [l10n.card("", note)]}, {})
         return hide_typed_names(tx, Minutes(1, ()), content, [note], l10n)
 
     assert club.do(hide) == [l10n.paragraph("A member brings the saw.")]

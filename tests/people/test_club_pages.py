@@ -15,7 +15,7 @@ from adapters.formats.record import files
 from adapters.text.catalogues import languages
 from bot.commands.params import format_example
 from bot.domain.expecting import expect
-from bot.domain.people.retention import COOLING
+from bot.domain.people.retention import ERASURE_DELAY
 from bot.requests import Args, split_command
 from bot.views import Button, Card
 from manifest import verify
@@ -191,7 +191,7 @@ def test_the_record_holds_after_a_voter_is_erased_and_nothing_names_them(club: L
     logged = json.dumps(club.do(lambda tx: [str(row) for row in tx._sql.execute(select(events))]))
     for name in (MEMBER, OBJECTOR):
         club.acts(name, "forget me yes")
-    club.now += COOLING
+    club.now += ERASURE_DELAY
     club.fire()
     club.forget()
     club.ticks()

@@ -13,7 +13,7 @@ from adapters.formats.community import read_stored
 from adapters.program.file_changes import describe_loading
 from adapters.program.setup_community import NewCommunity
 from bot.domain.community import Setting
-from bot.domain.settings import describe_settings, write_quorum
+from bot.domain.settings import describe_settings, format_quorum_setting
 from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
 from bot.requests import Reply
@@ -263,7 +263,7 @@ def test_an_open_vote_keeps_its_quorum_and_a_draft_gets_the_new_one(club: ChatCl
     club.does("Sam", "open 2")
 
     votes = club.do(lambda tx: [tx.votes.get(1), tx.votes.get(2)])
-    assert [write_quorum(vote.rule.quorum) for vote in votes] == ["more than 1/2", QUARTER]
+    assert [format_quorum_setting(vote.rule.quorum) for vote in votes] == ["more than 1/2", QUARTER]
     assert [(vote.closes_at - vote.opened_at).days for vote in votes] == [5, 7]
 
 

@@ -11,7 +11,7 @@ import pytest
 from sqlalchemy import Text, create_engine, select, type_coerce
 
 from bot.domain.groups.groups import Role
-from bot.domain.people.retention import COOLING
+from bot.domain.people.retention import ERASURE_DELAY
 from store import back_up
 from store.schema import metadata
 from store.schema.types import Json
@@ -64,7 +64,7 @@ def test_nothing_is_left_of_their_names(database_url: str, tmp_path: Path) -> No
 
         for name in GONE:
             crowded.says(name, "forget me yes")
-        crowded.now += COOLING
+        crowded.now += ERASURE_DELAY
         crowded.forget()
 
         after = written(crowded.url)
@@ -82,7 +82,7 @@ def test_who_changes_their_mind_stays(office: Office) -> None:
         office.member(name, "secretary")
     office.says(PEOPLE[1], "forget me yes")
     office.says(PEOPLE[1], "keep me")
-    office.now += COOLING
+    office.now += ERASURE_DELAY
     office.forget()
 
     assert office.do(lambda tx: [one.name for one in tx.people.find_by_name(PEOPLE[1])]) == [PEOPLE[1]]

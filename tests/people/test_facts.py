@@ -26,7 +26,7 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
         assert [o.name for o in list_related(tx, second)] == [HOME, first.name, second.name]
         vacancy = find_unit_vacancy(tx, second)
         assert vacancy is not None
-        assert (vacancy.unit, vacancy.namers) == (top, (kenya.id,))
+        assert (vacancy.unit, vacancy.appointer_ids) == (top, (kenya.id,))
         tx.delegations.appoint(top.id, peru.id, Rank.DELEGATE, None)
         assert find_unit_vacancy(tx, second) is None
 

@@ -13,7 +13,7 @@ from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_all_sheets
-from bot.domain.people.list_choices import COLUMN, name_choice
+from bot.domain.people.list_choices import COLUMN_CHOICE, build_choice_name
 from bot.requests import Args
 from bot.views import Choice, Form
 from tests.people.loading import list_people, load, read, send, show
@@ -154,7 +154,10 @@ def test_answers_do_not_apply_to_other_headings(club: Club) -> None:
 
 
 def test_a_released_form_with_a_menu_for_each_column_still_works(club: Club) -> None:
-    fields = {"list": "Who,Email\nJon Berg,j@example.org", name_choice(COLUMN, "1 Who"): "person"}
+    fields = {
+        "list": "Who,Email\nJon Berg,j@example.org",
+        build_choice_name(COLUMN_CHOICE, "1 Who"): "person",
+    }
 
     send(club, as_form(club.asks("clerk", "load", Args.from_form(fields)).view))
 

@@ -10,7 +10,7 @@ import pytest
 
 from adapters.program.organisation_lists import ListOptions, OptionsRefused, plan_list
 from adapters.text.catalogues import load_localizers
-from bot.domain.people.list_plans import Plan
+from bot.domain.people.list_plans import ImportPlan
 from bot.people.list_planning import plan_loading
 from bot.people.organisation_import import read_organisations
 from bot.views import Form
@@ -31,11 +31,11 @@ def club(tmp_path: Path) -> Iterator[Club]:
         yield made
 
 
-def plan(office: Office, text: str) -> Plan:
+def plan(office: Office, text: str) -> ImportPlan:
     return office.do(lambda tx: plan_loading(tx, read_organisations(tx, text, load_localizers()), ()))
 
 
-def list_noted(planned: Plan) -> set[int]:
+def list_noted(planned: ImportPlan) -> set[int]:
     return {line for note in planned.notes.collect() for line in (note.line, *note.also)}
 
 
@@ -176,14 +176,14 @@ def test_another_name_for_a_known_address_is_asked_about(club: Club, answer: str
 def test_a_list_of_organisations_keeps_its_first_and_leaves_out_what_is_none(staffed: Office) -> None:
     planned = plan(staffed, "Heron,ngo\nNew members,\nTotal,private\n3M,private\nTotal,3\nHeron,ngo\nNGOs,")
 
-    assert [row.name for row in planned.organisations] == ["Heron", "Total", "3M"]
+    assert [row.name for row in planned.new_organisations] == ["Heron", "Total", "3M"]
     assert list_noted(planned) == {2, 5, 6, 7}
 
 
 def test_a_first_name_next_to_a_surname_is_no_organisation(staffed: Office) -> None:
     planned = plan(staffed, "Name,Surname\nPriya,Nair")
 
-    assert (planned.organisations, list_noted(planned)) == ([], {2})
+    assert (planned.new_organisations, list_noted(planned)) == ([], {2})
 
 
 def test_a_similar_name_stops_the_operator_at_a_terminal(staffed: Office) -> None:

@@ -18,8 +18,8 @@ from sqlalchemy import Column, Text, select, type_coerce, update
 
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.search import split_for_index
-from bot.domain.people.name_spellings import Spellings
-from bot.domain.people.retention import COOLING
+from bot.domain.people.name_spellings import NameMatcher
+from bot.domain.people.retention import ERASURE_DELAY
 from bot.ports import Transaction
 from store import mentions
 from store.schema import metadata
@@ -77,7 +77,7 @@ def read_words(text: str) -> str:
 
 @pytest.mark.parametrize("name", NAMES)
 def test_every_spelling_goes_and_nothing_else(name: str) -> None:
-    spellings = Spellings([name], [], [])
+    spellings = NameMatcher([name], [], [])
     dice = random.Random(name)
 
     for letters, escape in product(LETTERS, ESCAPES):
@@ -107,7 +107,7 @@ def test_every_spelling_goes_and_nothing_else(name: str) -> None:
     ],
 )
 def test_the_marks_inside_a_name_stay(text: str, erased: str) -> None:
-    assert Spellings(["Marc Diallo (he/him)"], ["m_d@x.test"], []).replace(text, LABEL) == erased
+    assert NameMatcher(["Marc Diallo (he/him)"], ["m_d@x.test"], []).replace(text, LABEL) == erased
 
 
 @pytest.mark.parametrize(
@@ -128,18 +128,18 @@ def test_other_names_and_words_stay(text: str) -> None:
     others = ["Marc Diallo Sow", "Paul Marc Diallo", "王小明", "Diallo"]
 
     assert (
-        Spellings(["Marc Diallo", "Marc", "王小", "김민수"], ["md@x.test"], others).replace(text, LABEL)
+        NameMatcher(["Marc Diallo", "Marc", "王小", "김민수"], ["md@x.test"], others).replace(text, LABEL)
         == text
     )
 
 
 def test_a_name_stays_if_another_member_has_it() -> None:
-    assert not Spellings(["José Muñoz"], [], ["Jose Munoz"]).is_in("Ask José Muñoz.")
+    assert not NameMatcher(["José Muñoz"], [], ["Jose Munoz"]).is_in("Ask José Muñoz.")
 
 
 def erase(office: Office, name: str) -> None:
     office.says(name, "forget me yes")
-    office.now += COOLING + timedelta(days=1)
+    office.now += ERASURE_DELAY + timedelta(days=1)
     office.forget()
     assert not office.do(lambda tx: tx.people.find_by_name(name))
 
@@ -261,4 +261,4 @@ def test_the_file_of_the_database_keeps_no_word_of_the_index(tmp_path: Path) -> 
     ],
 )
 def test_the_family_name_may_come_first(name: str, text: str, erased: str) -> None:
-    assert Spellings([name], [], ["Eva Diallo"]).replace(text, LABEL) == erased
+    assert NameMatcher([name], [], ["Eva Diallo"]).replace(text, LABEL) == erased

@@ -10,7 +10,7 @@ from sqlalchemy import insert, select
 
 from bot.domain.expecting import expect
 from bot.domain.files import FileProblem, StoredFile
-from bot.domain.people.retention import COOLING, PERIODS
+from bot.domain.people.retention import DEFAULT_RETENTION, ERASURE_DELAY
 from bot.people.cards.own_files import PAGE
 from bot.ports import Transaction
 from bot.views import Card
@@ -38,7 +38,7 @@ def post(office: Office, name: str, author: str = ANA, link: str = "") -> Stored
 def erase_ana(office: Office) -> dict[str, Card]:
     """Returns the lists of her files by their readers."""
     office.says(ANA, "forget me yes")
-    office.now += COOLING
+    office.now += ERASURE_DELAY
     office.forget()
     return {reader: card for kind, reader, card in office.do(deliver) if kind == "files-left"}
 
@@ -130,8 +130,8 @@ def test_a_merge_moves_the_files(office: Office) -> None:
 
 def test_posted_files_do_not_expire(office: Office) -> None:
     file = post(office, "plan.pdf")
-    office.now += max(PERIODS.values()) + timedelta(days=1)
+    office.now += max(DEFAULT_RETENTION.values()) + timedelta(days=1)
 
-    office.do(lambda tx: tx.retention.prune(PERIODS, 100))
+    office.do(lambda tx: tx.retention.prune(DEFAULT_RETENTION, 100))
 
     assert office.do(lambda tx: tx.files.list_attached("meeting:1")) == [file]

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.community import CommunityErrors, read_community, write_community
-from bot.domain.community import FileRefused
+from bot.domain.community import CommunityFileRefused
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import load_community
 from bot.people.merging import join_members
@@ -252,7 +252,7 @@ def test_a_community_that_has_votes_keeps_its_kind_of_members(club: Club) -> Non
     join(club, "Ana")
     open_vote(club)
 
-    with pytest.raises(FileRefused, match="members: people"):
+    with pytest.raises(CommunityFileRefused, match="members: people"):
         load(club, OF_ORGANISATIONS)
 
 

@@ -11,7 +11,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 
 from bot.domain.meetings.meetings import Attendance
-from bot.domain.people.people import IdentityKey, Platform, Unreachable
+from bot.domain.people.people import IdentityKey, Platform, UnreachableReason
 from bot.domain.prompts.prompts import Deadline
 from bot.meetings.announcements import MinutesPublished
 from bot.meetings.planning import plan_meeting
@@ -221,7 +221,7 @@ def test_only_a_whole_email_that_has_gone_out_counts_as_mailed(inviting: Invitin
 def test_no_mail_follows_a_bounce(inviting: Inviting) -> None:
     inviting.later(days=1)
     before = len(inviting.mail.sent)
-    inviting.mail.failures.append(Gone("550 no such user", Unreachable.BOUNCED))
+    inviting.mail.failures.append(Gone("550 no such user", UnreachableReason.BOUNCED))
 
     inviting.later(days=2)
     inviting.confirms("clerk", "nudge for registration")
@@ -252,7 +252,7 @@ def test_no_mail_follows_once_somebody_has_stopped_them(inviting: Inviting) -> N
 
 def test_the_previews_count_exactly_those_who_get_the_message(inviting: Inviting) -> None:
     key = IdentityKey(Platform.WEB, "web", "bo")
-    inviting.do(lambda tx: tx.accounts.mark_unreachable(key, Unreachable.BLOCKED))
+    inviting.do(lambda tx: tx.accounts.mark_unreachable(key, UnreachableReason.BLOCKED))
     inviting.says("al", "attend 1 no")
     inviting.later(days=3)
 

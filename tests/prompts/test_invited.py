@@ -12,7 +12,7 @@ import pytest
 
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
-from bot.domain.people.people import Platform, Unreachable
+from bot.domain.people.people import Platform, UnreachableReason
 from bot.people.enrolment import enrol
 from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped
@@ -105,7 +105,7 @@ def test_somebody_who_is_only_listed_needs_an_invitation_first(club: InvitingClu
 
 
 def test_a_bounce_ends_the_announcements(club: InvitingClub) -> None:
-    club.mail.failures.append(Gone("550 no such user", Unreachable.BOUNCED))
+    club.mail.failures.append(Gone("550 no such user", UnreachableReason.BOUNCED))
     club.confirms("Sam", "announce: The safe is open")
     club.settle()
 
@@ -174,7 +174,7 @@ def test_accepting_brings_no_second_request(club: InvitingClub) -> None:
 
 
 def test_a_bounce_ends_the_votes(club: InvitingClub) -> None:
-    club.mail.failures.append(Gone("550 no such user", Unreachable.BOUNCED))
+    club.mail.failures.append(Gone("550 no such user", UnreachableReason.BOUNCED))
     club.open_motion("Sam", "meeting “Sell the lathe?”")
     club.settle()
 

@@ -10,7 +10,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.prompts.prompts import Prompt
-from bot.people.erasure import COOLING
+from bot.people.erasure import ERASURE_DELAY
 from bot.ports import Transaction
 from bot.prompts.kinds import REMINDERS, list_duties, render_afterwards, render_prompt
 from bot.views import Actions, Card, Element, Style, Text
@@ -192,7 +192,7 @@ def test_the_sentence_of_an_erased_lead_leaves_an_overtaken_request(club: ChatCl
     assert "The deadline to respond has passed." in club.read_all()
 
     club.does("Jo", "forget me yes")
-    club.now += COOLING
+    club.now += ERASURE_DELAY
     club.forget()
     club.settle()
 

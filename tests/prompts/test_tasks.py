@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.meetings.routine import Routine
-from bot.domain.people.organisations import Unlisted
+from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import Platform
 from bot.facts.tasks import Task
 from bot.prompts.cards.tasks import list_tasks
@@ -47,7 +47,9 @@ def test_an_empty_community_begins_with_its_people_unless_they_are_in_its_worksp
     groups = "{all: {kind: plenary, name: Everybody}}"
     file.write_text(f"community: river\nname: River\nmembers: {members}\ngroups: {groups}\n")
     with Office(tmp_path, str(file)) as office:
-        office.do(lambda tx: [tx.organisations.unlist(o.id, Unlisted.ENDED) for o in tx.organisations.all()])
+        office.do(
+            lambda tx: [tx.organisations.unlist(o.id, UnlistedReason.ENDED) for o in tx.organisations.all()]
+        )
         if has_workspace:
             office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
 

@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from adapters.uploads.storage import DatabaseFiles
 from bot.domain.files import MEGABYTE, StoredFile
 from bot.domain.people.people import IdentityKey, Platform
-from bot.domain.prose import Run, read_plain
+from bot.domain.prose import Run, parse_plain_text
 from bot.files.downloads import FileDownloader
 from bot.ports.files import Content
 from bot.ports.messenger import Connection
@@ -58,7 +58,7 @@ class FileClub(ChatClub):
         downloads = tuple(
             Download(link, link.text, link.text, len(files[link.text]), expires) for link in links
         )
-        written = Written(text, read_plain(text), links, downloads)
+        written = Written(text, parse_plain_text(text), links, downloads)
         request = self._build_request(name, *split_command(text), channel)
         return replace(request, written=written, origin=f"message-{request.id}")
 

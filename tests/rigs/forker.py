@@ -181,7 +181,7 @@ def _preload() -> None:
     catalogues = importlib.import_module("adapters.text.catalogues")
     for language in catalogues.languages():
         vocabulary = catalogues.load_localizers()(language).vocabulary
-        _ = vocabulary.slips, vocabulary.is_word("nonsense")  # for typed words
+        _ = vocabulary.typo_corrector, vocabulary.is_ordinary_word("nonsense")  # for typed words
     templates = importlib.import_module("adapters.web.templating").make_environment()
     for name in templates.list_templates():
         templates.get_template(name)

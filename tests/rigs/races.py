@@ -25,7 +25,9 @@ class Race:
     withdrawals: Withdrawals
 
     def count(self, withdrawals: Withdrawals) -> Count:
-        figures = count_figures(self.rule, self.choices, Circumstances(lot=LOT, withdrawals=withdrawals))
+        figures = count_figures(
+            self.rule, self.choices, Circumstances(draw_numbers=LOT, withdrawals=withdrawals)
+        )
         assert isinstance(figures, Contest)
         return figures.count
 

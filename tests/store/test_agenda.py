@@ -8,7 +8,7 @@ from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
-from bot.domain.text_limits import Wording
+from bot.domain.text_limits import TextVersion
 from bot.ports import Transaction
 from tests.store.scene import DAY, START, Database, group_id, person
 
@@ -86,8 +86,8 @@ def test_entries_are_numbered_in_their_meeting_and_keep_what_they_said(database:
     assert (corrected.text, corrected.version, corrected.member_id) == ("We meet in Nairobi.", 2, ann.id)
     assert (again.number, again.version) == (1, 3)
     assert database.read(lambda tx: tx.decisions.earlier_wordings(first.id)) == [
-        Wording(1, "We meet in Rome.", bob.id, START + DAY),
-        Wording(2, "We meet in Nairobi.", bob.id, START + DAY),
+        TextVersion(1, "We meet in Rome.", bob.id, START + DAY),
+        TextVersion(2, "We meet in Nairobi.", bob.id, START + DAY),
     ]
     assert database.read(lambda tx: tx.decisions.get(glm.id, EntryKind.DECISION, 1)) == again
     assert database.read(lambda tx: tx.decisions.get(glm.id, EntryKind.DECISION, 3)) is None

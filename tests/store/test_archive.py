@@ -19,7 +19,7 @@ from adapters.text.catalogues import load_localizers
 from adapters.web.api.converters import Reader
 from adapters.web.api.resources import RESOURCES, Found, Narrowing
 from bot.domain.meetings.decisions import EntryKind
-from bot.domain.meetings.search import Piece, PieceKind, Wanted, parse_terms, split_for_index
+from bot.domain.meetings.search import Piece, PieceKind, SearchCriteria, parse_terms, split_for_index
 from bot.domain.profiles import Kind
 from bot.domain.tools.tokens import TokenScope
 from bot.domain.votes.rule import Option
@@ -58,7 +58,7 @@ def update(tx: Transaction, said: str, meeting: int | None = None) -> int:
 
 def found(database: Database, asked: str, **wanted: object) -> list[tuple[PieceKind, int]]:
     def look(tx: Transaction) -> list[Piece]:
-        sought = replace(Wanted(parse_terms(asked)), **wanted)  # type: ignore[arg-type]
+        sought = replace(SearchCriteria(parse_terms(asked)), **wanted)  # type: ignore[arg-type]
         listed = list(tx.archive.find(sought, 50))
         assert tx.archive.count(sought) == len(listed)
         return listed
@@ -102,7 +102,7 @@ def test_whatever_people_type_is_only_text(database: Database, said: str, noise:
     found(database, f"{noise}{mark}{said}{mark}")
     for word in split_for_index(said)[:4]:
         for asked in (word, word[:1], f'"{word}"'):
-            assert (UPDATE, number) in found(database, asked, only={UPDATE: [number]}), asked
+            assert (UPDATE, number) in found(database, asked, allowed_numbers={UPDATE: [number]}), asked
 
 
 def test_what_was_decided_comes_before_what_was_shared(database: Database) -> None:
@@ -127,8 +127,8 @@ def test_what_was_decided_comes_before_what_was_shared(database: Database) -> No
     assert found(database, "portfolio", since=START + DAY) == [(UPDATE, later)]
     assert (UPDATE, later) not in found(database, "portfolio", until=START + DAY)
     assert found(database, "portfolio", groups=[0]) == [(DECISION, decided)]
-    assert found(database, "portfolio", only={OUTPUT: [made], VOTE: []}) == [(OUTPUT, made)]
-    assert found(database, "portfolio", only={}) == []
+    assert found(database, "portfolio", allowed_numbers={OUTPUT: [made], VOTE: []}) == [(OUTPUT, made)]
+    assert found(database, "portfolio", allowed_numbers={}) == []
 
 
 def test_a_text_is_found_as_it_reads_now(database: Database) -> None:

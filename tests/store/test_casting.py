@@ -141,7 +141,7 @@ def test_a_click_from_the_future_is_remembered_as_of_its_arrival(database: Datab
     assert found.current.clicked_at == START + SECOND
 
 
-@pytest.mark.parametrize("outcome", [CastOutcome.OLDER, CastOutcome.RESENT])
+@pytest.mark.parametrize("outcome", [CastOutcome.OUTDATED, CastOutcome.RESENT])
 def test_of_a_press_that_does_not_count_nothing_stays(
     database: Database, motion: Vote, outcome: CastOutcome
 ) -> None:

@@ -10,8 +10,8 @@ from tests.store.scene import DAY, START, Database, draft, on_both, organisation
 def test_a_new_database_has_no_life_and_has_given_nothing(database: Database) -> None:
     reached = database.read(lambda tx: tx.epochs.read_progress())
 
-    assert (reached.life, reached.entries, reached.at) == ("", 0, None)
-    assert set(reached.numbers.values()) <= {0}
+    assert (reached.life_id, reached.entry_count, reached.last_entry_at) == ("", 0, None)
+    assert set(reached.highest_ids.values()) <= {0}
 
 
 def test_its_life_lasts_until_it_is_restored(database: Database) -> None:
@@ -29,10 +29,10 @@ def test_its_life_lasts_until_it_is_restored(database: Database) -> None:
     database.run(lambda tx: tx.epochs.begin())
     third = database.read(lambda tx: tx.epochs.read_progress())
 
-    assert (first.life, first.at) == (second.life, START)
-    assert second.entries > first.entries
-    assert second.at == START + DAY
-    assert third.life not in ("", second.life)
+    assert (first.life_id, first.last_entry_at) == (second.life_id, START)
+    assert second.entry_count > first.entry_count
+    assert second.last_entry_at == START + DAY
+    assert third.life_id not in ("", second.life_id)
 
 
 @on_both
@@ -40,7 +40,7 @@ def test_the_numbers_of_what_is_gone_or_came_to_nothing_count_too(database: Data
     vote = database.run(draft)
     database.run(lambda tx: person(tx, "Ann"))
 
-    numbers = database.read(lambda tx: tx.epochs.read_progress()).numbers
+    numbers = database.read(lambda tx: tx.epochs.read_progress()).highest_ids
 
     assert numbers["votes"] == vote.id
     assert numbers["members"] == 2

@@ -17,7 +17,7 @@ import pytest
 from sqlalchemy import func, select
 
 from adapters.uploads.storage import CHUNK, LEAST_FREE, DatabaseFiles, FileGone
-from bot.domain.files import LARGEST_FILE, MEGABYTE, FileProblem, FileState, StoredFile
+from bot.domain.files import MAX_FILE_BYTES, MEGABYTE, FileProblem, FileState, StoredFile
 from bot.domain.people.people import Member
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import Content, FileNotKept
@@ -128,7 +128,7 @@ def test_size_and_hash_of_a_picture_are_those_of_the_shrunk_one(
 
 @pytest.mark.parametrize(
     ("start", "problem", "most"),
-    [(b"%PDF-", FileProblem.TOO_LARGE, LARGEST_FILE + CHUNK), (b"MZ\0", FileProblem.OTHER_TYPE, CHUNK)],
+    [(b"%PDF-", FileProblem.TOO_LARGE, MAX_FILE_BYTES + CHUNK), (b"MZ\0", FileProblem.OTHER_TYPE, CHUNK)],
 )
 def test_a_refused_file_is_not_read_to_its_end(
     files: DatabaseFiles, file: StoredFile, start: bytes, problem: FileProblem, most: int
@@ -148,16 +148,16 @@ def test_a_refused_file_is_not_read_to_its_end(
 
 
 def test_the_largest_file_is_never_in_memory(database: Database, file: StoredFile) -> None:
-    content = make_pdf(size=LARGEST_FILE)
+    content = make_pdf(size=MAX_FILE_BYTES)
 
     tracemalloc.start()
     try:
-        asyncio.run(DatabaseFiles(database.store, LARGEST_FILE).save(file, stream(content)))
+        asyncio.run(DatabaseFiles(database.store, MAX_FILE_BYTES).save(file, stream(content)))
         _, peak = tracemalloc.get_traced_memory()
     finally:
         tracemalloc.stop()
 
-    assert reload(database, file).size == LARGEST_FILE
+    assert reload(database, file).size == MAX_FILE_BYTES
     assert peak < 5 * MEGABYTE
 
 
@@ -187,17 +187,17 @@ def test_a_removed_file_frees_its_part_of_the_quota(
 
 def test_new_files_use_the_space_of_deleted_ones(sqlite: Database, tmp_path: Path) -> None:
     member = sqlite.run(lambda tx: person(tx, "Ann"))
-    content = make_pdf("Removed guide", size=LARGEST_FILE)
+    content = make_pdf("Removed guide", size=MAX_FILE_BYTES)
 
     for _ in range(3):
         file = sqlite.run(lambda tx: tx.files.add(member.id, "guide"))
-        asyncio.run(DatabaseFiles(sqlite.store, LARGEST_FILE).save(file, stream(content)))
+        asyncio.run(DatabaseFiles(sqlite.store, MAX_FILE_BYTES).save(file, stream(content)))
         sqlite.run(lambda tx, file=file: tx.files.delete(file.id))
         asyncio.run(DatabaseFiles(sqlite.store, 0).discard_abandoned())
     sqlite.run(lambda tx: person(tx, "Ben"))
 
     stored = (tmp_path / "plenary.db").read_bytes()
-    assert len(stored) < 1.2 * LARGEST_FILE
+    assert len(stored) < 1.2 * MAX_FILE_BYTES
     assert b"Removed guide" not in stored
 
 
@@ -207,7 +207,9 @@ def test_the_wal_shrinks_after_a_backup_has_made_it_grow(sqlite: Database, tmp_p
     with connect(sqlite.url) as backup:
         backup.exec_driver_sql("BEGIN")
         backup.scalar(select(func.count()).select_from(file_chunks))
-        asyncio.run(DatabaseFiles(sqlite.store, LARGEST_FILE).save(file, stream(make_pdf(size=LARGEST_FILE))))
+        asyncio.run(
+            DatabaseFiles(sqlite.store, MAX_FILE_BYTES).save(file, stream(make_pdf(size=MAX_FILE_BYTES)))
+        )
         assert wal.stat().st_size > LARGEST_IDLE_WAL
 
     sqlite.run(lambda tx: person(tx, "Ben"))
@@ -269,7 +271,7 @@ def test_a_file_that_stops_waiting_gets_no_content(
 def test_the_rest_of_a_large_file_cannot_be_read_and_is_deleted_in_the_background(
     database: Database, ann: Member, file: StoredFile, state: FileState | None
 ) -> None:
-    files = DatabaseFiles(database.store, LARGEST_FILE)
+    files = DatabaseFiles(database.store, MAX_FILE_BYTES)
     other = database.run(lambda tx: tx.files.add(ann.id, "other"))
     size = (2 * DELETED_AT_ONCE + 1) * CHUNK
     asyncio.run(files.save(other, stream(OTHER)))

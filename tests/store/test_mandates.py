@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date, timedelta
 
-from bot.domain.community import Charter, Deliverable, Objective, Source
+from bot.domain.community import Charter, Deliverable, MandateSource, Objective
 from bot.domain.expecting import expect
 from bot.domain.people.people import Member
 from tests.store.scene import COMMUNITY, DAY, START, Database, group_id, person
@@ -18,8 +18,8 @@ CHARTER = Charter(
     review=timedelta(weeks=26),
     minimum_units=4,
     deliverables=(Deliverable(2, (("en", "A module"),), date(2026, 10, 31)),),
-    pillar=Source((("en", "Strategy"),), "https://example.org/strategy"),
-    plan=Source((("en", "Plan"),)),
+    pillar=MandateSource((("en", "Strategy"),), "https://example.org/strategy"),
+    plan=MandateSource((("en", "Plan"),)),
 )
 LATER = replace(CHARTER, end=date(2028, 12, 31), pillar=None)
 NAMED = replace(COMMUNITY, groups=(replace(COMMUNITY.groups[0], charter=CHARTER), *COMMUNITY.groups[1:]))

@@ -7,9 +7,9 @@ import threading
 
 import pytest
 
-from bot.domain.backgrounds import About, Background, Paper
+from bot.domain.backgrounds import Background, BackgroundSubject, Paper
 from bot.domain.expecting import expect
-from bot.domain.meetings.meetings import Attendance, Move
+from bot.domain.meetings.meetings import Attendance, MeetingMove
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import VoteState
 from bot.meetings.rescheduling import move_vote
@@ -76,7 +76,7 @@ def test_a_meeting_that_has_moved_is_the_same_occurrence(database: Database) -> 
 
     again = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
     assert (again.id, again.starts_at, again.ends_at) == (meeting.id, START + 30 * DAY, START + 31 * DAY)
-    assert move == Move(move.id, meeting.id, START, START + 30 * DAY)
+    assert move == MeetingMove(move.id, meeting.id, START, START + 30 * DAY)
     assert database.read(lambda tx: tx.meetings.get_move(move.id)) == move
     with pytest.raises(LookupError, match="no move"):
         database.read(lambda tx: tx.meetings.get_move(move.id + 1))
@@ -139,9 +139,9 @@ def test_own_answers_and_backgrounds_replace_the_earlier_ones(database: Database
         tx.people.set(ana.id, organisation_id=home.id)
         for how in (Attendance.IN, Attendance.ONLINE):
             tx.sign_ups.answer(meeting.id, home.id, how, ana.id)
-            tx.backgrounds.set(About.MEETING, meeting.id, Background(how.value, papers), ana.id)
+            tx.backgrounds.set(BackgroundSubject.MEETING, meeting.id, Background(how.value, papers), ana.id)
 
-        assert tx.backgrounds.get(About.MEETING, meeting.id) == Background("online", papers)
+        assert tx.backgrounds.get(BackgroundSubject.MEETING, meeting.id) == Background("online", papers)
         assert tx.sign_ups.answers(meeting.id) == {ana.id: Attendance.ONLINE}
         tx.people.set(ana.id, organisation_id=other.id)
         assert tx.sign_ups.answers(meeting.id) == {}

@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.minute_texts import MinuteText
-from bot.domain.meetings.minutes import Number, Version
+from bot.domain.meetings.minutes import MinutesNumber, MinutesVersion
 from bot.domain.people.people import Member
 from bot.ports import Transaction
 from tests.store.scene import DAY, START, Database, draft
@@ -27,7 +27,7 @@ def test_a_note_keeps_all_its_versions_with_who_and_when(database: Database, ann
     note = database.run(lambda tx: tx.minutes.add(number, '{"a":2}', ann.id))
 
     assert note.versions == (
-        Version(1, '{"a":1}', START, None), Version(2, '{"a":2}', START + DAY, ann.id),
+        MinutesVersion(1, '{"a":1}', START, None), MinutesVersion(2, '{"a":2}', START + DAY, ann.id),
     )  # fmt: skip
     assert note.number is None
     assert database.read(lambda tx: tx.minutes.get(number)) == note
@@ -56,7 +56,7 @@ def test_numbers_count_from_one_in_each_year_and_the_latest_meeting_comes_first(
         for n, y in ((second, 2027), (first, 2027), (third, 2028))
     ]
 
-    assert published == [Number(2027, 1), Number(2027, 2), Number(2028, 1)]
+    assert published == [MinutesNumber(2027, 1), MinutesNumber(2027, 2), MinutesNumber(2028, 1)]
     assert [n.meeting_id for n in database.read(lambda tx: tx.minutes.list_latest())] == [
         third,
         second,

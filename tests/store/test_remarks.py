@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.people.delegations import Rank
-from bot.domain.votes.remarks import Place, ReasonBallot, Remark, RemarkKind
+from bot.domain.votes.remarks import ReasonBallot, Remark, RemarkKind, RemarkOrigin
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
 from tests.store.scene import DAY, START, Database, newcomer_chat, open_vote, organisation, person, unit_of
@@ -40,7 +40,7 @@ def test_a_ballot_has_one_reason_which_stands_again_when_it_is_given_anew(databa
     again = gives("no", "They are gone.")
 
     assert (again.id, again.at, again.edited_at) == (first.id, START, START + DAY)
-    assert (again.text, again.given, again.stands) == ("They are gone.", _given(vote, "no"), True)
+    assert (again.text, again.given, again.is_visible) == ("They are gone.", _given(vote, "no"), True)
     assert [r.text for r in database.read(lambda tx: tx.remarks.of_vote(vote.id))] == [
         "They are gone.",
         "Of the alternate.",
@@ -51,9 +51,9 @@ def test_a_ballot_has_one_reason_which_stands_again_when_it_is_given_anew(databa
 
 def test_what_was_said_in_one_message_is_kept_once(database: Database) -> None:
     vote, ann, harbour = _vote(database)
-    place = Place(database.run(lambda tx: newcomer_chat(tx, "Bob")), "C1:1.000001")
+    place = RemarkOrigin(database.run(lambda tx: newcomer_chat(tx, "Bob")), "C1:1.000001")
 
-    def says(tx: Transaction, text: str, where: Place | None) -> Remark | None:
+    def says(tx: Transaction, text: str, where: RemarkOrigin | None) -> Remark | None:
         return tx.remarks.add(vote.id, RemarkKind.COMMENT, ann, harbour, text, where)
 
     said = database.run(lambda tx: says(tx, "Who drives?", place))

@@ -6,7 +6,7 @@ import asyncio
 import threading
 from datetime import timedelta
 
-from bot.domain.people.retention import PERIODS
+from bot.domain.people.retention import DEFAULT_RETENTION
 from bot.ports import Transaction
 from tests.rigs.waiting import PATIENCE
 from tests.store.scene import START, Database
@@ -15,11 +15,11 @@ from tests.store.scene import START, Database
 def test_the_first_answer_is_kept_for_a_day(database: Database) -> None:
     database.run(lambda tx: tx.requests.store_answer("r1", "{}"))
     database.now = START + timedelta(days=1)
-    database.run(lambda tx: tx.retention.prune(PERIODS, 10))
+    database.run(lambda tx: tx.retention.prune(DEFAULT_RETENTION, 10))
     assert database.read(lambda tx: tx.requests.get_answer("r1")) == "{}"
 
     database.now = START + timedelta(days=1, microseconds=1)
-    database.run(lambda tx: tx.retention.prune(PERIODS, 10))
+    database.run(lambda tx: tx.retention.prune(DEFAULT_RETENTION, 10))
 
     assert database.read(lambda tx: tx.requests.get_answer("r1")) is None
 

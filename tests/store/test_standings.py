@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.groups.groups import Role
-from bot.domain.groups.standing import Absence, Act, Deed, Standing, StandingStep
+from bot.domain.groups.standing import Absence, Act, ActKind, Standing, StandingStep
 from bot.ports import Transaction
 from tests.store.scene import (
     DAY,
@@ -40,10 +40,10 @@ def test_updates_and_ballots_of_a_group_count_from_an_instant_on(database: Datab
 
     found = database.read(lambda tx: tx.standings.list_acts(group_id(tx), START + DAY))
     both = [
-        Act(f"o{a}", Deed.UPDATE, START + DAY),
-        Act(f"o{a}", Deed.BALLOT, START + DAY, vote_id),
+        Act(f"o{a}", ActKind.UPDATE, START + DAY),
+        Act(f"o{a}", ActKind.BALLOT, START + DAY, vote_id),
     ]
-    assert sorted(found, key=lambda act: act.deed, reverse=True) == both
+    assert sorted(found, key=lambda act: act.kind, reverse=True) == both
     every = database.read(lambda tx: tx.standings.list_acts(group_id(tx), START))
     assert [act.at for act in every] == [START, START + DAY, START + DAY]
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.groups.updates import ReportContent, ReportState
 from bot.domain.people.organisations import Organisation
-from bot.domain.text_limits import Wording
+from bot.domain.text_limits import TextVersion
 from tests.rigs.room import add_report
 from tests.store.scene import DAY, START, Database, group_id, organisation, person
 
@@ -78,7 +78,7 @@ def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(datab
     assert (edited.text, edited.objective, edited.version) == ("Done twice.", None, 2)
     assert edited.posted_at == START
     assert database.read(lambda tx: tx.updates.earlier_wordings(posted.id)) == [
-        Wording(1, "Done.", ann.id, START + DAY)
+        TextVersion(1, "Done.", ann.id, START + DAY)
     ]
     assert database.read(lambda tx: tx.updates.since(START - DAY, [training])) == [edited]
     assert database.read(lambda tx: tx.updates.since(START, [training])) == []

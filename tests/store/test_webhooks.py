@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.domain.expecting import expect
-from bot.domain.tools.webhooks import KINDS, News, Webhook
+from bot.domain.tools.webhooks import TOPIC_BY_EVENT, Webhook, WebhookTopic
 from bot.ports import Transaction
 from bot.ports.webhooks import Call
 from store.schema.tools import NEWS
@@ -23,7 +23,7 @@ def happens(database: Database, *kinds: str, subject: str = "vote:1") -> None:
     database.run(lambda tx: tx.log.sequence(1000))
 
 
-def hook(database: Database, address: str, *news: News) -> Webhook:
+def hook(database: Database, address: str, *news: WebhookTopic) -> Webhook:
     return database.run(lambda tx: tx.webhooks.add(address, news, "sealed", person(tx, address).id))
 
 
@@ -33,7 +33,7 @@ def claimed(database: Database, webhook: Webhook) -> Call | None:
 
 def test_a_webhook_goes_through_the_news_in_their_order_from_its_beginning_on(database: Database) -> None:
     happens(database, "vote-opened")
-    one = hook(database, "https://a.example/", News.OPENED)
+    one = hook(database, "https://a.example/", WebhookTopic.OPENED)
     happens(database, "vote-opened", "vote-cast", "vote-closed", "joined", "vote-certified", "note-published")
     kinds = []
 
@@ -48,7 +48,7 @@ def test_a_webhook_goes_through_the_news_in_their_order_from_its_beginning_on(da
 
 
 def test_one_sender_at_a_time_tells_a_webhook(database: Database) -> None:
-    one = hook(database, "https://a.example/", News.OPENED)
+    one = hook(database, "https://a.example/", WebhookTopic.OPENED)
     happens(database, "vote-opened")
     first = expect(claimed(database, one))
 
@@ -64,7 +64,7 @@ def test_one_sender_at_a_time_tells_a_webhook(database: Database) -> None:
 
 
 def test_trouble_is_kept_until_it_hears_again(database: Database) -> None:
-    one = hook(database, "https://a.example/", News.OPENED)
+    one = hook(database, "https://a.example/", WebhookTopic.OPENED)
     happens(database, "vote-opened")
     call = expect(claimed(database, one))
     database.run(lambda tx: tx.webhooks.mark_failed(call, "500", None))
@@ -82,4 +82,4 @@ def test_trouble_is_kept_until_it_hears_again(database: Database) -> None:
 
 
 def test_the_index_of_news_has_every_kind_there_is() -> None:
-    assert str(NEWS) == f"kind IN ({', '.join(repr(kind) for kind in sorted(KINDS))})"
+    assert str(NEWS) == f"kind IN ({', '.join(repr(kind) for kind in sorted(TOPIC_BY_EVENT))})"

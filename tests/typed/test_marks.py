@@ -10,7 +10,7 @@ from bot.commands.periods import ParsedPeriod, split_period
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.domain.groups.reports import strip_marks
+from bot.domain.groups.reports import reduce_to_words
 from bot.requests import split_command
 from tests.rigs.office import HOME, Office, as_form, read_untouched
 from tests.rigs.reading import reads
@@ -182,6 +182,8 @@ def test_news_that_nearly_begins_with_a_command_is_offered_as_an_update(office: 
 
 
 def test_addresses_on_one_host_are_no_copied_passage() -> None:
-    first, second = (strip_marks(f"https://docs.example.org/a/b/c/d/e/{end}") for end in ("plan", "photos"))
+    first, second = (
+        reduce_to_words(f"https://docs.example.org/a/b/c/d/e/{end}") for end in ("plan", "photos")
+    )
 
     assert set(first.split()).isdisjoint(second.split())

@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Result, VoteState
 from bot.requests import Args, split_command
 from bot.views import Choice, Form
@@ -77,14 +77,14 @@ def test_only_the_released_yes_button_stays_out_at_once(timely: Timely) -> None:
 
     assert timely.asks("ana", "recuse", Args.from_button("1")).is_question
     assert timely.asks("ana", "recuse", Args.from_form({"vote": "1"})).is_question
-    assert not timely.asks("ana", "recuse", Args.from_button(stamp_number(vote))).is_question
+    assert not timely.asks("ana", "recuse", Args.from_button(format_stamped_number(vote))).is_question
     assert len(timely.do(lambda tx: tx.ballots.recused_units(1))) == 1
 
 
 def test_a_question_does_not_act_on_a_later_vote_with_the_same_number(booth: Office) -> None:
     booth.says("voter", "motion training “Shall we?”")
     yes = as_card(booth.asks("voter", *split_command("discard 1")).view).buttons[0]
-    earlier = [word.replace(stamp_number(get_vote(booth)), "1~0000") for word in yes.args]
+    earlier = [word.replace(format_stamped_number(get_vote(booth)), "1~0000") for word in yes.args]
 
     assert booth.asks("voter", "discard", Args.from_button(*earlier)).refused
     assert get_vote(booth).state is VoteState.DRAFT

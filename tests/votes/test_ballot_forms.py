@@ -9,7 +9,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Unit
 from bot.facts.to_do import list_waiting_votes
 from bot.ports import Transaction
@@ -34,7 +34,7 @@ def test_a_pressed_number_or_letter_is_that_of_the_option_whatever_another_is_ca
     office.do(called_so)
     office.says("lead", f"open {ranking + 1}")
     vote = expect(office.do(lambda tx: tx.votes.get(ranking + 1)))
-    office.asks("lead", "vote", Args.from_button(stamp_number(vote), word))
+    office.asks("lead", "vote", Args.from_button(format_stamped_number(vote), word))
 
     assert list_choices(office, ranking + 1) == [meant]
 

@@ -11,9 +11,9 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.profiles import Kind, Secrecy
 from bot.domain.votes.ballots import RESEND_WINDOW
-from bot.domain.votes.receipts import write_receipt
+from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.rule import Option
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Reply, Request
 from tests.rigs.office import Office, as_card
@@ -69,8 +69,8 @@ def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
 
     assert again == first
     (changed,) = office.do(lambda tx: tx.ballots.current_ballots(number))
-    assert write_receipt(changed.nonce) in other
-    assert write_receipt(changed.nonce) not in first
+    assert format_receipt(changed.nonce) in other
+    assert format_receipt(changed.nonce) not in first
 
 
 def test_secret_ballots_never_share_a_receipt(office: Office) -> None:
@@ -112,7 +112,7 @@ def test_only_on_teams_a_quick_return_to_an_earlier_choice_is_taken_for_a_resend
 
     def press(choice: str, after: timedelta = timedelta(seconds=1)) -> int:
         office.now += after
-        args = Args.from_button(stamp_number(vote), choice)
+        args = Args.from_button(format_stamped_number(vote), choice)
         office.gets(Request(office.now.isoformat(), account, chat, "vote", args, clicked_at=office.now))
         return office.do(lambda tx: tx.ballots.count_written(vote.id))
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.counting.lots import hash_commitment
+from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.expecting import expect
 from bot.domain.profiles import Body, Kind, Quorum, QuorumOf, Secrecy
 from bot.domain.spelling import hash_json

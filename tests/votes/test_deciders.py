@@ -10,7 +10,7 @@ from bot.commands.access import MemberActor
 from bot.domain.groups.groups import Role
 from bot.domain.policy import Target, is_allowed
 from bot.domain.profiles import Body
-from bot.domain.votes.rights import MAY_OPEN
+from bot.domain.votes.rights import OPEN_ACTION_BY_BODY
 from bot.ports import Transaction
 from bot.votes.officers import list_openers
 from tests.rigs.office import Office
@@ -34,7 +34,9 @@ def test_those_who_may_open_a_vote_are_asked_whether_it_goes_on_and_nobody_else(
         able = {
             person.id
             for person in (secretary, chair, of_body, lead, colead, other)
-            if is_allowed(MemberActor(tx, person, admitted=True), MAY_OPEN[body], Target(group_id=group))
+            if is_allowed(
+                MemberActor(tx, person, admitted=True), OPEN_ACTION_BY_BODY[body], Target(group_id=group)
+            )
         }
         return able, {person.id for person in list_openers(tx, vote)}
 

@@ -105,7 +105,7 @@ def test_an_election_that_has_missed_its_meeting_gets_its_full_window(club: Make
     club.fire()
 
     (vote,) = club.votes(election)
-    profile = expect(club.do(lambda tx: tx.community.profile(vote.rule.profile)))
+    profile = expect(club.do(lambda tx: tx.community.find_profile(vote.rule.profile)))
     assert vote.closes_at - club.now == profile.window
 
 

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.domain.groups.groups import Role
-from bot.domain.instants import put_off
+from bot.domain.instants import parse_postponement
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import VoteState
 from bot.requests import Args, split_command
@@ -112,7 +112,7 @@ def test_only_who_may_open_the_vote_extends_it(timely: Timely, closes: datetime)
 def test_a_length_counts_from_the_close_unless_it_says_from_now(words: str, days: int) -> None:
     now = datetime.fromisoformat("2027-01-01T00:00:00+00:00")
 
-    assert put_off(words, now + 5 * DAY, now, "UTC") == now + days * DAY
+    assert parse_postponement(words, now + 5 * DAY, now, "UTC") == now + days * DAY
 
 
 def test_a_form_shows_first_who_is_told_of_the_later_close(timely: Timely) -> None:

@@ -16,9 +16,9 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
-from bot.domain.prompts.prompts import LAST_DAY
-from bot.domain.votes.consensus import SETTLING
-from bot.domain.votes.endorsements import Subject
+from bot.domain.prompts.prompts import FINAL_DAY_WINDOW
+from bot.domain.votes.consensus import OBJECTION_PERIOD
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts import endorsements
@@ -83,7 +83,7 @@ def test_a_consensus_call_is_open_until_its_close_or_what_stands_against_it_has_
     held = hold_call(office)
     if objected:
         held.objects("representative")
-    held.office.now += (SETTLING if objected else scene.DAY) - INSTANT
+    held.office.now += (OBJECTION_PERIOD if objected else scene.DAY) - INSTANT
 
     assert held.asks(facts.is_open)
     assert [vote.id for vote in held.office.do(facts.list_open_votes)] == [held.number]
@@ -137,7 +137,7 @@ def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(office: Office
         (unit,) = tx.rolls.of_vote(vote.id)
         return {name for name, one in held.people.items() if facts.is_asked(tx, vote, unit, one)}
 
-    held.asks(lambda tx, vote: tx.votes.extend(vote.id, tx.now + LAST_DAY + INSTANT))
+    held.asks(lambda tx, vote: tx.votes.extend(vote.id, tx.now + FINAL_DAY_WINDOW + INSTANT))
     assert held.asks(asked) == {"delegate"}
     held.office.now += INSTANT
     assert held.asks(asked) == {"delegate", "alternate"}
@@ -146,7 +146,7 @@ def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(office: Office
 def test_of_an_output_the_latest_version_is_shown_and_earlier_ones_that_are_endorsed(office: Office) -> None:
     """An endorsement only applies to its version."""
 
-    def endorsed(tx: Transaction, subject: Subject) -> None:
+    def endorsed(tx: Transaction, subject: EndorsementSubject) -> None:
         rule = replace(scene.RULE, body="plenary", endorses=True, subject=str(subject))
         vote = scene.open_vote(tx, rule=rule, group="global-meeting")
         tx.votes.close(vote.id, tx.now, Result.PASSED)
@@ -158,7 +158,7 @@ def test_of_an_output_the_latest_version_is_shown_and_earlier_ones_that_are_endo
         for _ in range(3):
             output = tx.outputs.add_version(output.id, "", author.id)
         for version in (1, 3):
-            endorsed(tx, Subject.of_output(output, version))
+            endorsed(tx, EndorsementSubject.of_output(output, version))
         found = endorsements.list_endorsements(tx, output)
         return [(subject.version, one.is_endorsed) for subject, one in found.items()]
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.expecting import expect
-from bot.domain.votes.quick_polls import MOST_OPTIONS, QuickPoll
+from bot.domain.votes.quick_polls import MAX_POLL_OPTIONS, QuickPoll
 from bot.requests import Reply
 from bot.views import Form, Line, Several
 from tests.crowd.screens import read_view
@@ -79,7 +79,7 @@ def test_a_typed_edit_keeps_additions_allowed(club: ChatClub) -> None:
 
 
 def test_a_closed_or_full_poll_takes_no_option(club: ChatClub) -> None:
-    for number in range(2, MOST_OPTIONS):
+    for number in range(2, MAX_POLL_OPTIONS):
         club.chats("Lee", f"addoption 1 Dish {number}", "C1")
     assert "up to 20 options" in read_view(club.chats_form("Lee", "addoption 1 Sushi", "C1"))
 

@@ -21,7 +21,7 @@ from adapters.web import forms as intake
 from adapters.web.render import Keys, Renderer
 from adapters.web.render import Reader as WebReader
 from adapters.web.templating import make_environment
-from bot.domain.counting.choices import write_option_key
+from bot.domain.counting.choices import build_option_key
 from bot.domain.people.delegations import Rank
 from bot.requests import Args
 from bot.views import Form
@@ -80,7 +80,7 @@ def stands(office: Office, vote: int, rank: Rank = Rank.DELEGATE) -> list[str]:
 
 def ranked(data: st.DataObject, options: int) -> str:
     """A random ranking of some options, with “no opinion” on some others."""
-    keys = data.draw(st.permutations([write_option_key(at) for at in range(options)]))
+    keys = data.draw(st.permutations([build_option_key(at) for at in range(options)]))
     ranks = data.draw(st.integers(1, options))
     without = data.draw(st.integers(0, options - ranks))
     marks = [data.draw(st.sampled_from([" > ", " = "])) for _ in range(ranks - 1)]

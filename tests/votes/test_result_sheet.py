@@ -16,7 +16,7 @@ from adapters.slack.shortening import MOST_COLUMNS
 from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from bot.domain.counting.choices import write_option_key
+from bot.domain.counting.choices import build_option_key
 from bot.domain.counting.figures import Circumstances, Contest, count_figures
 from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option, Rule
@@ -30,7 +30,7 @@ from tests.votes.voters import ruled
 L10N = WORDS("en")
 MANY = 50
 """More options than any vote has."""
-LOT = Circumstances(lot=(7, 42))
+LOT = Circumstances(draw_numbers=(7, 42))
 
 
 def on_slack(card: Card) -> str:
@@ -49,7 +49,7 @@ def on_teams(card: Card) -> str:
 
 
 def of(kind: Kind, names: list[str], seats: int = 1) -> Rule:
-    options = tuple(Option(write_option_key(at), (("en", name),)) for at, name in enumerate(names))
+    options = tuple(Option(build_option_key(at), (("en", name),)) for at, name in enumerate(names))
     return ruled(kind, options=options, seats=seats)
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.votes.rule import Option
-from bot.domain.votes.stamps import FIELD
+from bot.domain.votes.stamps import STAMP_FIELD
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Button, Card, Form
@@ -129,11 +129,11 @@ def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
     form = as_form(booth.asks("voter", "fill", Args()).view)
     said = {f"vote{first}#a": "2", f"vote{first}#b": "1", f"vote{second}": "yes"}
 
-    carried = dict(form.args)[FIELD].split()
+    carried = dict(form.args)[STAMP_FIELD].split()
     mixed = " ".join(
         f"{one.partition('~')[0]}~{OTHER}" if one.startswith(f"{first}~") else one for one in carried
     )
-    answer, _ = shown(booth.asks("voter", form.command, filled(form, said, **{FIELD: mixed})))
+    answer, _ = shown(booth.asks("voter", form.command, filled(form, said, **{STAMP_FIELD: mixed})))
 
     assert f"belongs to an earlier vote (number {first})" in answer
     assert (list_choices(booth, first), list_choices(booth, second)) == ([], ["yes"])
@@ -172,8 +172,8 @@ def test_the_reason_of_a_veto_is_for_the_vote_it_was_asked_for(tmp_path: Path) -
         assert isinstance(form, Form), "what a vote is about stands in the form, so nobody is asked before"
         reason = {"reason": "It is too late."}
 
-        another = office.asks("voter", form.command, filled(form, reason, **{FIELD: f"{vote}~{OTHER}"}))
-        unsaid = office.asks("voter", form.command, filled(form, reason, **{FIELD: ""}))
+        another = office.asks("voter", form.command, filled(form, reason, **{STAMP_FIELD: f"{vote}~{OTHER}"}))
+        unsaid = office.asks("voter", form.command, filled(form, reason, **{STAMP_FIELD: ""}))
         assert (another.refused, unsaid.refused, list_choices(office, vote)) == (True, True, [])
 
         pressed(office, shown(unsaid)[1]["Yes, count my vote"])
@@ -190,5 +190,5 @@ def test_an_objection_is_to_the_call_whose_button_was_pressed(booth: Office) -> 
     assert dict(form.args)["vote"].startswith(f"{call}~")
     reason = {"vote": str(call), "reason": "No."}
 
-    assert booth.asks("voter", "object", filled(form, reason, **{FIELD: f"{call}~{OTHER}"})).refused
+    assert booth.asks("voter", "object", filled(form, reason, **{STAMP_FIELD: f"{call}~{OTHER}"})).refused
     assert not booth.asks("voter", "object", filled(form, reason)).refused

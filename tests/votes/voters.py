@@ -37,7 +37,7 @@ def add_voters(office: Office) -> None:
 
 def draft_vote(tx: Transaction, **changes: Any) -> Vote:
     """A decision of the group, with these changes to its rule."""
-    profile = expect(tx.community.profile("group-decision"))
+    profile = expect(tx.community.find_profile("group-decision"))
     rule = replace(draft_rule(profile, (("en", "Shall we?"),), scene.OPTIONS), **changes)
     (mover,) = tx.people.find_by_name(VOTERS[0])
     return tx.votes.add_draft(scene.group_id(tx), mover.id, rule, tx.now + WINDOW, None, None)

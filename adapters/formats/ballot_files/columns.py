@@ -11,24 +11,24 @@ from operator import add, eq
 from adapters.formats.ballot_files.content import MOST_ERRORS
 from adapters.formats.ballot_files.ranks import parse_rank
 from bot.domain.spelling import fold_text, quote_text
-from bot.domain.tables import DASH, Row, clean_cell
-from bot.domain.typed_words import split_texts
+from bot.domain.tables import EMPTY_CELL_PLACEHOLDER, Row, clean_cell
+from bot.domain.typed_words import split_normalised
 
 NUMBERS = frozenset(
-    split_texts("""
+    split_normalised("""
     id nr num number row line seq sequence ballot paper voter timestamp serial sl sr respondent response code
     pin token reference index uuid submission numero ligne bulletin electeur horodateur reponse repondant fila
     linea papeleta votante marca temporal respuesta codigo""")
 )  # fmt: skip
 """Words in the heading of a column that numbers the ballots."""
 WEIGHTS = frozenset(
-    split_texts("""
+    split_normalised("""
     weight weights count votes ballots quantity seats shares number poids nombre nb nbre voix bulletins sieges
     peso cantidad escanos votos frequency frequence frecuencia ponderation ponderacion""")
 )  # fmt: skip
 """Words in the heading of a column that says how many ballots are equal."""
 TEXTS = frozenset(
-    split_texts("""
+    split_normalised("""
     remark remarks comment comments note notes reason reasons explanation name mail email organisation
     organization region city member delegate role date time feedback country first last surname age year
     phone address start end status validation valid present valide presente statut estado remarque
@@ -38,13 +38,15 @@ TEXTS = frozenset(
 )  # fmt: skip
 """Words in the headings of columns with texts, perhaps together with words of `NUMBERS`."""
 _VOTERS = frozenset(
-    split_texts("organisation organization name mail email voter nom courriel nombre correo organizacion")
+    split_normalised(
+        "organisation organization name mail email voter nom courriel nombre correo organizacion"
+    )
 )
 """Words in the heading of a column that names the voters."""
 _NOBODY = frozenset({"anonymous", "anonyme", "anonimo"})
 """What forms write if they do not ask who answers."""
 _SMALL = frozenset(
-    split_texts("""
+    split_normalised("""
     no n s of de du del vote voting voto additional any optional other your autres facultatif adicionales
     opcional otros""")
 )  # fmt: skip
@@ -55,7 +57,7 @@ _YES = frozenset({"yes", "for", "oui", "pour", "si", "a favor"})
 _ANSWERS = frozenset({"", "x", "ok", "yes", "no", "oui", "non", "si", "true", "false", "vrai", "faux"})
 """What a column can hold that may belong to a candidate, unlike the names of voters."""
 _SUMS = frozenset(
-    split_texts("""
+    split_normalised("""
     total totals subtotal subtotals sub grand sum average mean median count number of ballots totaux sous
     somme moyenne mediane nombre de bulletins totales subtotales suma promedio media mediana papeletas""")
 )  # fmt: skip
@@ -126,7 +128,9 @@ def _is_between(row: Row, top: Row) -> bool:
     if any(map(parse_rank, row[1])):
         return False
     cells = [*filter(None, row[1])]
-    return row[1] == top[1] or (len(cells) > 1 and all(DASH.fullmatch(cell.strip(" :")) for cell in cells))
+    return row[1] == top[1] or (
+        len(cells) > 1 and all(EMPTY_CELL_PLACEHOLDER.fullmatch(cell.strip(" :")) for cell in cells)
+    )
 
 
 def _find_single_text(row: Row) -> int | None:
@@ -233,7 +237,7 @@ class _Columns:
         return (
             _is_headed(name, TEXTS | NUMBERS)
             or are_names
-            or any(parse_rank(cell) is None and len(split_texts(cell)) > 1 for cell in cells)
+            or any(parse_rank(cell) is None and len(split_normalised(cell)) > 1 for cell in cells)
         )
 
     def is_weight(self, at: int) -> bool:
@@ -320,7 +324,7 @@ def _counts_up(ranks: Sequence[int | None]) -> bool:
 
 
 def _is_headed(name: str, words: frozenset[str]) -> bool:
-    heading = {*split_texts(name)} - _SMALL
+    heading = {*split_normalised(name)} - _SMALL
     return bool(heading) and words.issuperset(heading)
 
 
@@ -344,7 +348,7 @@ def _separate_sums(rows: Sequence[Row]) -> tuple[list[Row], list[int]]:
 
 
 def _list_words(cell: str) -> frozenset[str]:
-    return frozenset(word for word in split_texts(cell) if not word.isdecimal())
+    return frozenset(word for word in split_normalised(cell) if not word.isdecimal())
 
 
 def says_sum(cells: Sequence[str], ballots: Sequence[Row] = (), start: int = 0) -> bool:

@@ -10,8 +10,8 @@ from typing import Any
 
 from adapters.file_problems import Problem
 from adapters.formats.ballot_files import BallotErrors, BallotFile, read_ballots
-from bot.domain.counting import lots
-from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieOver, Transfer
+from bot.domain.counting import random_draw
+from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieSubject, Transfer
 from bot.domain.counting.methods import Method, count_ballots
 
 DECIMALS = 5
@@ -20,10 +20,10 @@ NON_TRANSFERABLE = "Non-transferable"
 _BAR = 40
 """Characters in the longest bar of a chart."""
 _OVER = {
-    TieOver.EXCLUSION: "lowest",
-    TieOver.SURPLUS: "tied for the largest surplus",
-    TieOver.ORDER: "equal",
-    TieOver.SEAT: "tied for the last seats",
+    TieSubject.EXCLUSION: "lowest",
+    TieSubject.SURPLUS: "tied for the largest surplus",
+    TieSubject.ORDER: "equal",
+    TieSubject.SEAT: "tied for the last seats",
 }
 
 
@@ -35,9 +35,9 @@ def count_file(file: Path, method: Method, seats: int | None, lot: str | None) -
     """
     content = read_ballots(file)
     ballots = content.ballots
-    key = lot or lots.make_key([[int(ballots.digest(), 16)]])
+    key = lot or random_draw.build_draw_key([[int(ballots.digest(), 16)]])
     seat_count = _choose_seats(str(file), method, seats or content.seats)
-    return content, count_ballots(ballots, seat_count, method, lots.Lot(key))
+    return content, count_ballots(ballots, seat_count, method, random_draw.RandomDraw(key))
 
 
 def _choose_seats(file: str, method: Method, seats: int | None) -> int:
@@ -81,7 +81,7 @@ def _convert_stage(stage: Stage) -> dict[str, Any]:
         "excluded": stage.excluded,
         "non_transferable": write_votes(stage.non_transferable),
         "transfer": {
-            "why": transfer.why,
+            "why": transfer.reason,
             "candidate": transfer.candidate,
             "votes": write_votes(transfer.votes),
         }
@@ -149,7 +149,7 @@ def _write_stages(count: Count) -> Iterator[list[str]]:
 
 
 def _describe_transfer(transfer: Transfer) -> str:
-    return f"{transfer.why} of {transfer.candidate}, {write_votes(transfer.votes)} votes"
+    return f"{transfer.reason} of {transfer.candidate}, {write_votes(transfer.votes)} votes"
 
 
 def _write_rows(count: Count, number: int, before: Stage) -> Iterator[str]:

@@ -7,8 +7,8 @@ import unicodedata
 from functools import lru_cache
 
 from bot.domain.spelling import fold_text, read_number
-from bot.domain.tables import DASH
-from bot.domain.typed_words import split_texts
+from bot.domain.tables import EMPTY_CELL_PLACEHOLDER
+from bot.domain.typed_words import split_normalised
 
 NO_OPINION = frozenset({
     "", "no opinion", "sans opinion", "sans avis", "sin opinion", "none", "aucun", "aucune", "ninguno",
@@ -40,7 +40,7 @@ _ORDINALS = {
 _ENDINGS = frozenset({"st", "nd", "rd", "th", "er", "ere", "re", "e", "eme", "a", "o"})
 """The ends of “1st”, “2e” and “3.ª”."""
 _CHOICES = frozenset(
-    split_texts("""
+    split_normalised("""
     choice preference rank ranking place position priority choix rang priorite opcion eleccion preferencia
     lugar puesto posicion prioridad""")
 )  # fmt: skip
@@ -53,7 +53,7 @@ _PLACE = re.compile(
 
 def read_place(text: str) -> tuple[int, bool]:
     """The place in “Who is your first choice?” or “Rank 1”, or 0, and whether it is an ordinal number."""
-    words = split_texts(text)
+    words = split_normalised(text)
     numbers = [read_number(word) or _ORDINALS.get(word, 0) for word in words]
     pairs = zip(numbers, words, [*words[1:], ""], strict=False)
     ordinals = [number for number, word, end in pairs if word in _ORDINALS or end in _ENDINGS]
@@ -72,6 +72,6 @@ def parse_rank(cell: str) -> int | None:
     text = fold_text(cell if cell.isascii() else "".join(str(unicodedata.decimal(c, c)) for c in cell))
     if rank := _RANK.fullmatch(text):
         return int(rank[1])
-    if text in NO_OPINION or DASH.fullmatch(text):
+    if text in NO_OPINION or EMPTY_CELL_PLACEHOLDER.fullmatch(text):
         return 0
     return (read_place(text)[0] or None) if _PLACE.fullmatch(text) else None

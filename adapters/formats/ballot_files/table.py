@@ -22,7 +22,7 @@ from adapters.formats.ballot_files.ranks import parse_rank, read_place
 from bot.domain.counting.count import Ranking, build_ranking, gather_ballots
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Row, clean_cell, read_rows
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 
 _GRID = re.compile(r"(.+?)\s*\[(.+)\]")
 """The question and a candidate or a place, as Google Forms writes them."""
@@ -177,7 +177,7 @@ def _read_form(file: str, table: list[Row]) -> Form:
 
 
 def _is_ballot(heading: str) -> bool:
-    words = {*split_texts(heading)}
+    words = {*split_normalised(heading)}
     return not words.isdisjoint(_BALLOTS) and any(map(str.isdecimal, words))
 
 

@@ -20,7 +20,7 @@ from adapters.formats.community.short_keys import add_settings, apply_short_keys
 from adapters.formats.community.writing import write_community
 from adapters.text import catalogues
 from adapters.text_files import decode_text, line_of
-from bot.domain.community import Community, FileRefused, Setting
+from bot.domain.community import Community, CommunityFileRefused, Setting
 from bot.domain.settings import Settings
 from bot.domain.spelling import find_nearest, quote_text
 from manifest import list_communities
@@ -69,7 +69,7 @@ def read_stored(source: str, settings: Settings | None = None) -> Community:
     try:
         return _read_document(parse_document(source, "stored"), settings, may_be_unclear=True)
     except CommunityErrors as errors:
-        raise FileRefused([problem.what for problem in errors.problems]) from None
+        raise CommunityFileRefused([problem.what for problem in errors.problems]) from None
 
 
 def list_warnings(source: str, name: str) -> list[str]:

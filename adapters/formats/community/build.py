@@ -27,7 +27,8 @@ from bot.domain.community import (
     Deliverable,
     GroupEntry,
     GroupKind,
-    Members,
+    MandateSource,
+    MemberKind,
     Names,
     Objective,
     OrganisationKind,
@@ -35,18 +36,17 @@ from bot.domain.community import (
     PromptRule,
     RecordRule,
     SeatEntry,
-    Source,
     StandingRule,
 )
-from bot.domain.people.retention import PERIODS
+from bot.domain.people.retention import DEFAULT_RETENTION
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, Quorum, QuorumOf, Threshold
-from bot.domain.prompts.prompts import LAST_NOTICE
+from bot.domain.prompts.prompts import LAST_REPORT_NOTICE
 from bot.groups.cards.report_messages import ReportReminder
 from bot.prompts.kinds import REMINDERS
 
 _CHALLENGE = timedelta(days=5)
 _SHORTEST = timedelta(hours=48)
-_JOINED_FOR = {Members.ORGANISATIONS: timedelta(days=14), Members.PEOPLE: timedelta(0)}
+_JOINED_FOR = {MemberKind.ORGANISATIONS: timedelta(days=14), MemberKind.PEOPLE: timedelta(0)}
 _TERM = timedelta(days=2 * 365)
 
 
@@ -73,7 +73,7 @@ def build_community(shape: CommunityShape) -> Community:
         pillar=_build_names(shape.strategy),
         standing=StandingRule(**dict(shape.standing)),
         record=_build_record(shape.record) if shape.record else None,
-        keep={kept: getattr(shape.keep, kept.value) for kept in PERIODS},
+        keep={kept: getattr(shape.keep, kept.value) for kept in DEFAULT_RETENTION},
         members=shape.members,
         runs_itself=shape.runs_itself,
         logo=shape.logo,
@@ -109,8 +109,8 @@ def _build_charter(mandate: MandateShape) -> Charter:
     )
 
 
-def _build_source(shape: SourceShape | None) -> Source | None:
-    return Source(_build_names(shape.title), shape.link) if shape else None
+def _build_source(shape: SourceShape | None) -> MandateSource | None:
+    return MandateSource(_build_names(shape.title), shape.link) if shape else None
 
 
 def _build_seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
@@ -164,8 +164,8 @@ def _add_later_prompts(shape: CommunityShape) -> Iterator[tuple[str, PromptShape
 def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
     whom = REMINDERS[entry.about].whom
     before = entry.before
-    if entry.about == ReportReminder.name and all(time > LAST_NOTICE for time in before):
-        before = (*before, LAST_NOTICE)  # also for files whose times once counted from the meeting
+    if entry.about == ReportReminder.name and all(time > LAST_REPORT_NOTICE for time in before):
+        before = (*before, LAST_REPORT_NOTICE)  # also for files whose times once counted from the meeting
     return PromptRule(
         slug, entry.about, before, whom, entry.at, entry.apart, entry.afterwards, entry.stops_after
     )
@@ -175,7 +175,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
     challenge = entry.challenge if entry.challenge is not None else _CHALLENGE * entry.is_certified
     least = SHORTEST_CALL if entry.kind is Kind.CONSENSUS else _SHORTEST
     breaks = entry.body is Body.SEATS and entry.is_simple and any(s.chair for s in shape.seats.values())
-    is_club_plenary = shape.members is Members.PEOPLE and entry.body is Body.PLENARY
+    is_club_plenary = shape.members is MemberKind.PEOPLE and entry.body is Body.PLENARY
     return Profile(
         slug=slug,
         names=_build_names(entry.name),
@@ -200,7 +200,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         straw=entry.straw,
         recusal=entry.recusal,
         election=ElectionRules(**dict(entry.election)) if entry.election else None,
-        people=shape.members is Members.PEOPLE and entry.body is not Body.SEATS,
+        people=shape.members is MemberKind.PEOPLE and entry.body is not Body.SEATS,
         roll=entry.roll,
         closes_when_all_voted=entry.closes_when_all_voted,
         binds_meeting=entry.shortest is not None or not is_club_plenary,

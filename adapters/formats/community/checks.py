@@ -15,7 +15,7 @@ from adapters.formats.community.defaults import find_voters, list_plenary_seats
 from adapters.formats.community.document import Document, Path, list_mappings
 from adapters.formats.community.profile_schema import Voters
 from adapters.formats.community.schema import number_seats
-from bot.domain.community import GroupKind, Members
+from bot.domain.community import GroupKind, MemberKind
 from bot.domain.profiles import Body
 from bot.domain.spelling import clean_text, fold_text, quote_text
 
@@ -83,7 +83,7 @@ def _list_names(document: Document, section: str) -> Iterator[tuple[str, Path, s
 
 
 def _check_members(document: Document) -> Iterator[Problem]:
-    if document.tree.get("members") != Members.PEOPLE:
+    if document.tree.get("members") != MemberKind.PEOPLE:
         return
     for key in ("organisations", "standing"):
         if key in document.tree:

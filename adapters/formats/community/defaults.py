@@ -11,9 +11,9 @@ from typing import Any
 from adapters.file_problems import Problem
 from adapters.formats.community.document import Document, list_mappings, parse_document
 from adapters.formats.community.profile_schema import Voters
-from bot.domain.community import GroupKind, Members
+from bot.domain.community import GroupKind, MemberKind
 from bot.domain.profiles import Body
-from bot.domain.spelling import LANGUAGE
+from bot.domain.spelling import LANGUAGE_TAG
 
 _VOTING_KINDS = frozenset(GroupKind) - {GroupKind.INFORMATION}
 _PHASES = "phases"
@@ -33,14 +33,14 @@ def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
     """The languages of a file, as far as they are written correctly."""
     entries = tree.get("languages", ["en"])
     words = (word for word in entries if isinstance(word, str)) if isinstance(entries, list) else ()
-    return tuple(word for word in words if LANGUAGE.fullmatch(word))
+    return tuple(word for word in words if LANGUAGE_TAG.fullmatch(word))
 
 
 def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]:
     """Adds defaults for missing sections. Also returns errors for those that lack the file's languages."""
     tree = dict(document.tree)
     problems = []
-    is_club = tree.get("members") == Members.PEOPLE
+    is_club = tree.get("members") == MemberKind.PEOPLE
     defaults = _read_defaults(is_club=is_club)
     languages = find_languages(tree)
     spoken = frozenset(defaults["organisations"]["member"]["name"])
@@ -103,7 +103,7 @@ def find_voters(tree: dict[str, Any]) -> Voters | None:
     seats = list_plenary_seats(tree)
     if tree.get("who_votes") in list(Voters):
         return Voters(tree["who_votes"])
-    if tree.get("members") != Members.PEOPLE:
+    if tree.get("members") != MemberKind.PEOPLE:
         return Voters.SEATS
     rows = [str(seat.get("count", "1")) != "1" for seat in seats if seat.get("chair") is not True]
     has_chair = len(rows) < len(seats)
@@ -112,9 +112,11 @@ def find_voters(tree: dict[str, Any]) -> Voters | None:
     return Voters.SEATS if has_chair and all(rows) else None
 
 
-def list_implicit_rules(known: Mapping[str, str], members: Members) -> Iterator[tuple[str, dict[str, Any]]]:
+def list_implicit_rules(
+    known: Mapping[str, str], members: MemberKind
+) -> Iterator[tuple[str, dict[str, Any]]]:
     """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
-    is_club = members is Members.PEOPLE
+    is_club = members is MemberKind.PEOPLE
     off = _OFF_IF_OMITTED | _OFF_IN_CLUBS_IF_OMITTED if is_club else _OFF_IF_OMITTED
     for slug, rule in _read_defaults(is_club=is_club)["prompts"].items():
         if rule["about"] not in {*off, *known.values()}:
@@ -128,15 +130,15 @@ def find_free_slug(slug: str, taken: Container[str]) -> str:
 
 def list_omitted_prompts(tree: dict[str, Any]) -> list[str]:
     """The default reminders that a valid file turns off without naming them."""
-    usual = _read_defaults(is_club=tree.get("members") == Members.PEOPLE)["prompts"]
+    usual = _read_defaults(is_club=tree.get("members") == MemberKind.PEOPLE)["prompts"]
     named = {rule["about"] for rule in tree.get("prompts", usual).values()}
     if "meeting" in named:  # its name in older files
         named.add("update")
     return [rule["about"] for rule in usual.values() if rule["about"] in _OFF_IF_OMITTED - named]
 
 
-def read_usual_phases(members: Members) -> dict[str, Any]:
-    return dict(_read_defaults(is_club=members is Members.PEOPLE).get(_PHASES, {}))
+def read_usual_phases(members: MemberKind) -> dict[str, Any]:
+    return dict(_read_defaults(is_club=members is MemberKind.PEOPLE).get(_PHASES, {}))
 
 
 def _read_defaults(*, is_club: bool = False) -> dict[str, Any]:

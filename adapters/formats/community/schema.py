@@ -13,8 +13,8 @@ from adapters.formats.community import values
 from adapters.formats.community.logo import parse_logo
 from adapters.formats.community.profile_schema import ProfileShape, Voters
 from adapters.formats.community.values import Duration, Entry, Fault, Language, Line, Link, Name, Slug, Text
-from bot.domain.community import GroupKind, Logo, Members, Milestone, PhasePlan
-from bot.domain.people.retention import LEAST, PERIODS, Kept
+from bot.domain.community import GroupKind, Logo, MemberKind, Milestone, PhasePlan
+from bot.domain.people.retention import DEFAULT_RETENTION, MIN_RETENTION, PersonalDataKind
 from bot.domain.profiles import Quorum
 from bot.domain.spelling import quote_text
 from bot.prompts.kinds import REMINDERS
@@ -271,16 +271,16 @@ class StandingShape(Entry):
 class KeepShape(Entry):
     """How long personal data is kept."""
 
-    people: Duration = PERIODS[Kept.PEOPLE]
-    words: Duration = PERIODS[Kept.WORDS]
-    messages: Duration = PERIODS[Kept.MESSAGES]
-    wordings: Duration = PERIODS[Kept.WORDINGS]
-    absences: Duration = PERIODS[Kept.ABSENCES]
-    reads: Duration = PERIODS[Kept.READS]
+    people: Duration = DEFAULT_RETENTION[PersonalDataKind.PEOPLE]
+    words: Duration = DEFAULT_RETENTION[PersonalDataKind.WORDS]
+    messages: Duration = DEFAULT_RETENTION[PersonalDataKind.MESSAGES]
+    wordings: Duration = DEFAULT_RETENTION[PersonalDataKind.WORDINGS]
+    absences: Duration = DEFAULT_RETENTION[PersonalDataKind.ABSENCES]
+    reads: Duration = DEFAULT_RETENTION[PersonalDataKind.READS]
 
     def list_faults(self) -> Iterator[Fault]:
-        for kept in PERIODS:
-            if getattr(self, kept.value) < LEAST:
+        for kept in DEFAULT_RETENTION:
+            if getattr(self, kept.value) < MIN_RETENTION:
                 yield Fault("this period is too short", "use at least `90 days`", (kept.value,))
 
 
@@ -300,7 +300,7 @@ class CommunityShape(Entry):
     name: Name
     languages: _Languages = ("en",)
     zone: _Zone = "UTC"
-    members: Members = Members.ORGANISATIONS
+    members: MemberKind = MemberKind.ORGANISATIONS
     runs_itself: bool = False
     logo: Annotated[Logo | None, PlainValidator(parse_logo), WithJsonSchema({"type": "string"})] = None
     operator: Name | None = None

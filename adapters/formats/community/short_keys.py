@@ -16,11 +16,11 @@ from bot.domain.community import Community, PromptRule, Setting
 from bot.domain.profiles import Profile
 from bot.domain.settings import (
     DAY,
-    EVE,
+    DAY_BEFORE_REMINDER,
     Settings,
     collect_periods,
     find_invitation_rule,
-    list_timed_profiles,
+    list_open_for_profiles,
     reminds_on_day_before,
 )
 from bot.prompts.kinds import REMINDERS
@@ -48,8 +48,8 @@ def apply_short_keys(community: Community, shape: CommunityShape, tree: dict[str
     """`tree` is the valid file without its defaults."""
     community = replace(
         community,
-        stated=frozenset(_list_stated(tree)),
-        overruled=frozenset(_list_overruled(community, tree)),
+        explicit_settings=frozenset(_list_stated(tree)),
+        overridden_settings=frozenset(_list_overruled(community, tree)),
         profiles=tuple(_apply_votes(community, one, shape.votes, tree) for one in community.profiles),
     )
     community = _switch_day_before(community, shape.reminders)
@@ -75,13 +75,13 @@ def _has_own(tree: dict[str, Any], profile: Profile, key: str) -> bool:
 def _list_overruled(community: Community, tree: dict[str, Any]) -> Iterator[Setting]:
     if any(_has_own(tree, profile, "quorum") for profile in community.plenary_profiles):
         yield Setting.QUORUM
-    if any(_has_own(tree, profile, "window") for profile in list_timed_profiles(community)):
+    if any(_has_own(tree, profile, "window") for profile in list_open_for_profiles(community)):
         yield Setting.OPEN_FOR
 
 
 def _apply_votes(community: Community, profile: Profile, votes: VotesShape, tree: dict[str, Any]) -> Profile:
     """A profile keeps what the file says about it."""
-    is_timed = profile in list_timed_profiles(community)
+    is_timed = profile in list_open_for_profiles(community)
     if votes.quorum and profile in community.plenary_profiles and not _has_own(tree, profile, "quorum"):
         profile = replace(profile, quorum=votes.quorum)
     if votes.open_for and is_timed and not _has_own(tree, profile, "window"):
@@ -95,10 +95,10 @@ def _switch_day_before(community: Community, reminders: RemindersShape) -> Commu
     """A rule of the file keeps its times if the reminder is on."""
     if reminders.day_before in (None, reminds_on_day_before(community)):
         return community
-    rules = [rule for rule in community.prompts if rule.about != EVE]
+    rules = [rule for rule in community.prompts if rule.about != DAY_BEFORE_REMINDER]
     if reminders.day_before:
-        slug = find_free_slug(EVE, {rule.slug for rule in rules})
-        rules.append(PromptRule(slug, EVE, (DAY,), REMINDERS[EVE].whom))
+        slug = find_free_slug(DAY_BEFORE_REMINDER, {rule.slug for rule in rules})
+        rules.append(PromptRule(slug, DAY_BEFORE_REMINDER, (DAY,), REMINDERS[DAY_BEFORE_REMINDER].whom))
     return replace(community, prompts=tuple(rules))
 
 
@@ -106,7 +106,7 @@ def _move_phases(community: Community, reminders: RemindersShape) -> Community:
     """Reports without a time of their own are due with the briefing at the latest."""
     freeze = reminders.briefing or community.phases.freeze
     papers = reminders.reports or community.phases.papers
-    if reminders.briefing and Setting.REPORTS not in community.stated:
+    if reminders.briefing and Setting.REPORTS not in community.explicit_settings:
         papers = max(papers, freeze)
     return replace(community, phases=replace(community.phases, papers=papers, freeze=freeze))
 
@@ -129,7 +129,7 @@ def _move_invitations(community: Community, reminders: RemindersShape) -> Commun
         if rule is invitation:
             before = tuple(time for time in times if min(last, first) <= time <= first)
             return replace(rule, before=before, is_notice=reminders.notice is not None)
-        comes_along = community.is_of_people and rule.about in _WITH_INVITATION
+        comes_along = community.is_club and rule.about in _WITH_INVITATION
         return replace(rule, before=times) if comes_along else rule
 
     return replace(community, prompts=tuple(map(move, community.prompts)))
@@ -157,14 +157,14 @@ def check_short_keys(community: Community, document: Document, settings: Setting
 def _list_conflicts(
     community: Community, document: Document, setting: Setting, *, is_from_chat: bool
 ) -> Iterator[tuple[str, str]]:
-    timed = list_timed_profiles(community)
-    if setting.section == "votes" and not (community.is_of_people and community.plenary_profiles):
+    timed = list_open_for_profiles(community)
+    if setting.section == "votes" and not (community.is_club and community.plenary_profiles):
         yield "this applies only to a club in which all members vote", "change the rules in `more_profiles`"
     elif setting is Setting.OPEN_FOR and not (timed and all(one.shortest <= one.window for one in timed)):
         yield "this conflicts with the `plenary-*` profiles", "compare it with their `shortest`, or remove it"
     if setting is Setting.NOTICE and find_invitation_rule(community) is None:
         yield "`prompts` must have one rule about `registration`", "add that rule, or remove this key"
-    if is_from_chat and setting in community.overruled:
+    if is_from_chat and setting in community.overridden_settings:
         yield "a profile sets its own value", "remove one of the two"
     if not is_from_chat and setting in _list_stated_phases(document.tree):
         yield f"`calendar.phases.{_PHASES[setting]}` sets the same thing", "remove one of the two"

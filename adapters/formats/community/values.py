@@ -24,11 +24,11 @@ from pydantic import (
 from pydantic_core import PydanticCustomError, PydanticKnownError
 
 from adapters.file_problems import suggest_word
-from bot.domain.links import is_public
+from bot.domain.links import is_web_url
 from bot.domain.meetings.meeting_days import MeetingDays
-from bot.domain.meetings.sessions import LONGEST_TITLE
+from bot.domain.meetings.sessions import MAX_MEETING_TITLE_LENGTH
 from bot.domain.profiles import Quorum, QuorumOf, Share
-from bot.domain.spelling import LANGUAGE, clean_text, find_nearest, fold_text, is_printable, quote_text
+from bot.domain.spelling import LANGUAGE_TAG, clean_text, find_nearest, fold_text, is_printable, quote_text
 
 _SHARE = re.compile(r"(more than|at least) (\d{1,4}) ?/ ?(\d{1,4})")
 _LIMIT = re.compile(r"at most (\d{1,4}) ?/ ?(\d{1,4})")
@@ -53,7 +53,7 @@ _RULES_IN_WORDS = {
     **{f"every {name}": MeetingDays(day, weeks=1) for day, name in enumerate(_WEEKDAYS)},
     **{f"every other {name}": MeetingDays(day, weeks=2) for day, name in enumerate(_WEEKDAYS)},
     **{
-        f"{word} {name} of the month": MeetingDays(day, place=place)
+        f"{word} {name} of the month": MeetingDays(day, week_of_month=place)
         for day, name in enumerate(_WEEKDAYS)
         for place, word in enumerate(_PLACES, 1)
     },
@@ -241,7 +241,7 @@ def parse_rule(value: object) -> str:
     """
     text = _require_text(value).upper().removeprefix("RRULE:")
     if days := _RULES_IN_WORDS.get(text.casefold()):
-        return days.write_rule()
+        return days.to_rrule()
     keys = [part.partition("=")[0] for part in text.split(";")]
     if len(keys) > len(set(keys)) or not _RULE.fullmatch(text):
         remedy = "use a rule such as `FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU` or `second Tuesday of the month`"
@@ -291,7 +291,7 @@ def _check_slug(text: str) -> str:
 
 
 def _check_language(text: str) -> str:
-    if not LANGUAGE.fullmatch(text):
+    if not LANGUAGE_TAG.fullmatch(text):
         raise make_single_error(
             f"{quote_text(text)} is not a language", "use a language code, such as `en` or `pt-BR`"
         )
@@ -308,7 +308,7 @@ def _check_line(text: str) -> str:
 
 
 def _check_link(text: str) -> str:
-    if not is_public(text):
+    if not is_web_url(text):
         raise make_single_error(
             f"{quote_text(text)} is not a link", "use a full URL, such as `https://example.org/plan`"
         )
@@ -342,7 +342,7 @@ Slug = Annotated[str, AfterValidator(_check_slug)]
 Language = Annotated[str, AfterValidator(_check_language)]
 Line = Annotated[str, Field(max_length=100), AfterValidator(_check_line)]
 Link = Annotated[str, AfterValidator(_check_link)]
-Place = Annotated[str, Field(max_length=LONGEST_TITLE), AfterValidator(_check_line)]
+Place = Annotated[str, Field(max_length=MAX_MEETING_TITLE_LENGTH), AfterValidator(_check_line)]
 _Paragraph = Annotated[str, Field(max_length=2000), AfterValidator(_check_line)]
 Name = Annotated[dict[str, Line], BeforeValidator(_add_language), AfterValidator(_check_translations)]
 Text = Annotated[dict[str, _Paragraph], BeforeValidator(_add_language), AfterValidator(_check_translations)]

@@ -17,13 +17,13 @@ from bot.domain.community import (
     Charter,
     Community,
     GroupEntry,
+    MandateSource,
     Names,
     PhasePlan,
     PromptRule,
     RecordRule,
     SeatEntry,
     Setting,
-    Source,
 )
 from bot.domain.profiles import Body, Profile
 from bot.domain.settings import collect_periods
@@ -56,7 +56,7 @@ def build_tree(community: Community) -> dict[str, Any]:
         "runs_itself": community.runs_itself,
         "operator": _write_text(community.operator),
         "strategy": _write_text(community.pillar) if community.pillar else None,
-        "organisations": None if community.is_of_people else _write_classes(community),
+        "organisations": None if community.is_club else _write_classes(community),
         "groups": {group.slug: _write_group(group) for group in community.groups},
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
@@ -65,7 +65,7 @@ def build_tree(community: Community) -> dict[str, Any]:
         "record": _write_record(record) if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
         | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
-        "standing": None if community.is_of_people else asdict(community.standing),
+        "standing": None if community.is_club else asdict(community.standing),
         "keep": {kept.value: period for kept, period in community.keep.items()},
         "logo": write_logo(community.logo) if community.logo else None,
     }
@@ -129,7 +129,7 @@ def _write_mandate(charter: Charter) -> dict[str, Any]:
     }
 
 
-def _write_source(source: Source) -> dict[str, Any]:
+def _write_source(source: MandateSource) -> dict[str, Any]:
     return {"title": _write_text(source.titles), "link": source.url or None}
 
 
@@ -202,7 +202,7 @@ def _write_reminders(community: Community) -> dict[str, timedelta] | None:
     """Only the short keys can set a notice, or say without a calendar when reports and briefing are due."""
     periods = collect_periods(community)
     phases = () if community.calendar else (Setting.REPORTS, Setting.BRIEFING)
-    stated = [setting for setting in phases if setting in community.stated]
+    stated = [setting for setting in phases if setting in community.explicit_settings]
     if any(rule.is_notice for rule in community.prompts):
         stated.insert(0, Setting.NOTICE)
     return {setting.key: periods[setting] for setting in stated} or None

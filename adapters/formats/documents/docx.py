@@ -154,7 +154,7 @@ def _start_numbering(word: Word, style: str, first: int) -> int:
 
 
 def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
-    leftwards = _set_direction(paragraph, prose.join_words(runs))
+    leftwards = _set_direction(paragraph, prose.join_run_texts(runs))
     for run in runs:
         text = make_printable(run.text)
         added = (

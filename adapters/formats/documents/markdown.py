@@ -10,11 +10,11 @@ from typing import assert_never
 from adapters.formats.documents import Document, find_web_address
 from adapters.text.blocks import Block, nest_blocks
 from bot import views
-from bot.domain.prose import BOX, TICKED, Run, find_figures, write_runs
+from bot.domain.prose import EMPTY_CHECKBOX, TICKED_CHECKBOX, Run, detect_numeric_columns, write_runs
 
 _SPECIAL = re.compile(r"([\\`*_{}\[\]<>#|~&!$^])")
 _BEGINNING = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)
-_BOXES = {"": "", BOX: "[ ] ", TICKED: "[x] "}
+_BOXES = {"": "", EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
 
 
 def write(document: Document) -> bytes:
@@ -70,7 +70,7 @@ def _write_block(block: Block, document: Document) -> str:
         return f"#### {write_line(block.heading)}"
     if block.rows:
         cells = [[write_runs(cell, write_run) for cell in row] for row in block.rows]
-        return _write_table(cells, find_figures(block.rows))
+        return _write_table(cells, detect_numeric_columns(block.rows))
     items = []
     for item in block.items:
         marker = f"{item.number}. " if item.number else "- "

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from adapters.text.blocks import SHORT_CELL
-from bot.domain.prose import Cells, Run, find_figures, join_words
+from bot.domain.prose import Cells, Run, detect_numeric_columns, join_run_texts
 
 LINE = 88
 """Digits that fit next to each other on a page. All widths are in this unit."""
@@ -29,9 +29,9 @@ class Column:
 def fit_table(rows: Sequence[Cells]) -> Iterator[list[Column]]:
     """The table, in several parts if it is too wide for the page. Each part begins with the first column."""
     columns = list(zip(*rows, strict=True))
-    figures = find_figures(rows)
+    figures = detect_numeric_columns(rows)
     least = [_measure_least(cells) for cells in columns]
-    longest = [max(_measure(join_words(cell)) for cell in cells) + PADDING for cells in columns]
+    longest = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
     most = list(map(max, least, longest))
     for part in _split_columns(least):
         wanted = sum(most[at] - least[at] for at in part)
@@ -45,7 +45,7 @@ def share_width(rows: Sequence[Sequence[str]]) -> list[float]:
     """Each column's part of the page's width, for a table of our own. Short columns stay narrow."""
     columns = [[(Run(cell),) for cell in cells] for cells in zip(*rows, strict=True)]
     least = list(map(_measure_least, columns))
-    longest = [max(_measure(join_words(cell)) for cell in cells) + PADDING for cells in columns]
+    longest = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
     wanted = [max(min(most, LINE) - width, 0) for width, most in zip(least, longest, strict=True)]
     spare = max(LINE - sum(least), 0)
     growth = [spare * one / sum(wanted) if any(wanted) else spare / len(wanted) for one in wanted]
@@ -64,7 +64,7 @@ def _split_columns(widths: Sequence[float]) -> list[list[int]]:
 
 def _measure_least(cells: Sequence[tuple[Run, ...]]) -> float:
     """The width in which no word and no short cell is broken."""
-    texts = [join_words(cell) for cell in cells]
+    texts = [join_run_texts(cell) for cell in cells]
     words = [word for text in texts for word in text.split() if len(word) < LONG_WORD]
     starts = [text[:SHORT_CELL] for text in texts[1:]]
     return min(max(map(_measure, words + starts), default=SHORT_CELL), WIDEST_WORD) + PADDING

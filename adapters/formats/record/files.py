@@ -14,7 +14,7 @@ from adapters.formats.record.votes import VoteRecord
 from bot.domain import tables
 from bot.domain.keys import Key
 from bot.domain.spelling import canonical_json
-from bot.domain.votes.receipts import write_receipt
+from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.ports import Transaction
 from bot.ports.record import Entry
@@ -121,5 +121,5 @@ def _write_entry(entry: Entry, openly: Collection[str]) -> str:
         return f'{{"entry":{entry.canonical},"leaf":"{entry.leaf}"}}'
     summary = {"kind": entry.kind, "leaf": entry.leaf, "number": entry.number, "subject": entry.subject}
     return canonical_json(
-        summary | ({"receipt": write_receipt(entry.nonce)} if entry.canonical else {"at": entry.at})
+        summary | ({"receipt": format_receipt(entry.nonce)} if entry.canonical else {"at": entry.at})
     )

@@ -11,8 +11,8 @@ from bot.domain.counting.figures import Contest
 from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.votes.history import awaits_lot
-from bot.domain.votes.receipts import write_receipt
+from bot.domain.votes.history import awaits_random_draw
+from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote
 from bot.facts import votes as facts
@@ -46,12 +46,14 @@ class VoteRecord:
         number = str(self.vote.id)
         if not self.openly:
             cast = (entry for entry in self.entries if entry.kind in CASTING and entry.canonical)
-            yield from ((number, "", "", "", str(entry.number), write_receipt(entry.nonce)) for entry in cast)
+            yield from (
+                (number, "", "", "", str(entry.number), format_receipt(entry.nonce)) for entry in cast
+            )
             return
         counting = _find_counted_ballots(self.entries)
         for unit in self.vote.rule.units:
             entry, choice = counting.get(unit, (None, ""))
-            receipt = (str(entry.number), write_receipt(entry.nonce)) if entry else ("", "")
+            receipt = (str(entry.number), format_receipt(entry.nonce)) if entry else ("", "")
             yield number, unit, self.line["roll"][unit], choice, *receipt
 
 
@@ -97,8 +99,10 @@ def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
         count["choices"] = dict(facts.count_choices(tx, vote))
     if isinstance(figures, Contest):
         count["winners"] = figures.count.winners
-    if circumstances.lot and not awaits_lot(vote):
-        count["lot"] = [str(number) for number in circumstances.lot]  # too large for many JSON parsers
+    if circumstances.draw_numbers and not awaits_random_draw(vote):
+        count["lot"] = [
+            str(number) for number in circumstances.draw_numbers
+        ]  # too large for many JSON parsers
     return count
 
 

@@ -13,7 +13,7 @@ from zipfile import BadZipFile, ZipFile
 
 from adapters.formats.spreadsheets import ods, xlsx
 from adapters.formats.spreadsheets.parts import LARGEST, NeverCalculated, Row, Sheet, TooLarge
-from bot.domain.counting.choices import write_option_key
+from bot.domain.counting.choices import build_option_key
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import ListRefused, Problem
@@ -120,7 +120,7 @@ def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
     for sheet in sheets:
         text, width = _write_csv(sheet.rows)
         if width > 1 and not _SUMMARY.match(text):
-            columns = [write_option_key(at - 1).upper() for at in sorted(sheet.hidden_columns) if at <= width]
+            columns = [build_option_key(at - 1).upper() for at in sorted(sheet.hidden_columns) if at <= width]
             is_one = not passed and not any(sheets)
             notes = (
                 "" if is_one else f"only the sheet {quote_text(sheet.name)} is read",

@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from bot.domain.counting import lots
+from bot.domain.counting import random_draw
 from bot.domain.counting.methods import Method
 
 FilesArgument = Annotated[list[Path], typer.Argument(help="BLT files or spreadsheets with the ballots.")]
@@ -39,7 +39,7 @@ def add_commands(app: typer.Typer) -> None:
         from adapters.formats.ballot_files import BallotErrors
         from adapters.formats.ballot_files.counts import count_file, write_json, write_text
 
-        if lot and not lots.is_key(lot):
+        if lot and not random_draw.is_draw_key(lot):
             raise typer.BadParameter(
                 "end each number with a full stop and each source with a slash, as in 9319./2.5.8./"
             )

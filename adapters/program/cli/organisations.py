@@ -104,10 +104,11 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         """Print a sample list to fill in, with a line for each category in your community."""
         from adapters.formats.community import find, read_community
         from adapters.program.settings import read_settings
-        from bot.domain.people.list_samples import write_people_sample, write_sample
+        from bot.domain.people.list_samples import build_organisations_sample, build_people_sample
 
         community = read_community(*find(read_settings().community), may_be_unclear=True)
-        is_of_people = people or community.is_of_people
+        is_of_people = people or community.is_club
         typer.echo(
-            write_people_sample(community) if is_of_people else write_sample(community.kinds), nl=False
+            build_people_sample(community) if is_of_people else build_organisations_sample(community.kinds),
+            nl=False,
         )

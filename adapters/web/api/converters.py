@@ -13,7 +13,7 @@ from bot.domain.counting.motion import Tally
 from bot.domain.files import StoredFile
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
-from bot.domain.groups.memberships import find_represented
+from bot.domain.groups.memberships import find_represented_organisations
 from bot.domain.groups.outputs import Output, OutputVersion
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
@@ -22,7 +22,7 @@ from bot.domain.meetings.hands import HandCount, Headcount
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body
 from bot.domain.tools.tokens import TokenScope
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
 from bot.facts import endorsements
@@ -96,7 +96,7 @@ def describe_group(reader: Reader, group: Group) -> schemas.Group:
         kind=group.kind.value,
         state=group.state.value,
         name=reader.texts(group.names),
-        organisations=len(find_represented(reader.tx.memberships.of_group(group.id))),
+        organisations=len(find_represented_organisations(reader.tx.memberships.of_group(group.id))),
         mandate=_describe_mandate(reader, group),
         url=f"{reader.url}/groups{page}",
     )
@@ -107,7 +107,7 @@ def _describe_mandate(reader: Reader, group: Group) -> schemas.Mandate | None:
     if mandate is None:
         return None
     endorsed = endorsements.find_endorsement(
-        reader.tx, Subject.of_mandate(group, mandate.version)
+        reader.tx, EndorsementSubject.of_mandate(group, mandate.version)
     ).is_endorsed
     worth, charter = schemas.Worth.ENDORSED if endorsed else schemas.Worth.SHARED, mandate.charter
     return schemas.Mandate(
@@ -177,7 +177,7 @@ def describe_update(reader: Reader, update: Update) -> schemas.Update:
         posted_at=update.posted_at,
         version=update.version,
         text=update.markdown,
-        nothing_to_report=update.is_nothing,
+        nothing_to_report=update.is_nothing_to_report,
         state=update.state.value if update.state else None,
         request=update.request or None,
         links=list(update.links),
@@ -225,7 +225,9 @@ def describe_output(reader: Reader, output: Output) -> schemas.Output:
 
 
 def _describe_version(reader: Reader, output: Output, version: OutputVersion) -> schemas.Version:
-    endorsement = endorsements.find_endorsement(reader.tx, Subject.of_output(output, version.number))
+    endorsement = endorsements.find_endorsement(
+        reader.tx, EndorsementSubject.of_output(output, version.number)
+    )
     worth = schemas.Worth.ENDORSED if endorsement.is_endorsed else schemas.Worth.SHARED
     return schemas.Version(
         worth=worth,

@@ -12,7 +12,7 @@ from adapters.web.api.posting import KEY_HEADER, LARGEST_BODY, LONGEST_KEY
 from adapters.web.api.posts import POSTS, Post
 from adapters.web.api.resources import RESOURCES, Resource
 from adapters.web.api.schemas import Created, Problem
-from bot.domain.tools.tokens import MOST_POSTS
+from bot.domain.tools.tokens import MAX_POSTS_PER_DAY
 
 Json = dict[str, Any]
 ABOUT = """\
@@ -105,7 +105,7 @@ def _describe_post(kind: type[Post]) -> Json:
             "needs more information, or the key was used for another request."
         ),
         "429": (
-            f"Too many requests, or the limit of {MOST_POSTS} posts in 24 hours was reached. "
+            f"Too many requests, or the limit of {MAX_POSTS_PER_DAY} posts in 24 hours was reached. "
             "`Retry-After` says how long to wait."
         ),
         "503": "The server is busy. Retry with the same key after `Retry-After`.",

@@ -17,7 +17,7 @@ from bot.commands.access import find_actor
 from bot.domain.keys import Key, split_key
 from bot.domain.people.people import Platform
 from bot.domain.spelling import hash_text
-from bot.domain.tools.tokens import MOST_POSTS, DailyLimitReached, KeyReused, Token, TokenUse
+from bot.domain.tools.tokens import MAX_POSTS_PER_DAY, DailyLimitReached, KeyReused, Token, TokenUse
 from bot.ports import CommitUnknown, Transaction
 from bot.requests import Args, ConversationKey, Reply, Request
 from bot.views import Card, to_plain_text
@@ -110,7 +110,9 @@ async def _dispatch(site: Site, request: Request) -> Reply:
             f"{KEY_HEADER}: this key was already used for another request", KEY_HEADER
         ) from None
     except DailyLimitReached as limit:
-        raise Refused(429, f"a token can create at most {MOST_POSTS} posts in 24 hours", limit.wait) from None
+        raise Refused(
+            429, f"a token can create at most {MAX_POSTS_PER_DAY} posts in 24 hours", limit.wait
+        ) from None
     except CommitUnknown:
         why = f"the post may or may not have been created; retry with the same {KEY_HEADER}"
         raise Refused(503, why, wait=2) from None

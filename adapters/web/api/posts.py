@@ -9,9 +9,9 @@ from typing import Annotated, ClassVar, Self
 
 from pydantic import AfterValidator, AwareDatetime, BaseModel, ConfigDict, Field, model_validator
 
-from bot.domain.text_limits import LIMIT
-from bot.domain.votes.drafts import LONGEST_OPTION, LONGEST_QUESTION
-from bot.domain.votes.quick_polls import MOST_OPTIONS
+from bot.domain.text_limits import MAX_TEXT_LENGTH
+from bot.domain.votes.drafts import MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH
+from bot.domain.votes.quick_polls import MAX_POLL_OPTIONS
 
 EVERYBODY = "everybody"
 """Stands for the plenary group, whose id differs between communities."""
@@ -40,10 +40,10 @@ def _convert_to_utc(at: datetime) -> datetime:
         raise ValueError("the year is out of range") from None
 
 
-Markdown = Annotated[str, Field(min_length=1, max_length=LIMIT), AfterValidator(_check_text)]
-Question = Annotated[str, Field(min_length=1, max_length=LONGEST_QUESTION), AfterValidator(_check_line)]
-Option = Annotated[str, Field(min_length=1, max_length=LONGEST_OPTION), AfterValidator(_check_line)]
-Options = Annotated[list[Option], Field(min_length=2, max_length=MOST_OPTIONS)]
+Markdown = Annotated[str, Field(min_length=1, max_length=MAX_TEXT_LENGTH), AfterValidator(_check_text)]
+Question = Annotated[str, Field(min_length=1, max_length=MAX_QUESTION_LENGTH), AfterValidator(_check_line)]
+Option = Annotated[str, Field(min_length=1, max_length=MAX_OPTION_LENGTH), AfterValidator(_check_line)]
+Options = Annotated[list[Option], Field(min_length=2, max_length=MAX_POLL_OPTIONS)]
 Deadline = Annotated[AwareDatetime, AfterValidator(_convert_to_utc)]
 
 
@@ -101,7 +101,7 @@ class NewPoll(Post):
     closes_at: Deadline | None = Field(None, description="RFC 3339. Seconds are ignored.")
     several: bool = Field(default=False, description="Whether a person may choose several options.")
     limit: int | None = Field(
-        None, ge=1, le=MOST_OPTIONS, description="The maximum number of options that a person may choose."
+        None, ge=1, le=MAX_POLL_OPTIONS, description="The maximum number of options that a person may choose."
     )
     anonymous: bool = Field(default=False, description="Whether the voters' names are hidden.")
     additions: bool = Field(default=False, description="Whether anybody may add an option.")

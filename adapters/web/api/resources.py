@@ -12,7 +12,7 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 from adapters.web.api import converters, schemas
 from adapters.web.api.converters import Reader
 from bot.domain.community import GroupKind
-from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
+from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
 from bot.facts.reports import list_reports
 from bot.ports.record import Place
 
@@ -119,7 +119,7 @@ def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[
     if not (groups and kinds):
         return Found([])
     room = (NO_GROUP,) if any(group.kind is GroupKind.PLENARY for group in groups) else ()
-    wanted = Wanted(kinds=kinds, groups=(*(group.id for group in groups), *room), since=params.since)
+    wanted = SearchCriteria(kinds=kinds, groups=(*(group.id for group in groups), *room), since=params.since)
     pieces = reader.tx.archive.list_after(_read_cursor(params.cursor), wanted, params.limit + 1)
     part = pieces[: params.limit]
     more = "-".join(map(str, part[-1][0])) if len(pieces) > len(part) else None
@@ -151,7 +151,7 @@ def _list_visible(
 
 
 def _list_decisions(reader: Reader, params: Narrowing) -> Found[schemas.Decision]:
-    return _list_visible(reader, params, _find_decision, *DECIDED)
+    return _list_visible(reader, params, _find_decision, *DECISION_KINDS)
 
 
 def _find_decision(reader: Reader, piece: Piece) -> schemas.Decision | None:

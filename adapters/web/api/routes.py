@@ -165,7 +165,9 @@ def _find_token(tx: Transaction, secret: str) -> Token:
     if token is None:
         raise _refuse_token(_ENDED)
     owner = tx.people.member(token.member_id)
-    if token.can_post and not token.posts_for(owner):  # a replica with an older version has ended the office
+    if token.can_post and not token.can_post_for(
+        owner
+    ):  # a replica with an older version has ended the office
         raise _refuse_token(_ENDED)
     if not owner.is_in_community:
         raise _refuse_token("the person responsible for this token has left; ask the secretariat")

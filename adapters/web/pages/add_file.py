@@ -18,7 +18,7 @@ from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
 from adapters.web.uploads import Upload, Uploads, predict_problems
 from adapters.web.visits import HERE, Visit
-from bot.domain.files import LARGEST_FILE, FileProblem
+from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.domain.keys import Key
 from bot.files.attaching import count_files
 from bot.files.cards import join_names, name_file, render_file_links, render_outcome, say_not_kept, write_size
@@ -72,7 +72,7 @@ async def _render(
     ]
     return await site.page(
         visit, "add_file.html", status=status, subject=subject, obstacle=obstacle, rows=rows,
-        largest=LARGEST_FILE, limit=write_size(LARGEST_FILE, l10n), head=HEAD, most=_say_most(subject, l10n),
+        largest=MAX_FILE_BYTES, limit=write_size(MAX_FILE_BYTES, l10n), head=HEAD, most=_say_most(subject, l10n),
     )  # fmt: skip
 
 
@@ -103,7 +103,7 @@ async def _check_space(site: Site, size: int, l10n: Localizer) -> Obstacle | Non
 async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localizer) -> Obstacle | None:
     if size <= _count_allowed_bytes(subject):
         return await _check_space(site, size, l10n)
-    limit = l10n.text("Each file can be up to {limit}.", limit=write_size(LARGEST_FILE, l10n))
+    limit = l10n.text("Each file can be up to {limit}.", limit=write_size(MAX_FILE_BYTES, l10n))
     card = l10n.card(l10n.words("This upload is too large"), limit, _say_most(subject, l10n))
     return Obstacle(card, 413, keeps_form=True)
 
@@ -117,7 +117,7 @@ def _say_most(subject: FileSubject, l10n: Localizer) -> Text:
 
 
 def _count_allowed_bytes(subject: FileSubject) -> int:
-    return subject.most * LARGEST_FILE + forms.LARGEST
+    return subject.most * MAX_FILE_BYTES + forms.LARGEST
 
 
 def _read_size(text: str) -> int:

@@ -20,7 +20,7 @@ from adapters.web.parts.agenda_editor import Unsaved
 from adapters.web.site import Site
 from adapters.web.submissions import carry_out
 from adapters.web.visits import Visit, own_path
-from bot.domain.text_limits import cut_text
+from bot.domain.text_limits import truncate_refused_text
 from bot.ports import CommitUnknown, Overloaded
 from bot.requests import Args
 
@@ -37,7 +37,7 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
     number = request.path_params["number"]
     form = await site.read_unchecked_form(request)
     sent = {name: text for name, text in form.items() if name not in _OF_PAGE}
-    fields = {name: cut_text(text) for name, text in sent.items()}  # to show again
+    fields = {name: truncate_refused_text(text) for name, text in sent.items()}  # to show again
     here = _PAGE.format(number=number)
     l10n = visit.l10n
     if visit.session is None:

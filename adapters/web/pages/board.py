@@ -15,7 +15,7 @@ from adapters.web.public import list_public_pieces
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
+from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
 from bot.domain.votes.votes import LIVE_STATES
 from bot.facts.news import collect_news, find_last_visit
 from bot.facts.page_parts import render_part
@@ -43,7 +43,7 @@ def routes(site: Site) -> list[Route]:
 def build_board(tx: Transaction, visit: Visit) -> Content:
     """The board for one reader. People, turnout and votes of groups are only visible to members."""
     meeting = tx.meetings.next()
-    shared = tx.archive.find(Wanted(kinds=(PieceKind.UPDATE,)), MOST_NEWS) if visit.sees else ()
+    shared = tx.archive.find(SearchCriteria(kinds=(PieceKind.UPDATE,)), MOST_NEWS) if visit.sees else ()
     return {
         "meeting": _describe_meeting(meeting, visit) if meeting else (),
         "new": render_part(lambda: _render_news(tx, visit), ()),
@@ -72,7 +72,9 @@ def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:
     """The latest decisions of the global meeting. Only members see who was elected."""
     bodies = (NO_GROUP, tx.groups.plenary.id)
-    wanted = Wanted(kinds=DECIDED, groups=bodies, only=None if visit.sees else list_public_pieces(tx))
+    wanted = SearchCriteria(
+        kinds=DECISION_KINDS, groups=bodies, allowed_numbers=None if visit.sees else list_public_pieces(tx)
+    )
     under_way = {vote.id for vote in tx.votes.list_in_state(states=LIVE_STATES)}
     latest = tx.archive.find(wanted, MOST_NEWS + len(under_way))
     return [p for p in latest if p.kind is not PieceKind.VOTE or p.number not in under_way][:MOST_NEWS]

@@ -18,9 +18,9 @@ from adapters.web.submissions import carry_out
 from adapters.web.visits import Content, Visit, own_path
 from bot.domain.expecting import expect
 from bot.domain.meetings.notes import list_additions
-from bot.domain.prose import mend_paste
+from bot.domain.prose import normalise_pasted_text
 from bot.domain.spelling import read_number
-from bot.domain.text_limits import cut_text
+from bot.domain.text_limits import truncate_refused_text
 from bot.ports import CommitUnknown, Overloaded, Transaction
 from bot.requests import Args
 from bot.views import Card, Text, plain
@@ -112,14 +112,14 @@ async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -
 def _describe_saved(tx: Transaction, notes: Notes, visit: Visit) -> Content:
     """The notes as they are stored now, and their words that the writer does not have."""
     stored = build_notes(tx, expect(tx.agenda.get(read_number(notes.item))), visit)
-    return stored | {"others": list_additions(stored["text"], mend_paste(notes.text).strip())}
+    return stored | {"others": list_additions(stored["text"], normalise_pasted_text(notes.text).strip())}
 
 
 async def _give_back(site: Site, visit: Visit, notes: Notes, desk: str, failure: NotSaved) -> Response:
     """A page with the notes, from which the writer can send them again."""
     if not notes.is_changed:
         return site.redirect(desk if visit.session else f"/sign-in?to={desk}")
-    page = {name: cut_text(text) for name, text in asdict(notes).items()} | {
+    page = {name: truncate_refused_text(text) for name, text in asdict(notes).items()} | {
         "desk": desk,
         "reason": failure.reason,
     }

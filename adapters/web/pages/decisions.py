@@ -19,8 +19,8 @@ from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.groups.outputs import Output
-from bot.domain.meetings.search import DECIDED, NO_GROUP, Piece, PieceKind, Wanted
-from bot.domain.votes.endorsements import Subject
+from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.endorsements import find_version_file
 from bot.facts.usage import uses_outputs
 from bot.groups.output_files import offer_version_file
@@ -142,15 +142,17 @@ def _describe_search(query: Query, number: int, l10n: Localizer) -> str:
     )
 
 
-def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Wanted:
+def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> SearchCriteria:
     only = None if visit.sees else list_public_pieces(tx)
     if only and site.board == "public":
         only = {**only, PieceKind.PUBLIC_MINUTES: tx.minutes.list_published()}
     if query.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
-    wanted = replace(search.read_search(tx, query.q, site.localizers), only=only, begins_with_decided=True)
+    wanted = replace(
+        search.read_search(tx, query.q, site.localizers), allowed_numbers=only, puts_decisions_first=True
+    )
     if not (query.q or query.is_narrowed):
-        return replace(wanted, kinds=(*DECIDED, PieceKind.OUTPUT))
+        return replace(wanted, kinds=(*DECISION_KINDS, PieceKind.OUTPUT))
     if query.kind:
         kind = PieceKind(query.kind)
         wanted = replace(wanted, kinds=tuple(EDITIONS) if kind in EDITIONS else (kind,))
@@ -216,7 +218,7 @@ def _offer_next_steps(tx: Transaction, output: Output, visit: Visit) -> tuple[Bu
     l10n = visit.l10n
     reader = visit.find_asker(tx)
     adding = offer_version_file(tx, reader, output, l10n) if visit.stores_files else ()
-    asking = build_endorsement_buttons(tx, reader, Subject.of_output(output), l10n)
+    asking = build_endorsement_buttons(tx, reader, EndorsementSubject.of_output(output), l10n)
     latest = find_version_file(tx, output.id, output.latest.number) if visit.runs else None
     removing = [l10n.button("Remove a file", "remove file", str(latest.id))] if latest else []
     return (*adding, *asking, *removing)

@@ -20,7 +20,7 @@ from adapters.web.site import Site
 from adapters.web.submissions import carry_out
 from adapters.web.visits import Visit
 from bot.domain.people.list_samples import ORGANISATIONS_HEADER
-from bot.domain.people.list_tables import LARGEST, TOO_LARGE
+from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
 from bot.domain.tables import ListRefused
 from bot.people.cards import organisation_import
 from bot.people.commands.organisation_import import PAGE, SHEETS
@@ -66,10 +66,10 @@ def _refuse_others(visit: Visit) -> None:
 async def _read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
     """Returns the fields of a form and its file; raises ListRefused if the file is too large."""
     try:
-        body = await read_body(request.scope, request.receive, LARGEST)
+        body = await read_body(request.scope, request.receive, MAX_LIST_LENGTH)
     except Refused as error:
         if error.status == HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
-            raise ListRefused([TOO_LARGE]) from None
+            raise ListRefused([TOO_LARGE_PROBLEM]) from None
         raise
 
     async def again() -> dict[str, object]:

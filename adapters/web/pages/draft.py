@@ -10,8 +10,8 @@ from adapters.text.times import format_length, format_near
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit, own_path
 from bot.domain.profiles import Profile
-from bot.domain.votes.drafts import calculate_close
-from bot.domain.votes.rights import MAY_OPEN
+from bot.domain.votes.drafts import calculate_deadline
+from bot.domain.votes.rights import OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import opens_with_meeting
 from bot.ports import Transaction
@@ -42,12 +42,12 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     """The page of a draft; None if the reader may not change it, or its profile no longer exists."""
     l10n = visit.l10n
     reader = visit.find_asker(tx)
-    profile = tx.community.profile(vote.rule.profile)
+    profile = tx.community.find_profile(vote.rule.profile)
     if profile is None or not may_change(tx, reader, vote):
         return None
     units = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
-    opens = has_right(reader, MAY_OPEN, vote)
+    opens = has_right(reader, OPEN_ACTION_BY_BODY, vote)
     obstacle = find_opening_obstacle(tx, vote) if opens else None
     why_not = l10n.explain(obstacle) if obstacle else None
     is_public = site.board == "public"
@@ -92,7 +92,7 @@ def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit
         if not opens_with_meeting(tx, vote):
             return l10n.say("Voting opens when the meeting reaches this item")
         return l10n.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
-    closes_at = calculate_close(vote, profile, tx.now)
+    closes_at = calculate_deadline(vote, profile, tx.now)
     at = format_near(closes_at, visit.zone, l10n.language)
     if closes_at <= tx.now:
         return l10n.say("The deadline ({at}) has already passed. Choose a later one.", at=at)

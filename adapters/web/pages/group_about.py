@@ -13,9 +13,9 @@ from adapters.web.parts.group_heading import describe_group
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.groups.groups import ENDED_STATES, Group, can_have_outputs
-from bot.domain.groups.mandates import DeliverableProgress, Mandate, find_mandate_end, sort_deliverables
+from bot.domain.groups.mandates import DeliverableProgress, Mandate, classify_deliverables, find_mandate_end
 from bot.domain.groups.outputs import Output
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.usage import uses_outputs
 from bot.groups.cards import lifecycle
 from bot.groups.cards.mandates import choose_text
@@ -46,7 +46,7 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     objectives = mandate.charter.objectives if mandate else ()
     if not group.entry.purpose:
         objectives = objectives[1:]  # the first is shown as the purpose
-    subject = Subject.of_mandate(group, mandate.version) if mandate else None
+    subject = EndorsementSubject.of_mandate(group, mandate.version) if mandate else None
     page: Content = describe_group(tx, group, visit) | {
         "objectives": [plain(choose_text(objective.texts, l10n)) for objective in objectives],
         "mandate": _measure_mandate(tx, mandate, l10n) if mandate else (),
@@ -81,13 +81,13 @@ def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, runs: bool) ->
 def _offer_next_steps(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
     reader = visit.find_asker(tx)
     upload = offer_version_file(tx, reader, output, visit.l10n) if visit.stores_files else ()
-    return (*upload, *build_endorsement_buttons(tx, reader, Subject.of_output(output), visit.l10n))
+    return (*upload, *build_endorsement_buttons(tx, reader, EndorsementSubject.of_output(output), visit.l10n))
 
 
 def _measure_mandate(tx: Transaction, mandate: Mandate, l10n: Localizer) -> list[Measure]:
     """Two bars: how many deliverables are done, and how much of the time has passed."""
     zone = tx.community.zone
-    progress = sort_deliverables(mandate, tx.now, zone)
+    progress = classify_deliverables(mandate, tx.now, zone)
     time_over = _measure_time(mandate, tx.now, zone, l10n)
     return [_measure_deliverables(progress, l10n), time_over] if progress.total else [time_over]
 

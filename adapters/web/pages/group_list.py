@@ -7,8 +7,8 @@ from starlette.routing import Route
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE, Group
-from bot.domain.groups.memberships import find_represented
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE_KINDS, Group
+from bot.domain.groups.memberships import find_represented_organisations
 from bot.elections.cards.seats import render_seats, render_vacancies
 from bot.facts.groups import find_lead
 from bot.groups.cards.joining import find_purpose
@@ -23,14 +23,14 @@ def _list_groups(tx: Transaction, visit: Visit) -> list[Content]:
     """Lists working groups first, then those that only share updates, and bodies with seats."""
     groups = sorted(tx.groups.all(), key=lambda group: group.kind is not GroupKind.WORKING)
     described = ((group, _describe_group(tx, group, visit)) for group in groups)
-    kinds = JOINABLE if visit.sees else {GroupKind.WORKING}
+    kinds = JOINABLE_KINDS if visit.sees else {GroupKind.WORKING}
     return [content for group, content in described if group.kind in kinds or content["seats"]]
 
 
 def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     l10n = visit.l10n
     memberships = tx.memberships.of_group(group.id)
-    units = len(find_represented(memberships))
+    units = len(find_represented_organisations(memberships))
     votes = len(tx.votes.open_in(group.id)) if visit.sees else 0
     is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
     is_wished = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)

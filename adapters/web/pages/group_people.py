@@ -15,8 +15,8 @@ from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.commands.access import MemberActor
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD, compare_with_seen, format_seen_digests
-from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, WITHOUT_VOTE, Group
-from bot.domain.groups.roles import OUTSIDE, Roles, collect_roles, find_main_role, rank_roles
+from bot.domain.groups.groups import ENDED_STATES, NON_VOTING_ROLES, OFFICE_ROLES, Group
+from bot.domain.groups.roles import NO_ROLE, Roles, collect_roles, find_main_role, rank_roles
 from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.groups import list_last_representatives
@@ -46,7 +46,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     start = read_number(visit.query.get("after", ""))
     found = _find_people(tx, roles, words)
     shown = found[start : start + PER_PAGE]
-    stored = {name_row(person.id): find_main_role(roles[person.id]) or OUTSIDE for person in shown}
+    stored = {name_row(person.id): find_main_role(roles[person.id]) or NO_ROLE for person in shown}
     chosen = {**stored, **_read_unsaved(visit, stored)}
     list_options = cache(partial(_list_options, tx, group, visit.find_asker(tx), visit))
     rows = [
@@ -78,7 +78,9 @@ def _find_people(tx: Transaction, roles: Mapping[int, Roles], words: str) -> Seq
     wanted = fold_text(words)
     people = tx.people.list_by_ids(roles)
     found = (person for person in people if not wanted or wanted in fold_text(describe_member(tx, person)))
-    return sorted(found, key=lambda one: (rank_roles(roles[one.id] & IN_CHARGE), fold_text(one.name), one.id))
+    return sorted(
+        found, key=lambda one: (rank_roles(roles[one.id] & OFFICE_ROLES), fold_text(one.name), one.id)
+    )
 
 
 def _read_unsaved(visit: Visit, stored: Mapping[str, str]) -> dict[str, str]:
@@ -100,8 +102,8 @@ def _list_options(
 def _describe_person(tx: Transaction, person: Member, held: Roles, visit: Visit) -> Content:
     l10n = visit.l10n
     main = find_main_role(held)
-    others = (label_choice(role, l10n) for role in sorted(held & IN_CHARGE) if role is not main)
-    vote = l10n.words("non-voting") if held & WITHOUT_VOTE else ""
+    others = (label_choice(role, l10n) for role in sorted(held & OFFICE_ROLES) if role is not main)
+    vote = l10n.words("non-voting") if held & NON_VOTING_ROLES else ""
     facts = (*others, name_organisation(tx, person.organisation_id), vote)
     return {"role": label_choice(main, l10n), "about": " · ".join(filter(None, facts))}
 

@@ -23,7 +23,7 @@ from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.groups.call_series import keep_next_of_series
-from bot.domain.groups.groups import OVER, Group
+from bot.domain.groups.groups import FINAL_GROUP_STATES, Group
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.meetings import find_own_answer
@@ -87,7 +87,9 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     claim = None if visit.sees else find_claim(tx, member)
     awaited = render_waiting(tx, claim, l10n) if claim else None
     own = tx.memberships.list_group_ids(member.id) if visit.sees else set()
-    open_groups = (g for g in tx.groups.all() if g.state not in OVER and g.kind is not GroupKind.PLENARY)
+    open_groups = (
+        g for g in tx.groups.all() if g.state not in FINAL_GROUP_STATES and g.kind is not GroupKind.PLENARY
+    )
     groups = [group for group in open_groups if group.id in own]
     news = render_part(lambda: _list_news(tx, groups, visit), None) if visit.sees else None
     calm = awaited.title if awaited else l10n.words("Nothing to do")

@@ -23,7 +23,7 @@ from adapters.web.visits import HERE, Content, Visit
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Progress, can_be_edited, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
-from bot.domain.meetings.sessions import Room, Session, Span, find_nights
+from bot.domain.meetings.sessions import ParticipantZone, Session, Span, find_nights
 from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_background
 from bot.facts.meetings import (
     find_own_answer,
@@ -262,9 +262,9 @@ def _list_agenda(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Conten
 def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Content]:
     items = share(tx, list_agenda_items, meeting)
     progress = share(tx, read_progress, meeting) if is_under_way(meeting, tx.now) else Progress()
-    states = dict.fromkeys(progress.done, l10n.words("finished"))
+    states = dict.fromkeys(progress.done_ids, l10n.words("finished"))
     states |= {progress.next.id: l10n.words("next")} if progress.next else {}
-    states |= {progress.now.id: l10n.words("now")} if progress.now else {}
+    states |= {progress.current.id: l10n.words("now")} if progress.current else {}
     return [
         {
             "item": item,
@@ -273,8 +273,8 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
             "repetition": agenda.say_repetition(tx, item, l10n),
             "papers": read_background(tx, item).count_papers(),
             "state": states.get(item.id, ""),
-            "is_now": item == progress.now,
-            "is_proposed": item.is_waiting and meeting.is_ahead(tx.now),
+            "is_now": item == progress.current,
+            "is_proposed": item.is_pending and meeting.is_ahead(tx.now),
             "buttons": (),
         }
         for item in items
@@ -313,7 +313,7 @@ def _format_period(session: Session, visit: Visit) -> str:
     return f"{visit.reader.time(session.starts_at)}–{until}"
 
 
-def _draw_day(session: Session, room: Room, visit: Visit) -> Content:
+def _draw_day(session: Session, room: ParticipantZone, visit: Visit) -> Content:
     """A site's day around a session, in words and as bars."""
     begins, ends = find_day_around(session)
     return {

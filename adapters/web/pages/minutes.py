@@ -17,7 +17,7 @@ from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import HERE, Audience, Content
 from bot.domain.community import Logo, choose_name
 from bot.domain.expecting import expect
-from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Part
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesPart, MinutesState
 from bot.facts.minutes import has_unsent_corrections, read_minutes_state
 from bot.facts.people import name_in_document
 from bot.minutes import content as minutes_versions
@@ -32,7 +32,7 @@ from bot.views import Card, Code, Link, Moment, Spans, Style, Table, Text, plain
 CONTENT = "content.json"
 """The file with the exact bytes that are hashed."""
 _FORMATS = {"pdf": "PDF", "docx": "Word", "md": "Markdown"}
-_DETAILS = (Part.VOTES, Part.ELECTIONS, Part.ATTENDANCE, Part.MEETING)
+_DETAILS = (MinutesPart.VOTES, MinutesPart.ELECTIONS, MinutesPart.ATTENDANCE, MinutesPart.MEETING)
 
 
 @dataclass(frozen=True, slots=True)

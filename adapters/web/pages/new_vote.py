@@ -20,10 +20,10 @@ from adapters.web.visits import Content, Visit
 from bot.commands.access import build_permission_refusal
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD, format_seen_digests
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import LEADING
-from bot.domain.instants import read_instant, to_local
+from bot.domain.groups.groups import LEAD_ROLES
+from bot.domain.instants import parse_instant, to_local
 from bot.domain.people.people import Member
-from bot.domain.policy import ANYTHING, Action
+from bot.domain.policy import NO_TARGET, Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.stamps import parse_vote_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote
@@ -154,13 +154,13 @@ def _list_item(tx: Transaction, vote: Vote, address: str, l10n: Localizer) -> Co
 def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
     action = Action.DRAFT_GROUP_VOTE
     return visit.l10n.phrase(
-        build_permission_refusal(action, ANYTHING, visit.find_asker(tx), tx, visit.l10n.language).phrase
+        build_permission_refusal(action, NO_TARGET, visit.find_asker(tx), tx, visit.l10n.language).phrase
     )
 
 
 def _list_leads(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[tuple[str, Spans]]:
     for group_id in sorted(tx.memberships.list_group_ids(member.id)):
-        leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEADING)
+        leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEAD_ROLES)
         if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
             yield tx.groups.get(group_id).name_in(l10n.language), (", ".join(names),)
 
@@ -205,6 +205,6 @@ def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
 
 def _localise_time(words: str, now: datetime, zone: str) -> str:
     try:
-        return f"{to_local(read_instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
+        return f"{to_local(parse_instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
     except Refusal:
         return words

@@ -85,7 +85,7 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
     organisation = entry.organisation
     delegate = find_delegate(tx, organisation)
     facts = (
-        choose_name(tx.community.kind(organisation.kind).names, l10n.language),
+        choose_name(tx.community.get_organisation_kind(organisation.kind).names, l10n.language),
         directory.count_people(len(entry.people), l10n) if entry.people else "",
         "" if organisation.votes else name_voting_rights(tx, organisation, l10n),
     )

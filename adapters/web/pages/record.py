@@ -17,8 +17,8 @@ from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.retention import EVERYTHING
-from bot.domain.votes.receipts import write_receipt
+from bot.domain.people.retention import FULL_EXPORT_SUBJECT
+from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.ports import Transaction
 from bot.votes.cards import questions, receipts
@@ -57,7 +57,7 @@ def _route_downloads(site: Site) -> list[Route]:
         of, number = request.path_params.get("of", "community"), request.path_params.get("number", 0)
         of = of.removesuffix("s")
         content = await asyncio.to_thread(write_zip, await export(of, number))
-        await _log_download(site, visit, f"{of}:{number}" if number else EVERYTHING)
+        await _log_download(site, visit, f"{of}:{number}" if number else FULL_EXPORT_SUBJECT)
         return attach_file(content, "application/zip", f"{of}-{number}.zip" if number else "record.zip")
 
     async def bundle(request: HttpRequest, _: Visit) -> Response:
@@ -115,7 +115,7 @@ def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
         return {"code": code, "entry": (), "file": None}
     vote, entry = ballot
     return {
-        "code": write_receipt(entry.nonce),
+        "code": format_receipt(entry.nonce),
         "entry": receipts.render_entry(tx, vote, entry, visit.member, visit.l10n),
         "file": prove_receipt(tx, entry) if receipts.is_own(tx, vote, entry, visit.member) else None,
     }

@@ -16,7 +16,7 @@ from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
-from bot.domain.files import MOST_FILES
+from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import SavedReport
 from bot.domain.groups.updates import ReportState, Update
@@ -90,7 +90,7 @@ def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | 
     return earlier | {
         "month": _name_month(meeting, l10n),
         "sent": report,
-        "has_room": report is not None and count_files(tx, Key.UPDATE.of(report.id)) < MOST_FILES,
+        "has_room": report is not None and count_files(tx, Key.UPDATE.of(report.id)) < MAX_ATTACHED_FILES,
         "badge": _name_progress(report, l10n),
         "tone": TONES.get(report.state, "") if report else "",
         "due": format_weekday(due, visit.zone, l10n.language),

@@ -21,7 +21,7 @@ from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.profiles import Kind
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.hall import is_show_of_hands
 from bot.facts.votes import find_shown_figures, read_vote
@@ -70,7 +70,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,
-        "request": visit.l10n.prose(quote_plain(topic.request)).excerpt(REQUEST) if topic else "",
+        "request": visit.l10n.prose(escape_plain_text(topic.request)).excerpt(REQUEST) if topic else "",
         "result": _build_result(tx, in_full, visit) if in_full else None,
         "earlier": [_build_result(tx, other, visit) for other in fresh[:MOST_EARLIER]],
         "has_ended": hall is None and meeting.dropped_at is None and not is_coming,

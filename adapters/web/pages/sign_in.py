@@ -18,7 +18,7 @@ from adapters.web import session, unsent_forms
 from adapters.web.session import Session
 from adapters.web.site import Site
 from adapters.web.visits import own_path
-from bot.domain.people.mail import read_address
+from bot.domain.people.mail import parse_email_address
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_waiting_votes
 from bot.people.code_mails import send_sign_in_link
@@ -148,7 +148,7 @@ def _route_mailed_link(site: Site) -> Route:
         form = await site.read_form(request, visit)
         typed, press = form.get("mail", "").strip(), form.get("press", "")
         to = own_path(form.get("to") or (f"/chat?{urlencode({'press': press})}" if press else ""))
-        address = read_address(typed)
+        address = parse_email_address(typed)
         if not address:
             return _redirect_with_result(site, odd=typed[:LONGEST_CODE], to=to)
         response = _redirect_with_result(site, mailed=address, to=to)

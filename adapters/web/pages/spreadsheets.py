@@ -69,7 +69,7 @@ def write_members(tx: Transaction, l10n: Localizer) -> bytes:
             )
             own = {"name": person.name, "mail": person.mail or "", "language": person.language}
             rows.append({**home, **own, "group": "; ".join(groups[person.id]), "role": "; ".join(ranks)})
-    columns = CLUB_COLUMNS if tx.community.is_of_people else MEMBER_COLUMNS
+    columns = CLUB_COLUMNS if tx.community.is_club else MEMBER_COLUMNS
     return write_xlsx(columns, [[row.get(column, "") for column in columns] for row in rows])
 
 
@@ -94,7 +94,7 @@ def _write_participants(tx: Transaction, number: int, l10n: Localizer) -> bytes 
         "presence": l10n.words("Attendance"),
         "left": l10n.words("left early").capitalize(),
     }
-    if tx.community.is_of_people:
+    if tx.community.is_club:
         del header["organisation"]
     rows = (_describe_participant(one, l10n) for one in list_participants(tx, meeting))
     return write_xlsx(list(header.values()), [[row[column] for column in header] for row in rows])

@@ -13,7 +13,7 @@ from adapters.web.parts.vote_panel import build_panel
 from adapters.web.public import has_public_page
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
 from bot.domain.policy import Action, is_allowed
 from bot.domain.votes.remarks import RemarkKind
@@ -90,7 +90,7 @@ def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | 
     if vote is None or not has_public_page(tx, vote):
         return None
     result = channel_message.render_result(tx, vote, visit.l10n, HERE)
-    files = render_files(tx.backgrounds.get(About.VOTE, vote.id).files, visit.l10n, HERE)
+    files = render_files(tx.backgrounds.get(BackgroundSubject.VOTE, vote.id).files, visit.l10n, HERE)
     body = hide_members_files(tx, vote, result.body, visit.l10n, HERE)
     public = tuple(element for element in body if element not in files)
     nameless = hide_persons(keep_voters(public, visit.l10n))

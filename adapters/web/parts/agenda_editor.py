@@ -75,7 +75,7 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
             "title": values.get(f"t{item.id}", titles[item]),
             "minutes": values.get(f"m{item.id}", item.minutes or ""),
             "state": _find_state(tx, meeting, item, visit),
-            "is_waiting": item.is_waiting,
+            "is_waiting": item.is_pending,
             "papers": read_background(tx, item).count_papers(),
             "is_open": is_open,
             "place": typed.get(f"p{item.id}", ""),
@@ -145,7 +145,7 @@ def _name_session(session: Session, visit: Visit) -> str:
 
 def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> State | None:
     l10n = visit.l10n
-    if item.is_waiting:
+    if item.is_pending:
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
         return State(l10n.words("Proposed"), "soon", proposer)
     if find_series(tx, item):

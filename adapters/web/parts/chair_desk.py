@@ -62,8 +62,8 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     timetable = find_timetable(tx, meeting)
     items = [item for item, _ in timetable]
     progress = read_progress(tx, meeting)
-    item = next((one for one in items if str(one.id) == visit.query.get("item")), progress.now)
-    is_current = item == progress.now
+    item = next((one for one in items if str(one.id) == visit.query.get("item")), progress.current)
+    is_current = item == progress.current
     name = name_item(tx, item, visit.l10n) if item else ""
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
     held = proceedings.votes if item else ()
@@ -110,9 +110,9 @@ def _describe_previous(
     tx: Transaction, items: Sequence[Item], progress: Progress, visit: Visit
 ) -> tuple[int, str] | None:
     """The item before the current one; in the morning, the one that the room was at last."""
-    item = find_progress(items).now
-    if progress.now:
-        item = dict(zip(items[1:], items, strict=False)).get(progress.now)
+    item = find_progress(items).current
+    if progress.current:
+        item = dict(zip(items[1:], items, strict=False)).get(progress.current)
     return (item.id, name_arrival(tx, item, visit.l10n)) if item else None
 
 
@@ -205,10 +205,10 @@ def _list_today(
             "id": item.id,
             "time": f"{to_local(at, visit.zone):%H:%M}" if at and is_today(at) else "",
             "title": name_item(tx, item, visit.l10n),
-            "is_now": item == progress.now,
-            "is_done": item.id in progress.done,
+            "is_now": item == progress.current,
+            "is_done": item.id in progress.done_ids,
         }
         for item, at in timetable
-        if is_today(at) or is_today(item.begun_at) or item in (progress.now, progress.next)
-        or (at is None and item.id not in progress.done)
+        if is_today(at) or is_today(item.begun_at) or item in (progress.current, progress.next)
+        or (at is None and item.id not in progress.done_ids)
     ]  # fmt: skip

@@ -84,12 +84,14 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     l10n = visit.l10n
     progress = share(tx, read_progress, meeting)
     running = [
-        (number, session) for number, session in number_sessions(tx, meeting) if session.admits(tx.now)
+        (number, session)
+        for number, session in number_sessions(tx, meeting)
+        if session.is_open_for_check_in(tx.now)
     ]
     votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
-    current = _find_current_vote(tx, votes, progress.now)
+    current = _find_current_vote(tx, votes, progress.current)
     results = [
-        v for v in _list_counted(tx, meeting) if _is_under(v, progress.now) and v.ended_at > tx.now - HOUR
+        v for v in _list_counted(tx, meeting) if _is_under(v, progress.current) and v.ended_at > tx.now - HOUR
     ]
     counted = max(results, key=lambda vote: vote.ended_at, default=None)
     if (
@@ -106,15 +108,15 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
         "session": " · ".join(
             sessions.name_session(tx, session, number, l10n) for number, session in running
         ),
-        "now": name_item(tx, progress.now, l10n) if progress.now else "",
-        "since": f"{to_local(progress.now.begun_at, visit.zone):%H:%M}"
-        if progress.now and progress.now.begun_at
+        "now": name_item(tx, progress.current, l10n) if progress.current else "",
+        "since": f"{to_local(progress.current.begun_at, visit.zone):%H:%M}"
+        if progress.current and progress.current.begun_at
         else "",
         "next": name_item(tx, progress.next, l10n) if progress.next else "",
         "vote": current,
         "votes": others[: MOST_VOTES - 1],
         "has_more": len(others) >= MOST_VOTES,
-        "item": progress.now,
+        "item": progress.current,
         "counted": counted,
         "has_quorum_rule": bool(gathering.needed),
     }
@@ -182,12 +184,12 @@ def describe_gathering(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Co
 
 
 def _describe_presence(gathering: Gathering, l10n: Localizer) -> str:
-    if not gathering.here:
+    if not gathering.present:
         return l10n.words("Nobody has checked in yet")
     return l10n.count_words(
         "{count} of {all} voting organisations is present",
         "{count} of {all} voting organisations are present",
-        gathering.here,
+        gathering.present,
         all=gathering.eligible,
     )
 

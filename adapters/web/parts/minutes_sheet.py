@@ -10,7 +10,7 @@ from adapters.web.parts.minutes_editors import list_editors
 from adapters.web.visits import Audience, Content
 from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, Version
+from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesVersion
 from bot.facts.minutes import can_be_corrected
 from bot.facts.usage import shows_codes
 from bot.groups.cards.reports import name_state
@@ -45,7 +45,7 @@ class MinutesPage:
     meeting: Meeting
     minutes: Minutes
     state: MinutesState
-    version: Version | None
+    version: MinutesVersion | None
     """None for a draft, which follows the facts"""
     editions: tuple[Edition, ...]
     reads_drafts: bool = False

@@ -9,7 +9,7 @@ from adapters.text.times import format_day_of, format_distance
 from adapters.web.render import render_prose
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
-from bot.domain.files import MOST_FILES
+from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Actor, Target, is_allowed
@@ -53,7 +53,7 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, names
     room = ROOM
     for update in updates:
         content = cards.render_listed(tx, update, visit.l10n, HERE)
-        standing = [reply for reply in replies[update.id] if reply.stands and update.withdrawn_at is None]
+        standing = [reply for reply in replies[update.id] if reply.is_visible and update.withdrawn_at is None]
         below = [
             describe_reply(tx, update, r, visit, actor, is_listed=True) for r in standing[-LATEST_REPLIES:]
         ]
@@ -77,7 +77,7 @@ def describe_post(
     is_shown = update.withdrawn_at is None
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
     runs_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
-    is_full = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MOST_FILES
+    is_full = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
     about = (
         say_via(update.via, l10n),
         cards.name_source(tx, update, l10n),

@@ -1,7 +1,7 @@
-"""The choice on a ballot as a short text: one option, several, or an order.
+"""The stored form of the choice on a ballot: a short text for one option, several, or a ranking.
 
-A choice consists of option keys: "yes", "a=c" (both), "c>a=b?d" (an order, no opinion on d), or `ABSTAIN`.
-Equal ballots have equal texts.
+A choice consists of option keys: "yes", "a=c" (both), "c>a=b?d" (c first, a and b equal, no opinion on d), or
+`ABSTAIN`. Equal ballots have equal texts.
 """
 
 from __future__ import annotations
@@ -18,37 +18,39 @@ from bot.domain.profiles import BallotForm
 from bot.domain.refusal import Refusal
 from bot.domain.votes.rule import Rule
 
-Meant = Callable[[str], str]
+OptionKeyLookup = Callable[[str], str]
 """Returns the key of the option that a word means. Raises a refusal if there is none."""
 
 
-def write_option_key(number: int) -> str:
-    """The key of the option at this index: "a" to "z", then "aa"."""
-    rest, letter = divmod(number, len(ascii_lowercase))
-    return (write_option_key(rest - 1) if rest else "") + ascii_lowercase[letter]
+def build_option_key(index: int) -> str:
+    """Returns the key of the option at this index: "a" to "z", then "aa"."""
+    rest, letter = divmod(index, len(ascii_lowercase))
+    return (build_option_key(rest - 1) if rest else "") + ascii_lowercase[letter]
 
 
-def parse_choice(form: BallotForm, words: str, find_key: Meant) -> str:
-    """The choice for typed words such as "yes", "A, C" or "A > C = D ? B"."""
-    ranked, _, without = words.partition("?")
+def parse_choice(form: BallotForm, text: str, find_key: OptionKeyLookup) -> str:
+    """Returns the stored form of a typed choice such as "yes", "A, C" or "A > C = D ? B"."""
+    ranked, _, no_opinion_text = text.partition("?")
     if form is not BallotForm.ORDER:
-        return _parse_unordered(form, words, find_key)
-    places = [sorted(map(find_key, _split_words(place, "="))) for place in _split_words(ranked, ">")]
-    if places == [[ABSTAIN]]:
+        return _parse_unordered(form, text, find_key)
+    ranks = [sorted(map(find_key, _split_at(rank, "="))) for rank in _split_at(ranked, ">")]
+    if ranks == [[ABSTAIN]]:
         return ABSTAIN
-    no_opinion = sorted(map(find_key, re.split(r"[\s,=]+", without.strip()) if without.strip() else ()))
-    _refuse_twice(chain(*places, no_opinion))
-    if not places:
+    no_opinion = sorted(
+        map(find_key, re.split(r"[\s,=]+", no_opinion_text.strip()) if no_opinion_text.strip() else ())
+    )
+    _check_ranked_keys(chain(*ranks, no_opinion))
+    if not ranks:
         raise Refusal("You have not ranked any options.", remedy="Rank at least one option, or abstain.")
-    order = ">".join("=".join(place) for place in places)
+    order = ">".join("=".join(rank) for rank in ranks)
     return f"{order}?{'='.join(no_opinion)}" if no_opinion else order
 
 
-def _parse_unordered(form: BallotForm, words: str, find_key: Meant) -> str:
+def _parse_unordered(form: BallotForm, text: str, find_key: OptionKeyLookup) -> str:
     keys = (
-        [find_key(words)]
+        [find_key(text)]
         if form is BallotForm.ONE
-        else sorted({find_key(word) for word in _split_words(words, ",=")})
+        else sorted({find_key(word) for word in _split_at(text, ",=")})
     )
     if ABSTAIN in keys and len(keys) > 1:
         raise Refusal(
@@ -58,12 +60,13 @@ def _parse_unordered(form: BallotForm, words: str, find_key: Meant) -> str:
     return "=".join(keys)
 
 
-def _split_words(words: str, marks: str) -> list[str]:
-    parts = (part.strip(" -–") for part in re.split(f"[{marks}]", words))  # “Lima -> Oslo”
+def _split_at(text: str, separators: str) -> list[str]:
+    parts = (part.strip(" -–") for part in re.split(f"[{separators}]", text))  # “Lima -> Oslo”
     return [part for part in parts if part]
 
 
-def _refuse_twice(keys: Iterable[str]) -> None:
+def _check_ranked_keys(keys: Iterable[str]) -> None:
+    """Refuses a ranking that has an option twice, or that contains an abstention."""
     seen: set[str] = set()
     for key in keys:
         if key in seen or key == ABSTAIN:
@@ -75,22 +78,26 @@ def _refuse_twice(keys: Iterable[str]) -> None:
 
 
 def read_ranking(choice: str) -> Ranking:
-    """The choice as a ranking for the count; an abstention ranks nobody."""
+    """Converts a stored choice into a `Ranking` for the count. An abstention ranks nobody."""
     if choice == ABSTAIN:
         return Ranking()
-    order, _, without = choice.partition("?")
+    order, _, no_opinion = choice.partition("?")
     return Ranking(
-        tuple(tuple(place.split("=")) for place in order.split(">")),
-        frozenset(without.split("=") if without else ()),
+        tuple(tuple(rank.split("=")) for rank in order.split(">")),
+        frozenset(no_opinion.split("=") if no_opinion else ()),
     )
 
 
 def shuffle_options(rule: Rule, unit: str) -> tuple[str, ...]:
-    """The option keys in random order, so that none gains. Anybody with the rule's code can repeat it."""
+    """Returns the option keys in the order that this voting unit sees.
+
+    The order is random, so that no option gains from its position. Anybody can reproduce it from the rule's
+    code, which is the short hash that is shown with the ballot.
+    """
     keys, code = (option.key for option in rule.options), rule.code()
     return tuple(sorted(keys, key=lambda k: hashlib.sha256(f"{code}:{unit}:{k}".encode()).digest()))
 
 
 def measure_longest_choice(rule: Rule) -> int:
-    """The maximum length of a choice under this rule, in bytes."""
+    """Returns the maximum length of a choice under this rule, in bytes."""
     return max(len(ABSTAIN), sum(len(option.key.encode()) + 1 for option in rule.options))

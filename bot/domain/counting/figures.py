@@ -1,4 +1,9 @@
-"""From the choices of all units to the figures and the result of a vote of any kind."""
+"""Counts the choices in a vote of any kind, and determines its result.
+
+The figures of a vote are its numbers: a `Tally` for a yes-or-no motion, and a `Contest` for a vote between
+options. A unit is what has one vote, such as an organisation or a person. The `Rule` has the vote's options,
+units, quorum and counting method.
+"""
 
 from __future__ import annotations
 
@@ -8,75 +13,77 @@ from dataclasses import dataclass, field
 
 from bot.domain.counting import methods
 from bot.domain.counting.choices import read_ranking
-from bot.domain.counting.count import Ballots, Count, SettledBy, TieOver, gather_ballots, strike_out
-from bot.domain.counting.lots import Lot, make_key
+from bot.domain.counting.count import Ballots, Count, SettledBy, TieSubject, gather_ballots, remove_candidates
 from bot.domain.counting.motion import ABSTAIN, Tally, determine_motion_result, tally_choices
+from bot.domain.counting.random_draw import RandomDraw, build_draw_key
 from bot.domain.profiles import Kind
 from bot.domain.votes.history import Withdrawals
 from bot.domain.votes.quorum import is_quorum_met
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 
-Choices = Mapping[str, int]
-"""Number of units for each different choice."""
+ChoiceCounts = Mapping[str, int]
+"""For each distinct choice, such as "yes" or "b>a", the number of units that made it."""
 
 
 @dataclass(frozen=True, slots=True)
 class Contest:
-    """The figures of a vote between options."""
+    """The figures of a vote between options. The numbers count units."""
 
     eligible: int
+    """The units that may vote, without those that recused themselves."""
     cast: int
+    """The units with a ballot, including abstentions."""
     abstain: int
     count: Count
     recused: int = 0
     present: int = 0
     withdrawn: tuple[str, ...] = ()
-    """candidates who were struck from the ballots"""
-    kept: tuple[str, ...] = ()
-    """winners of the count before this one, who could not lose their seats"""
+    """The candidates who were removed from the ballots."""
+    protected_winners: tuple[str, ...] = ()
+    """In a recount after a withdrawal, the earlier winners, who could not lose their seats."""
 
     @property
     def decided(self) -> int:
-        """Units that chose an option."""
+        """The number of units that chose an option."""
         return self.cast - self.abstain
 
     @property
     def unusable(self) -> int:
-        """Ballots that are not abstentions but cannot be counted."""
+        """The number of ballots that are not abstentions but cannot be counted."""
         return self.count.invalid - self.abstain
 
     @property
     def is_ordered(self) -> bool:
         """Whether the order of the winners is certain."""
-        tied = (set(tie.candidates) for tie in self.count.ties if tie.settled is SettledBy.OPEN)
-        return all(tie.isdisjoint(self.count.winners) for tie in tied)
+        open_ties = (set(tie.candidates) for tie in self.count.ties if tie.settled is SettledBy.OPEN)
+        return all(tie.isdisjoint(self.count.winners) for tie in open_ties)
 
     @property
-    def needs_lot(self) -> bool:
-        """Whether a lot decided who is elected."""
+    def needs_draw(self) -> bool:
+        """Whether a random draw affects who is elected."""
         return bool(self.drawn_options)
 
     @property
     def drawn_options(self) -> tuple[str, ...]:
-        """The options in the first lot that matters.
+        """The options in the first random draw that matters, or none.
 
-        A lot about the order of the elected does not matter, nor one between options without votes, unless
+        A draw does not matter if it only decides an order. Nor does one between options without votes, unless
         one of them is elected in the end.
         """
-        ties = (t for t in self.count.ties if t.settled is SettledBy.LOT and t.over is not TieOver.ORDER)
+        ties = (t for t in self.count.ties if t.settled is SettledBy.LOT and t.over is not TieSubject.ORDER)
         stages, winners = self.count.stages, set(self.count.winners)
-        weighty = (
+        relevant_ties = (
             t
             for t in ties
             if stages[t.stage - 1].totals[t.candidates[0]] or not winners.isdisjoint(t.candidates)
         )
-        return next((tie.candidates for tie in weighty), ())
+        return next((tie.candidates for tie in relevant_ties), ())
 
     @property
     def tied_options(self) -> tuple[str, ...]:
         """The options that are tied for the last place among the winners."""
-        return next((t.candidates for t in self.count.ties if t.over is TieOver.SEAT), ())
+        return next((t.candidates for t in self.count.ties if t.over is TieSubject.SEAT), ())
 
 
 Figures = Tally | Contest
@@ -87,15 +94,18 @@ class Circumstances:
     """What a count depends on besides the rule and the choices."""
 
     recused: int = 0
+    """The number of units that recused themselves because of a conflict of interest."""
     present: int = 0
-    """units at the meeting that have not recused themselves"""
-    lot: tuple[int, ...] = ()
-    """numbers for the lot: first the committed one, then the chair's"""
+    """The number of units at the meeting that have not recused themselves."""
+    draw_numbers: tuple[int, ...] = ()
+    """The numbers that seed the random draw: first the one that was committed to in advance, then the
+    chair's.
+    """
     withdrawals: Withdrawals = field(default_factory=Withdrawals)
 
 
-def count_figures(rule: Rule, choices: Choices, circumstances: Circumstances) -> Figures:
-    """The figures of a vote with ballots. Consensus calls have none."""
+def count_figures(rule: Rule, choices: ChoiceCounts, circumstances: Circumstances) -> Figures:
+    """Counts the choices of a vote. It is not for consensus calls, which have no ballots."""
     eligible = len(rule.units) - circumstances.recused
     if rule.kind is Kind.MOTION:
         answers = Counter(choices).elements()
@@ -103,7 +113,7 @@ def count_figures(rule: Rule, choices: Choices, circumstances: Circumstances) ->
     ballots = gather_ballots(
         (o.key for o in rule.options), ((read_ranking(c), n) for c, n in choices.items())
     )
-    count, kept = _count_without_withdrawn(rule, ballots, circumstances)
+    count, protected_winners = _count_without_withdrawn(rule, ballots, circumstances)
     return Contest(
         eligible,
         sum(choices.values()),
@@ -112,29 +122,33 @@ def count_figures(rule: Rule, choices: Choices, circumstances: Circumstances) ->
         circumstances.recused,
         circumstances.present,
         circumstances.withdrawals.keys,
-        kept,
+        protected_winners,
     )
 
 
 def _count_without_withdrawn(
     rule: Rule, ballots: Ballots, circumstances: Circumstances
 ) -> tuple[Count, tuple[str, ...]]:
-    """The last count, and the winners that it kept from the count before."""
+    """Counts without the withdrawn candidates, and returns the last count and its protected winners.
+
+    Those who withdrew before the winners were announced are simply removed. Each later withdrawal causes a
+    recount, in which the other winners keep their seats.
+    """
     method, withdrawals = methods.Method(rule.kind.value), circumstances.withdrawals
-    lot = Lot(make_key([number] for number in circumstances.lot))
+    draw = RandomDraw(build_draw_key([number] for number in circumstances.draw_numbers))
     if withdrawals.before:
-        ballots = strike_out(ballots, withdrawals.before)
-    count = methods.count_ballots(ballots, rule.seats, method, lot)
-    kept: tuple[str, ...] = ()
+        ballots = remove_candidates(ballots, withdrawals.before)
+    count = methods.count_ballots(ballots, rule.seats, method, draw)
+    protected_winners: tuple[str, ...] = ()
     for withdrawn in withdrawals.after:
-        ballots = strike_out(ballots, withdrawn)
-        kept = tuple(winner for winner in count.winners if winner not in withdrawn)
-        count = methods.count_ballots(ballots, rule.seats, method, lot, kept)
-    return count, kept
+        ballots = remove_candidates(ballots, withdrawn)
+        protected_winners = tuple(winner for winner in count.winners if winner not in withdrawn)
+        count = methods.count_ballots(ballots, rule.seats, method, draw, protected_winners)
+    return count, protected_winners
 
 
 def determine_result(rule: Rule, figures: Figures) -> Result:
-    """The result of a vote. If nobody chose anything, it is never a decision."""
+    """Returns the result of a vote. If nobody chose an option, it is never a decision."""
     if rule.straw:
         return Result.POLLED
     if isinstance(figures, Tally):

@@ -1,4 +1,8 @@
-"""Lists the counting methods, and counts by Schulze, approval and plurality. STV and IRV are in stv.py."""
+"""Lists the counting methods, and counts by Schulze, approval and plurality. STV and IRV are in `stv.py`.
+
+`count_ballots` is the entry point. A candidate is any option of a vote, and `seats` is the number of winners.
+The `protected` candidates won an earlier count, before another candidate withdrew, and must win again.
+"""
 
 from __future__ import annotations
 
@@ -11,137 +15,157 @@ from itertools import chain, groupby
 from typing import assert_never
 
 from bot.domain.counting import stv
-from bot.domain.counting.count import Ballots, Count, Pairs, Ranking, SettledBy, Stage, Tie, TieOver
-from bot.domain.counting.lots import Lot
+from bot.domain.counting.count import (
+    Ballots,
+    Count,
+    PairwiseResults,
+    Ranking,
+    SettledBy,
+    Stage,
+    Tie,
+    TieSubject,
+)
+from bot.domain.counting.random_draw import RandomDraw
 
 Matrix = dict[tuple[str, str], int]
+"""A number for each ordered pair of candidates."""
 
 
-def count_schulze(ballots: Ballots, seats: int, kept: Sequence[str] = ()) -> Count:
+def count_schulze(ballots: Ballots, seats: int, protected: Sequence[str] = ()) -> Count:
     wins = compare_pairs(ballots)
-    pairs = Pairs(wins, find_strongest_paths(ballots.candidates, wins))
+    pairs = PairwiseResults(wins, find_strongest_paths(ballots.candidates, wins))
     valid = sum(number for ranking, number in ballots.rankings if ranking.places)
-    return _place_candidates("schulze", ballots, seats, valid, pairs.is_above, kept, pairs=pairs)
+    return _rank_candidates("schulze", ballots, seats, valid, pairs.is_above, protected, pairs=pairs)
 
 
 def compare_pairs(ballots: Ballots) -> Matrix:
-    """For each pair, the number of ballots that rank the first candidate above the second.
+    """Returns for each pair the number of ballots that rank the first candidate above the second.
 
-    Each row of the matrix is one large number with a field per candidate, wide enough for any sum. A ballot
-    then costs one addition per candidate instead of one per pair.
+    Each row of the matrix is one large integer with a bit field per candidate, wide enough for any sum. A
+    ballot then costs one addition per candidate instead of one per pair.
     """
     width = sum(number for _, number in ballots.rankings).bit_length()
-    fields = {candidate: 1 << width * at for at, candidate in enumerate(ballots.candidates)}
-    everybody, rows = sum(fields.values()), dict.fromkeys(ballots.candidates, 0)
+    field_bits = {candidate: 1 << width * index for index, candidate in enumerate(ballots.candidates)}
+    all_bits, rows = sum(field_bits.values()), dict.fromkeys(ballots.candidates, 0)
     for ranking, number in ballots.rankings:
-        below = everybody - sum(fields[candidate] for candidate in ranking.no_opinion)
+        lower_ranked_bits = all_bits - sum(field_bits[candidate] for candidate in ranking.no_opinion)
         for place in ranking.places:
             for candidate in place:
-                below -= fields[candidate]
+                lower_ranked_bits -= field_bits[candidate]
             for candidate in place:
-                rows[candidate] += number * below
+                rows[candidate] += number * lower_ranked_bits
     mask = (1 << width) - 1
     return {
-        (first, other): rows[first] >> width * at & mask
+        (first, other): rows[first] >> width * index & mask
         for first in ballots.candidates
-        for at, other in enumerate(ballots.candidates)
+        for index, other in enumerate(ballots.candidates)
         if first != other
     }
 
 
 def find_strongest_paths(candidates: tuple[str, ...], wins: Matrix) -> Matrix:
-    """The strength of the strongest path for each pair: its weakest link, in winning votes."""
+    """Returns for each pair the strength of its strongest path, with the Floyd–Warshall algorithm.
+
+    A path is a chain of pairwise wins, and is as strong as its weakest link, measured in winning votes.
+    """
     rows = {
         a: {b: wins[a, b] if wins[a, b] > wins[b, a] else 0 for b in candidates if b != a} for a in candidates
     }
-    for over, onward in rows.items():
+    for via, via_row in rows.items():
         for start, row in rows.items():
-            if reach := row.get(over):
-                for end, further in onward.items():
+            if first_leg := row.get(via):
+                for end, second_leg in via_row.items():
                     if end != start:
-                        row[end] = max(row[end], min(reach, further))
+                        row[end] = max(row[end], min(first_leg, second_leg))
     return {(a, b): strength for a, row in rows.items() for b, strength in row.items()}
 
 
-Choices = Callable[[Ranking], Iterable[str]]
-"""Returns the candidates that a ballot votes for; none if it is invalid."""
+CandidateSelector = Callable[[Ranking], Iterable[str]]
+"""Returns the candidates that a ballot votes for, or none if it is invalid."""
 
 
-def count_plurality(ballots: Ballots, seats: int, kept: Sequence[str] = ()) -> Count:
+def count_plurality(ballots: Ballots, seats: int, protected: Sequence[str] = ()) -> Count:
     """Each ballot votes for its first preference. If several share the first place, it is invalid."""
-    return _count_points("plurality", ballots, seats, _take_first, kept)
+    return _count_points("plurality", ballots, seats, _select_first_preference, protected)
 
 
-def count_approval(ballots: Ballots, seats: int, kept: Sequence[str] = ()) -> Count:
+def count_approval(ballots: Ballots, seats: int, protected: Sequence[str] = ()) -> Count:
     """Each ballot votes for all candidates that it ranks."""
     return _count_points(
-        "approval", ballots, seats, lambda ranking: chain.from_iterable(ranking.places), kept
+        "approval", ballots, seats, lambda ranking: chain.from_iterable(ranking.places), protected
     )
 
 
-def _take_first(ranking: Ranking) -> tuple[str, ...]:
+def _select_first_preference(ranking: Ranking) -> tuple[str, ...]:
     first = ranking.places[0] if ranking.places else ()
     return first if len(first) == 1 else ()
 
 
-def _count_points(method: str, ballots: Ballots, seats: int, choices: Choices, kept: Sequence[str]) -> Count:
+def _count_points(
+    method: str, ballots: Ballots, seats: int, select: CandidateSelector, protected: Sequence[str]
+) -> Count:
+    """Gives each candidate one vote per ballot that selects them, and elects those with the most votes."""
     votes, valid = Counter[str](), 0
     for ranking, number in ballots.rankings:
-        chosen = tuple(choices(ranking))
+        chosen = tuple(select(ranking))
         valid += number if chosen else 0
         for candidate in chosen:
             votes[candidate] += number
-    counted = _place_candidates(
-        method, ballots, seats, valid, lambda first, other: votes[first] > votes[other], kept
+    count = _rank_candidates(
+        method, ballots, seats, valid, lambda first, other: votes[first] > votes[other], protected
     )
     totals = {candidate: Fraction(votes[candidate]) for candidate in ballots.candidates}
-    return replace(counted, stages=(Stage(None, totals, counted.winners, ()),))
+    return replace(count, stages=(Stage(None, totals, count.winners, ()),))
 
 
 class Method(StrEnum):
     STV_SCOTTISH = "stv-scottish"
-    """several seats, according to SSI 2007/42, with transfer values truncated to five decimals"""
+    """Single transferable vote by the Scottish rules (SSI 2007/42), which truncate transfer values to five
+    decimals.
+    """
     STV = "stv"
-    """the same with exact fractions; equal ranks share the vote"""
+    """Single transferable vote with exact fractions. Equally ranked candidates share the vote."""
     IRV = "irv"
-    """one seat"""
+    """Instant-runoff voting, for one seat."""
     SCHULZE = "schulze"
-    """the candidates that beat the others in pairwise comparison"""
+    """Elects the candidates who beat the others in pairwise comparisons."""
     APPROVAL = "approval"
     PLURALITY = "plurality"
 
 
-def count_ballots(ballots: Ballots, seats: int, method: Method, lot: Lot, kept: Sequence[str] = ()) -> Count:
-    """Counts the ballots. Only methods with transfers use the lot; the others report a tie.
+def count_ballots(
+    ballots: Ballots, seats: int, method: Method, draw: RandomDraw, protected: Sequence[str] = ()
+) -> Count:
+    """Counts the ballots by `method`. Only STV and IRV settle ties with the `draw`; the others report them.
 
-    The `kept` candidates have won an earlier count. They win again, and rank above all others.
+    The `protected` candidates win again, and rank above all others.
     """
     if method is Method.IRV and seats != 1:
         raise ValueError("irv fills one seat")
     match method:
         case Method.STV_SCOTTISH:
-            return stv.count_transferable(ballots, seats, stv.SCOTTISH, lot, kept)
+            return stv.count_transferable(ballots, seats, stv.SCOTTISH_RULES, draw, protected)
         case Method.STV:
-            return stv.count_transferable(ballots, seats, stv.STV, lot, kept)
+            return stv.count_transferable(ballots, seats, stv.EXACT_RULES, draw, protected)
         case Method.IRV:
-            return stv.count_transferable(ballots, seats, stv.IRV, lot, kept)
+            return stv.count_transferable(ballots, seats, stv.IRV_RULES, draw, protected)
         case Method.SCHULZE:
-            return count_schulze(ballots, seats, kept)
+            return count_schulze(ballots, seats, protected)
         case Method.APPROVAL:
-            return count_approval(ballots, seats, kept)
+            return count_approval(ballots, seats, protected)
         case Method.PLURALITY:
-            return count_plurality(ballots, seats, kept)
+            return count_plurality(ballots, seats, protected)
     assert_never(method)
 
 
-def _place_candidates(
+def _rank_candidates(
     method: str,
     ballots: Ballots,
     seats: int,
-    valid: int,
+    valid_ballots: int,
     is_above: Callable[[str, str], bool],
-    kept: Sequence[str],
-    pairs: Pairs | None = None,
+    protected: Sequence[str],
+    pairs: PairwiseResults | None = None,
 ) -> Count:
     """Ranks candidates by how many others are above them. Tied candidates keep their order.
 
@@ -149,31 +173,36 @@ def _place_candidates(
     has more candidates than seats are left, none of them is elected.
     """
 
-    def is_ahead(one: str, other: str) -> bool:
-        return is_above(one, other) if (one in kept) == (other in kept) else one in kept
+    def is_ahead(first: str, other: str) -> bool:
+        return is_above(first, other) if (first in protected) == (other in protected) else first in protected
 
     candidates = ballots.candidates
-    above = {c: sum(is_ahead(other, c) for other in candidates if other != c) for c in candidates}
-    ranking = tuple(sorted(candidates, key=above.__getitem__))
+    count_ahead = {c: sum(is_ahead(other, c) for other in candidates if other != c) for c in candidates}
+    ranking = tuple(sorted(candidates, key=count_ahead.__getitem__))
     winners: list[str] = []
     ties: list[Tie] = []
-    taken = 0
-    for _, group in groupby(ranking, key=above.__getitem__):
+    ranked_count = 0
+    for _, group in groupby(ranking, key=count_ahead.__getitem__):
         place = tuple(group)
-        room = taken + len(place) <= seats
-        if room:
+        all_fit = ranked_count + len(place) <= seats
+        if all_fit:
             winners += place
         if len(place) > 1:
             ties.append(
-                Tie(TieOver.ORDER if room or taken >= seats else TieOver.SEAT, 1, place, SettledBy.OPEN)
+                Tie(
+                    TieSubject.ORDER if all_fit or ranked_count >= seats else TieSubject.SEAT,
+                    1,
+                    place,
+                    SettledBy.OPEN,
+                )
             )
-        taken += len(place)
+        ranked_count += len(place)
     return Count(
         method=method,
         seats=seats,
         candidates=candidates,
-        valid=valid,
-        invalid=sum(number for _, number in ballots.rankings) - valid,
+        valid=valid_ballots,
+        invalid=sum(number for _, number in ballots.rankings) - valid_ballots,
         quota=None,
         winners=tuple(winners),
         ranking=ranking,

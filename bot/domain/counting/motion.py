@@ -1,4 +1,7 @@
-"""Counting yes, no and abstain: threshold, quorum and ties."""
+"""Counts a motion (a yes-or-no vote), and applies its quorum, its threshold and the rule for ties.
+
+The numbers count units. A unit is what has one vote, such as an organisation or a person.
+"""
 
 from __future__ import annotations
 
@@ -13,41 +16,43 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 
 YES, NO, ABSTAIN = "yes", "no", "abstain"
-CHOICES = (YES, NO, ABSTAIN)
+MOTION_CHOICES = (YES, NO, ABSTAIN)
 
 
 @dataclass(frozen=True, slots=True)
 class Tally:
-    """Numbers of units. `eligible` excludes those that recused themselves, `present` are at the meeting."""
+    """The numbers of units in a motion."""
 
     eligible: int
+    """The units that may vote, without those that recused themselves."""
     yes: int
     no: int
     abstain: int
     recused: int = 0
     present: int = 0
+    """The units at the meeting."""
 
     @property
     def cast(self) -> int:
-        """Units with a ballot."""
+        """The number of units with a ballot."""
         return self.yes + self.no + self.abstain
 
     @property
     def decided(self) -> int:
-        """Units with yes or no."""
+        """The number of units that voted yes or no."""
         return self.yes + self.no
 
 
 def tally_choices(choices: Iterable[str], eligible: int, *, recused: int = 0, present: int = 0) -> Tally:
     """Counts the choices. Raises ValueError for an unknown one."""
     counts = Counter(choices)
-    if unknown := counts.keys() - set(CHOICES):
+    if unknown := counts.keys() - set(MOTION_CHOICES):
         raise ValueError(f"not a choice: {sorted(unknown)}")
     return Tally(eligible, counts[YES], counts[NO], counts[ABSTAIN], recused, present)
 
 
 def count_base(threshold: Threshold, tally: Tally) -> int:
-    """The number that the threshold's share refers to."""
+    """Returns the total of which the yes votes must reach the threshold's share."""
     match threshold.base:
         case Base.DECIDED:
             return tally.decided
@@ -60,7 +65,7 @@ def count_base(threshold: Threshold, tally: Tally) -> int:
 
 
 def determine_motion_result(rule: Rule, tally: Tally) -> Result:
-    """The result of a motion. Without any yes or no it never passes, whatever the rule says."""
+    """Returns the result of a motion. Without any yes or no it never passes, whatever the rule says."""
     if not is_quorum_met(rule.quorum, tally):
         return Result.NO_QUORUM
     if _passes(rule.threshold, tally):
@@ -71,10 +76,12 @@ def determine_motion_result(rule: Rule, tally: Tally) -> Result:
 
 
 def _passes(threshold: Threshold, tally: Tally) -> bool:
-    return _may_pass(threshold, tally) and threshold.share.is_met(tally.yes, count_base(threshold, tally))
+    return _meets_other_conditions(threshold, tally) and threshold.share.is_met(
+        tally.yes, count_base(threshold, tally)
+    )
 
 
-def _may_pass(threshold: Threshold, tally: Tally) -> bool:
+def _meets_other_conditions(threshold: Threshold, tally: Tally) -> bool:
     """Whether all conditions except the share are met."""
     if tally.decided == 0 or tally.yes < threshold.minimum_for:
         return False
@@ -86,6 +93,8 @@ def _may_pass(threshold: Threshold, tally: Tally) -> bool:
 
 
 def _is_tie(threshold: Threshold, tally: Tally) -> bool:
-    """Whether the chair may break a tie. This needs a threshold of more than half of yes and no."""
-    simple = threshold.share == Share(Fraction(1, 2), at_least=False) and threshold.base is Base.DECIDED
-    return simple and tally.yes == tally.no and _may_pass(threshold, tally)
+    """Whether there is a tie that the chair may break. That is possible only with a simple majority."""
+    is_simple_majority = (
+        threshold.share == Share(Fraction(1, 2), at_least=False) and threshold.base is Base.DECIDED
+    )
+    return is_simple_majority and tally.yes == tally.no and _meets_other_conditions(threshold, tally)

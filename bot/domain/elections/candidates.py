@@ -1,4 +1,9 @@
-"""Candidates: who may stand, their progress, and who is next in line."""
+"""The rules for candidates in an election: who may stand, their status, and who is next in line.
+
+A nominee must accept, and may need seconders. Seconders are counted by voting unit (an organisation together
+with those below it); `units` maps each organisation's id to the id of its unit. A runner-up was ranked but
+won no seat, and may be offered one that falls vacant. The body is the group to which the seats belong.
+"""
 
 from __future__ import annotations
 
@@ -13,66 +18,75 @@ from bot.domain.elections.seats import Term, count_terms_in_a_row, is_in_constit
 from bot.domain.people.organisations import Organisation
 
 
-class Progress(StrEnum):
+class CandidateStatus(StrEnum):
     ASKED = "asked"
+    """Was nominated and has not answered."""
     SECONDED = "seconded"
-    """has accepted and still needs seconders"""
+    """Has accepted, in an election that requires seconders, and is not on the ballot yet."""
     STANDS = "stands"
+    """Is on the ballot, or has accepted and needs no seconders."""
     OUT = "out"
-    """nominated, but not on the ballot when nominations closed"""
+    """Was nominated, but was not on the ballot when nominations closed."""
     WITHDRAWN = "withdrawn"
     RUNNER_UP = "runner-up"
     NOT_ELECTED = "not-elected"
     OFFERED = "offered"
-    """was offered a vacant seat and has not answered"""
+    """Was offered a vacant seat and has not answered."""
     ELECTED = "elected"
 
 
-def determine_progress(election: Election, candidate: Candidate, now: datetime) -> Progress:
-    """The progress of a candidate who has not declined."""
+def determine_candidate_status(election: Election, candidate: Candidate, now: datetime) -> CandidateStatus:
+    """Returns the status of a candidate who has not declined."""
     if candidate.consent is Consent.WITHDRAWN:
-        return Progress.WITHDRAWN
+        return CandidateStatus.WITHDRAWN
     if candidate.seat:
-        return Progress.ELECTED if candidate.consent is Consent.ACCEPTED else Progress.OFFERED
+        return CandidateStatus.ELECTED if candidate.consent is Consent.ACCEPTED else CandidateStatus.OFFERED
     if _is_runner_up(candidate) and election.state is not ElectionState.VOTING:
-        return Progress.RUNNER_UP
+        return CandidateStatus.RUNNER_UP
     if candidate.key and election.state is ElectionState.SETTLED:
-        return Progress.NOT_ELECTED
+        return CandidateStatus.NOT_ELECTED
     if not candidate.key and not is_nominating(election, now):
-        return Progress.OUT
+        return CandidateStatus.OUT
     if candidate.consent is Consent.ASKED:
-        return Progress.ASKED
-    return Progress.STANDS if candidate.key or not election.rules.seconders else Progress.SECONDED
+        return CandidateStatus.ASKED
+    return (
+        CandidateStatus.STANDS if candidate.key or not election.rules.seconders else CandidateStatus.SECONDED
+    )
 
 
 def awaits_answer(election: Election, candidate: Candidate, now: datetime) -> bool:
-    """Whether a nominee can still answer, or a runner-up who was offered a seat."""
+    """Whether the candidate can still answer a nomination, or the offer of a seat."""
     return candidate.consent is Consent.ASKED and (bool(candidate.seat) or is_nominating(election, now))
 
 
-def list_public(candidates: Iterable[Candidate]) -> list[Candidate]:
-    """The candidates that everybody may see. Declined nominations stay private."""
-    return [c for c in candidates if c.consent in STANDING or (c.consent is Consent.WITHDRAWN and c.key)]
+def list_public_candidates(candidates: Iterable[Candidate]) -> list[Candidate]:
+    """Returns the candidates that everybody may see.
+
+    A declined nomination stays private. Somebody who withdrew is only shown if they had reached the ballot.
+    """
+    return [
+        c for c in candidates if c.consent in ACTIVE_CONSENTS or (c.consent is Consent.WITHDRAWN and c.key)
+    ]
 
 
-def list_standing(
-    candidates: Iterable[Candidate], needed: int, units: Mapping[int, int]
+def list_qualified_candidates(
+    candidates: Iterable[Candidate], min_seconders: int, units: Mapping[int, int]
 ) -> tuple[Candidate, ...]:
-    """The candidates who accepted and have enough seconders; `units` maps organisations to voting units."""
+    """Returns the candidates who have accepted and are seconded by enough voting units."""
     return tuple(
         c
         for c in candidates
-        if c.consent is Consent.ACCEPTED and len(find_seconding_units(c, units)) >= needed
+        if c.consent is Consent.ACCEPTED and len(find_seconding_units(c, units)) >= min_seconders
     )
 
 
 def find_seconding_units(candidate: Candidate, units: Mapping[int, int]) -> frozenset[int]:
-    """The voting units that second a candidate, without the candidate's own."""
+    """Returns the ids of the voting units that second a candidate, except the candidate's own."""
     return frozenset(units[o] for o in candidate.seconders) - {units[candidate.organisation_id]}
 
 
 def may_second(unit: int, candidate: Candidate, units: Mapping[int, int]) -> bool:
-    """Whether a voting unit can second a candidate: once, and not its own."""
+    """Whether a voting unit may second a candidate. It may do so once, and not for a candidate of its own."""
     return unit not in (units[candidate.organisation_id], *find_seconding_units(candidate, units))
 
 
@@ -81,24 +95,27 @@ def _is_runner_up(candidate: Candidate) -> bool:
 
 
 def list_runners_up(candidates: Iterable[Candidate]) -> tuple[Candidate, ...]:
-    """Ranked candidates without a seat who have not withdrawn, the next one first."""
+    """Returns the ranked candidates who have no seat and have not withdrawn, the next in line first."""
     return tuple(sorted(filter(_is_runner_up, candidates), key=_get_place))
 
 
 def find_place_in_line(candidate: Candidate, candidates: Iterable[Candidate]) -> int:
-    """The number of a runner-up, starting at 1; 0 for anybody else."""
-    line = [one.id for one in list_runners_up(candidates)]
-    return line.index(candidate.id) + 1 if candidate.id in line else 0
+    """Returns a candidate's position among the runners-up, starting at 1; 0 for anybody else."""
+    runner_up_ids = [runner_up.id for runner_up in list_runners_up(candidates)]
+    return runner_up_ids.index(candidate.id) + 1 if candidate.id in runner_up_ids else 0
 
 
 def sort_ranked(candidates: Iterable[Candidate], keys: Collection[str]) -> list[Candidate]:
-    """The candidates that a vote has ranked, best first. `keys` are the vote's option keys."""
+    """Returns the candidates that a vote has ranked, best first. `keys` are the vote's option keys."""
     return sorted((c for c in candidates if c.key in keys and c.place is not None), key=_get_place)
 
 
 def cut_after_last_seat(ranked: Sequence[Candidate]) -> Sequence[Candidate]:
-    """The ranking down to the last candidate with a seat. Those without one were passed over."""
-    last = max((at for at, candidate in enumerate(ranked) if candidate.seat), default=-1)
+    """Returns the ranking down to the last candidate with a seat.
+
+    Anybody in it without one was passed over.
+    """
+    last = max((index for index, candidate in enumerate(ranked) if candidate.seat), default=-1)
     return ranked[: last + 1]
 
 
@@ -107,12 +124,15 @@ def _get_place(candidate: Candidate) -> int:
 
 
 def find_candidacy(candidates: Iterable[Candidate], member_id: int) -> Candidate | None:
-    """The candidacy of a member. Somebody who had two accounts can have two; the active one counts."""
-    own = [c for c in candidates if c.member_id == member_id]
-    return min(own, key=lambda c: c.consent is Consent.WITHDRAWN, default=None)
+    """Returns a member's candidacy, if any.
+
+    Somebody who had two accounts can have two; the active one counts.
+    """
+    candidacies = [c for c in candidates if c.member_id == member_id]
+    return min(candidacies, key=lambda c: c.consent is Consent.WITHDRAWN, default=None)
 
 
-LONGEST_STATEMENT = 1500
+MAX_STATEMENT_LENGTH = 1500
 """In code points. The hint in bot/elections/commands/candidacies.py repeats the number."""
 
 
@@ -120,13 +140,14 @@ class Consent(StrEnum):
     """The answer of a nominee."""
 
     ASKED = "asked"
+    """Has not answered yet."""
     ACCEPTED = "accepted"
     DECLINED = "declined"
     WITHDRAWN = "withdrawn"
-    """after accepting"""
+    """Accepted at first, and withdrew later."""
 
 
-STANDING = (Consent.ASKED, Consent.ACCEPTED)
+ACTIVE_CONSENTS = (Consent.ASKED, Consent.ACCEPTED)
 """Answers of people who stand or may still do so."""
 
 
@@ -142,24 +163,32 @@ class Candidate:
     consent: Consent
     statement: str = ""
     seconders: tuple[int, ...] = ()
+    """The ids of the organisations that second the nomination."""
     key: str = ""
-    """option key in the election's votes"""
+    """Their option key in the election's votes; empty unless they have reached the ballot."""
     place: int | None = None
-    """place in the ranking, starting at 1; None without a ranking"""
+    """Their position in the ranking, starting at 1; None if they are not ranked."""
     seat: str = ""
-    """the seat won, or offered to a runner-up"""
+    """The slug of the seat that they won, or were offered as a runner-up."""
 
 
-class Obstacle(StrEnum):
+class NominationObstacle(StrEnum):
+    """Why somebody cannot be nominated."""
+
     CLOSED = "closed"
+    """Nominations have closed."""
     UNCONFIRMED = "unconfirmed"
+    """They are not confirmed for an organisation."""
     CONSTITUENCY = "constituency"
+    """Their organisation is outside the seat's constituency."""
     TERMS = "terms"
+    """They have reached the limit of consecutive terms."""
     SEATED = "seated"
-    """holds another seat of the body"""
+    """They hold another seat of the body."""
     STANDS = "stands"
-    """is already a candidate, or has been asked"""
+    """They are already a candidate, or have been asked."""
     DECLINED = "declined"
+    """They have declined or withdrawn in this election."""
 
 
 def find_obstacle(
@@ -167,30 +196,29 @@ def find_obstacle(
     seat: SeatEntry,
     organisation: Organisation | None,
     terms: Collection[Term],
-    before: Candidate | None,
+    earlier_nomination: Candidate | None,
     now: datetime,
     *,
-    seated: bool = False,
-) -> Obstacle | None:
-    """The reason why somebody cannot stand, if there is one.
+    holds_other_seat: bool = False,
+) -> NominationObstacle | None:
+    """Returns the reason why a person cannot stand, or None if they can.
 
     `seat` is any seat of the election, since they are alike. `terms` are the person's terms on elected seats
-    of the body, `before` is an earlier nomination, `seated` means that the person holds another seat of the
-    body.
+    of the body.
     """
     if not is_nominating(election, now):
-        return Obstacle.CLOSED
+        return NominationObstacle.CLOSED
     if organisation is None:
-        return Obstacle.UNCONFIRMED
+        return NominationObstacle.UNCONFIRMED
     if not is_in_constituency(organisation, seat.constituency):
-        return Obstacle.CONSTITUENCY
-    if seated:
-        return Obstacle.SEATED
+        return NominationObstacle.CONSTITUENCY
+    if holds_other_seat:
+        return NominationObstacle.SEATED
     if seat.term_limit and count_terms_in_a_row(terms, now) >= seat.term_limit:
-        return Obstacle.TERMS
-    if before and before.consent in STANDING:
-        return Obstacle.STANDS
-    return Obstacle.DECLINED if before else None
+        return NominationObstacle.TERMS
+    if earlier_nomination and earlier_nomination.consent in ACTIVE_CONSENTS:
+        return NominationObstacle.STANDS
+    return NominationObstacle.DECLINED if earlier_nomination else None
 
 
 def list_unfilled_seats(election: Election, candidates: Iterable[Candidate]) -> list[str]:

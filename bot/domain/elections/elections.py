@@ -11,23 +11,22 @@ from bot.domain.community import Names
 from bot.domain.profiles import ElectionRules
 from bot.domain.votes.votes import UNOPENED_STATES, VoteState
 
-NOMINATING_FOR = timedelta(hours=1)
-"""How long people can stand in an election that is held now."""
-REOPENED_FOR = timedelta(days=5)
+IMMEDIATE_NOMINATION_PERIOD = timedelta(hours=1)
+"""How long nominations are open in an election that is held straight away."""
+REPEAT_VOTING_PERIOD = timedelta(days=5)
 """Voting period if an election is repeated after a missed quorum."""
-RUN_OFF_FOR = timedelta(days=7)
-"""Maximum voting period of a run-off."""
+MAX_RUN_OFF_PERIOD = timedelta(days=7)
 
 
 class ElectionState(StrEnum):
     NOMINATING = "nominating"
     VOTING = "voting"
-    """from the draft of its vote until the result is final"""
+    """From the draft of its vote until the result is final."""
     SETTLED = "settled"
     CANCELLED = "cancelled"
 
 
-UNDER_WAY = (ElectionState.NOMINATING, ElectionState.VOTING)
+ACTIVE_ELECTION_STATES = (ElectionState.NOMINATING, ElectionState.VOTING)
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,20 +36,21 @@ class Election:
     id: int
     group_id: int
     seats: tuple[str, ...]
+    """The slugs of the seats to fill."""
     profile: str
     rules: ElectionRules
     question: Names
     caller_id: int
     called_at: datetime
     closes_at: datetime
-    """when nominations close, exclusive"""
+    """When nominations close, exclusive."""
     state: ElectionState
     meeting_id: int | None = None
     settled_at: datetime | None = None
     office: str | None = None
-    """the name of a club's office. Its vote does not wait for the start of a meeting"""
+    """The name of the office, if a club elects one. Its vote does not wait for the start of a meeting."""
     item_id: int | None = None
-    """the item of the meeting at which it is held. `closes_at` is then only the latest time"""
+    """The agenda item under which it is held. `closes_at` is then only the latest possible time."""
 
 
 def is_nominating(election: Election, now: datetime) -> bool:
@@ -58,8 +58,8 @@ def is_nominating(election: Election, now: datetime) -> bool:
     return election.state is ElectionState.NOMINATING and now < election.closes_at
 
 
-def can_change_candidates(election: Election, votes: Iterable[VoteState]) -> bool:
-    """Whether candidates can still leave the ballot or edit their statement; `votes` are the election's."""
+def can_change_candidates(election: Election, vote_states: Iterable[VoteState]) -> bool:
+    """Whether candidates can still withdraw or edit their statement, which ends when a vote opens."""
     if election.state is ElectionState.VOTING:
-        return all(state in UNOPENED_STATES for state in votes)
+        return all(state in UNOPENED_STATES for state in vote_states)
     return election.state is ElectionState.NOMINATING

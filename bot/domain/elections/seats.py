@@ -1,4 +1,9 @@
-"""Seats and their terms, and how an election fills them within the cap."""
+"""The terms of seats, and how the ranking of an election fills the seats.
+
+A `SeatEntry` is a seat as the community file defines it, and a `Seat` is its current state. The cap limits
+how many seats of a body (the group that has the seats) one voting unit may hold. A voting unit is an
+organisation together with those below it. Candidates are identified by their option keys in the vote.
+"""
 
 from __future__ import annotations
 
@@ -16,48 +21,49 @@ from bot.domain.people.delegations import Seat
 from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
 
-RUNNERS_UP_FOR = timedelta(days=183)
+RUNNER_UP_PERIOD = timedelta(days=183)
 """For this long after an election, runners-up fill vacant seats."""
 
-LONGEST_OFFICE = 40
-"""Of the name of an office, in code points."""
-MOST_HOLDERS = 20
-"""Of one office."""
+MAX_OFFICE_NAME_LENGTH = 40
+"""In code points."""
+MAX_OFFICE_HOLDERS = 20
 
-ENDING = timedelta(days=90)
+TERM_END_MARGIN = timedelta(days=90)
 """A term counts as ending this long before its end, because meeting dates vary by weeks."""
-TOGETHER = timedelta(days=30)
+JOINT_TERM_END_WINDOW = timedelta(days=30)
 """Terms of equal seats end together if they end within this time after the first of them."""
 
 
 @dataclass(frozen=True, slots=True)
 class Term:
+    """The period for which one member holds the seat with the slug `seat`."""
+
     seat: str
     member_id: int
     organisation_id: int | None
     since: datetime
     until: datetime | None = None
-    """planned end"""
+    """The planned end."""
     ended_at: datetime | None = None
-    """actual end"""
+    """The actual end."""
 
 
-def is_elected(seat: SeatEntry) -> bool:
+def is_elected_seat(seat: SeatEntry) -> bool:
     """Whether a seat is filled by election."""
     return seat.kind != "permanent" and not seat.chair
 
 
 def is_up_for_election(seat: Seat, at: datetime) -> bool:
     """Whether a seat can be filled at this time: it is vacant, or its term is about to end."""
-    return seat.holder_id is None or (seat.until is not None and seat.until <= at + ENDING)
+    return seat.holder_id is None or (seat.until is not None and seat.until <= at + TERM_END_MARGIN)
 
 
 def group_by_term_end(seats: Iterable[Seat]) -> list[list[Seat]]:
-    """The held seats in groups whose terms end together, the earliest first."""
+    """Groups the occupied seats whose terms end together, the earliest group first."""
     ending = [seat for seat in seats if seat.holder_id is not None and seat.until is not None]
     groups: list[list[Seat]] = []
     for seat in sorted(ending, key=lambda seat: (seat.until, seat.id)):
-        if groups and expect(seat.until) <= expect(groups[-1][0].until) + TOGETHER:
+        if groups and expect(seat.until) <= expect(groups[-1][0].until) + JOINT_TERM_END_WINDOW:
             groups[-1].append(seat)
         else:
             groups.append([seat])
@@ -65,7 +71,11 @@ def group_by_term_end(seats: Iterable[Seat]) -> list[list[Seat]]:
 
 
 def list_due_seats(seats: Sequence[Seat], at: datetime) -> list[Seat]:
-    """Those of these equal seats that one election fills. A term waits for the others that end with it."""
+    """Returns those of these equal seats that an election at this time would fill.
+
+    These are the vacant seats and those whose term is ending. Terms that end together only become due with
+    the last of them.
+    """
     groups = (group for group in group_by_term_end(seats) if is_up_for_election(group[-1], at))
     ending = {seat.id for group in groups for seat in group}
     return [seat for seat in seats if seat.holder_id is None or seat.id in ending]
@@ -77,100 +87,120 @@ def is_in_constituency(organisation: Organisation, constituency: str) -> bool:
 
 
 def count_terms_in_a_row(terms: Iterable[Term], now: datetime) -> int:
-    """How many of a person's terms follow each other up to now. A gap between two meetings is no break."""
-    number, edge = 0, now
+    """Counts a person's consecutive terms up to now.
+
+    A gap of up to `TERM_END_MARGIN`, as between two meetings, does not break the sequence.
+    """
+    count, next_start = 0, now
     for term in sorted(terms, key=lambda term: term.since, reverse=True):
-        if (term.ended_at or edge) + ENDING < edge:
+        if (term.ended_at or next_start) + TERM_END_MARGIN < next_start:
             break
-        number, edge = number + 1, term.since
-    return number
+        count, next_start = count + 1, term.since
+    return count
 
 
 def calculate_term_end(seat: SeatEntry, running_until: datetime | None, begins: datetime) -> datetime | None:
-    """The end of a new term. A successor in mid-term serves the rest, so that seats stay staggered."""
-    if running_until is not None and running_until > begins + ENDING:
+    """Returns the end of a new term, or None if it is unlimited.
+
+    `running_until` is the planned end of the previous holder's term. A successor in mid-term only serves the
+    rest of it, so that the seats stay staggered.
+    """
+    if running_until is not None and running_until > begins + TERM_END_MARGIN:
         return running_until
     return begins + seat.term if seat.term else None
 
 
 class SeatingMethod(StrEnum):
+    """How the seats are filled once nominations have closed."""
+
     VACANT = "vacant"
+    """There are no candidates."""
     DECLARED = "declared"
+    """The candidates are unopposed, and are elected without a vote."""
     CONFIRMED = "confirmed"
+    """The candidates are unopposed, but need a vote of confirmation."""
     VOTE = "vote"
+    """Not all candidates can get a seat, so a vote ranks them."""
 
 
-def choose_method(candidates: int, seated: int, rules: ElectionRules) -> SeatingMethod:
-    """How to fill the seats if `seated` of the candidates could get one under the cap."""
-    if candidates == 0:
+def choose_seating_method(candidate_count: int, seatable_count: int, rules: ElectionRules) -> SeatingMethod:
+    """Returns how to fill the seats, if `seatable_count` of the candidates could get one within the cap."""
+    if candidate_count == 0:
         return SeatingMethod.VACANT
-    if seated < candidates:
+    if seatable_count < candidate_count:
         return SeatingMethod.VOTE
     return SeatingMethod.DECLARED if rules.unopposed is Unopposed.DECLARED else SeatingMethod.CONFIRMED
 
 
-Places = Sequence[Sequence[str]]
-"""Candidates, best first; those in one place are tied."""
+TiedRanking = Sequence[Sequence[str]]
+"""The places of a ranking, best first. Each has one candidate, or several who are tied."""
 
 
 @dataclass(frozen=True, slots=True)
-class Filling:
-    """Who gets a seat, and what is still open."""
+class SeatAllocation:
+    """Who gets a seat, and what is still undecided."""
 
     elected: tuple[str, ...]
     tied: tuple[str, ...] = ()
-    left: int = 0
-    """seats that stay vacant or depend on the tie"""
+    """Tied candidates who cannot all get a seat."""
+    open_seats: int = 0
+    """How many seats stay vacant or depend on the tie."""
     passed_over: tuple[str, ...] = ()
-    """candidates without a seat only because of the cap"""
+    """Candidates who have no seat only because of the cap."""
 
 
 @dataclass(frozen=True, slots=True)
-class Cap:
-    """The maximum number of seats per organisation."""
+class SeatCap:
+    """The limit on seats per voting unit, with the facts that are needed to apply it."""
 
-    most: int
-    """0 means no limit"""
-    of: Mapping[str, int]
-    """the voting unit of each candidate"""
-    held: Mapping[int, int]
-    """other seats of the body that a unit already holds"""
+    max_seats: int
+    """0 means no limit."""
+    unit_of: Mapping[str, int]
+    """The voting unit of each candidate."""
+    seats_held: Mapping[int, int]
+    """How many other seats of the body each unit already holds."""
 
-    def room(self, unit: int) -> int:
-        """How many of the open seats a unit may still get."""
-        return self.most - self.held.get(unit, 0) if self.most else len(self.of)
+    def count_allowed_seats(self, unit: int) -> int:
+        """Returns how many of the election's seats a unit may win."""
+        return self.max_seats - self.seats_held.get(unit, 0) if self.max_seats else len(self.unit_of)
 
 
-def list_places(count: Count) -> Places:
-    """The ranking of a count as places. Candidates in an open tie share one."""
-    tied = {c: tie.candidates for tie in count.ties if tie.settled is SettledBy.OPEN for c in tie.candidates}
+def list_places(count: Count) -> TiedRanking:
+    """Returns the ranking of a count as places. Candidates in an unresolved tie share one."""
+    tie_by_candidate = {
+        c: tie.candidates for tie in count.ties if tie.settled is SettledBy.OPEN for c in tie.candidates
+    }
     places: list[tuple[str, ...]] = []
     for candidate in count.ranking:
-        together = tied.get(candidate, (candidate,))
+        place_members = tie_by_candidate.get(candidate, (candidate,))
         if not any(candidate in place for place in places):
-            places.append(tuple(c for c in count.ranking if c in together))
+            places.append(tuple(c for c in count.ranking if c in place_members))
     return tuple(places)
 
 
-def fill_seats(places: Places, seats: int, cap: Cap) -> Filling:
+def fill_seats(places: TiedRanking, seat_count: int, cap: SeatCap) -> SeatAllocation:
     """Seats candidates in order, within the cap. Tied ones get seats only if all of them can."""
     elected: list[str] = []
     passed_over: list[str] = []
     seats_won: Counter[int] = Counter()
     for place in places:
-        within_cap = tuple(c for c in place if seats_won[cap.of[c]] < cap.room(cap.of[c]))
-        if len(elected) == seats:
+        within_cap = tuple(
+            c for c in place if seats_won[cap.unit_of[c]] < cap.count_allowed_seats(cap.unit_of[c])
+        )
+        if len(elected) == seat_count:
             break
         passed_over += (c for c in place if c not in within_cap)
-        wanted = Counter(cap.of[c] for c in within_cap)
-        whole = all(seats_won[unit] + number <= cap.room(unit) for unit, number in wanted.items())
-        if len(elected) + len(within_cap) > seats or not whole:
-            return Filling(tuple(elected), within_cap, seats - len(elected), tuple(passed_over))
+        seats_wanted = Counter(cap.unit_of[c] for c in within_cap)
+        all_fit_cap = all(
+            seats_won[unit] + number <= cap.count_allowed_seats(unit) for unit, number in seats_wanted.items()
+        )
+        if len(elected) + len(within_cap) > seat_count or not all_fit_cap:
+            return SeatAllocation(tuple(elected), within_cap, seat_count - len(elected), tuple(passed_over))
         elected += within_cap
-        seats_won += wanted
-    return Filling(tuple(elected), (), seats - len(elected), tuple(passed_over))
+        seats_won += seats_wanted
+    return SeatAllocation(tuple(elected), (), seat_count - len(elected), tuple(passed_over))
 
 
 def find_runner_up_deadline(election: Election) -> datetime:
-    """The time until which runners-up fill vacant seats of a settled election."""
-    return expect(election.settled_at) + RUNNERS_UP_FOR
+    """Returns the time until which the runners-up of a settled election fill vacant seats."""
+    return expect(election.settled_at) + RUNNER_UP_PERIOD

@@ -1,4 +1,8 @@
-"""Calls that repeat: their rhythm, and the times that follow from it."""
+"""Recurring calls: the series that describes them, and the start times that follow from it.
+
+A call is a video or in-person appointment of a group. Only the next few calls of a series are stored as
+`Call` rows. Later ones are calculated from the series when they are needed.
+"""
 
 from __future__ import annotations
 
@@ -6,54 +10,61 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from bot.domain.groups.calls import UNPLANNED, Call
+from bot.domain.groups.calls import UNPLANNED_CALL_ID, Call
 from bot.domain.instants import from_local, to_local
-from bot.domain.rhythms import WEEKS, Rhythm, find_place, iterate_days
+from bot.domain.rhythms import WEEKS_BY_RHYTHM, Rhythm, compute_weekday_ordinal, iterate_days
 
-PLANNED_AHEAD = 4
-"""How many coming calls of a series exist as ordinary calls."""
-CHANGEABLE_AHEAD = timedelta(days=366)
-"""A lead can move or cancel the later calls of a series within this time."""
+STORED_CALLS_AHEAD = 4
+"""How many upcoming calls of a series are stored as ordinary calls."""
+SERIES_EDIT_HORIZON = timedelta(days=366)
+"""How far ahead a lead can move or cancel a single call of a series."""
 _MONTH = timedelta(days=31)
 _EPOCH = date(2001, 1, 1)
+"""An arbitrary Monday, from which `Series.pattern` counts its example date."""
 
 
 @dataclass(frozen=True, slots=True)
-class Pattern:
-    """When a series takes place. Two series with the same times have equal patterns."""
+class SeriesPattern:
+    """When a series takes place, regardless of when it began.
+
+    Two series with the same times have equal patterns.
+    """
 
     rhythm: Rhythm
     example: datetime
-    """one of its times by the clocks of `zone`, long ago"""
+    """A sample start shortly after `_EPOCH`, as a naive local time in `zone`."""
     zone: str
 
-    def write(self) -> str:
+    def to_text(self) -> str:
         return f"{self.rhythm} {self.example.isoformat()} {self.zone}"
 
     @classmethod
-    def read(cls, written: str) -> Pattern:
-        rhythm, example, zone = written.split()
+    def from_text(cls, text: str) -> SeriesPattern:
+        rhythm, example, zone = text.split()
         return cls(Rhythm(rhythm), datetime.fromisoformat(example), zone)
 
 
 @dataclass(frozen=True, slots=True)
 class Series:
-    """The model for calls that are not planned yet."""
+    """The template from which the calls of a series are created."""
 
     id: int
-    """the number of its first call"""
+    """The id of its first call."""
     group_id: int
     rhythm: Rhythm
     starts_at: datetime
-    """of the first call with this rhythm. It sets the weekday, the hour and the week of the month"""
+    """The start of the first call with this rhythm.
+
+    It sets the weekday, the hour and the week of the month.
+    """
     ends_at: datetime
     zone: str
-    """whose clocks it follows"""
+    """The time zone in which its calls keep the same local hour."""
     link: str
     topic: str
     member_id: int
     planned_until: datetime
-    """the last of its times that has been planned or left out"""
+    """The latest start time for which a call has been stored or skipped."""
     ended_at: datetime | None = None
     place: str = ""
 
@@ -62,25 +73,34 @@ class Series:
         return self.ends_at - self.starts_at
 
     @property
-    def pattern(self) -> Pattern:
+    def pattern(self) -> SeriesPattern:
         first = to_local(self.starts_at, self.zone)
-        days = (first.date() - _EPOCH).days % (7 * WEEKS.get(self.rhythm, 1))
-        weekdays = (_EPOCH + timedelta(days=days, weeks=weeks) for weeks in range(5))
-        place = find_place(first.date(), self.rhythm)
-        day = next(d for d in weekdays if not self.rhythm.is_monthly or find_place(d, self.rhythm) == place)
-        return Pattern(self.rhythm, datetime.combine(day, first.time()), self.zone)
+        # Finds the first day from `_EPOCH` on that fits the rhythm: the same day of the cycle of one, two or
+        # four weeks, or the same weekday of the month, such as the second Tuesday.
+        offset_days = (first.date() - _EPOCH).days % (7 * WEEKS_BY_RHYTHM.get(self.rhythm, 1))
+        candidates = (_EPOCH + timedelta(days=offset_days, weeks=weeks) for weeks in range(5))
+        week_of_month = compute_weekday_ordinal(first.date(), self.rhythm)
+        day = next(
+            d
+            for d in candidates
+            if not self.rhythm.is_monthly or compute_weekday_ordinal(d, self.rhythm) == week_of_month
+        )
+        return SeriesPattern(self.rhythm, datetime.combine(day, first.time()), self.zone)
 
     def iterate_starts(self, after: datetime) -> Iterator[datetime]:
-        """Its times after an instant, without end. They keep their local hour when the clocks change."""
+        """Yields the start times after `after`, endlessly.
+
+        They keep their local hour when the clocks change.
+        """
         first = to_local(self.starts_at, self.zone)
         days = iterate_days(self.rhythm, first.date())
         starts = (from_local(datetime.combine(day, first.time()), self.zone) for day in days)
         return (start for start in starts if start > after)
 
-    def foresee_call(self, start: datetime, now: datetime) -> Call:
-        """Its call at one of its times, before that is planned."""
+    def build_unplanned_call(self, start: datetime, now: datetime) -> Call:
+        """Returns the call that the series will have at `start`, without storing it."""
         return Call(
-            UNPLANNED,
+            UNPLANNED_CALL_ID,
             self.group_id,
             start,
             start + self.length,
@@ -95,27 +115,29 @@ class Series:
         )
 
     def has_moved(self, call: Call) -> bool:
-        """Whether a lead has taken one of its calls out of the rhythm."""
-        usual = next(self.iterate_starts(call.starts_at - timedelta(seconds=1)))
-        return call.revision > 0 and call.starts_at != usual
+        """Whether a lead has moved this call to a time that is not one of the series' usual times."""
+        usual_start = next(self.iterate_starts(call.starts_at - timedelta(seconds=1)))
+        return call.revision > 0 and call.starts_at != usual_start
 
-    def list_followed_up(self, held: Iterable[Call]) -> Iterator[Call]:
-        """The calls after which its leads are asked for news: the first, and then at most one a month."""
-        asked: datetime | None = None
-        for call in (call for call in held if call.series_id == self.id):
+    def list_calls_with_follow_up(self, past_calls: Iterable[Call]) -> Iterator[Call]:
+        """Yields the calls after which the leads are asked for an update: the first, then at most one a
+        month.
+        """
+        last_asked_at: datetime | None = None
+        for call in (call for call in past_calls if call.series_id == self.id):
             start = to_local(call.starts_at, self.zone)
             if (
-                asked is None
-                or start - asked >= _MONTH
-                or (self.rhythm.is_monthly and start.month != asked.month)
+                last_asked_at is None
+                or start - last_asked_at >= _MONTH
+                or (self.rhythm.is_monthly and start.month != last_asked_at.month)
             ):
-                asked = start
+                last_asked_at = start
                 yield call
 
 
 def keep_next_of_series(calls: Iterable[Call]) -> list[Call]:
-    """The calls without those that follow another one of their series."""
-    first: dict[int, Call] = {}
+    """Returns the calls with only the first one of each series. Single calls are all kept."""
+    first_by_series: dict[int, Call] = {}
     for call in calls:
-        first.setdefault(call.series_id or call.id, call)
-    return [*first.values()]
+        first_by_series.setdefault(call.series_id or call.id, call)
+    return [*first_by_series.values()]

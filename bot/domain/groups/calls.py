@@ -1,54 +1,58 @@
-"""Calls of a group or of all members: a time with a link or a place, without agenda, sign-up or minutes."""
+"""A call: an appointment of a group or of all members, with a link or a location.
+
+Unlike a meeting, a call has no agenda, sign-up or minutes.
+"""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from bot.domain.instants import add_by_clock
+from bot.domain.instants import add_in_local_time
 from bot.domain.refusal import phrase
 from bot.domain.text_limits import check_length
 
-USUAL = timedelta(hours=1)
-EARLY = timedelta(minutes=15)
+DEFAULT_CALL_LENGTH = timedelta(hours=1)
+EARLY_JOIN_WINDOW = timedelta(minutes=15)
 """How long before its start people can join a call."""
-ANNOUNCED = timedelta(minutes=5)
-"""The message that a call begins comes this long before its start, and never longer than this after it."""
-REPEATED_AFTER = timedelta(weeks=4)
-MOST_AHEAD = 20
-"""Coming calls of one group. A series counts once."""
-UNPLANNED = 0
-LONGEST_TOPIC = 120
+START_NOTICE_WINDOW = timedelta(minutes=5)
+"""The message that a call begins is sent this long before its start, and never later than this after it."""
+NEXT_CALL_INTERVAL = timedelta(weeks=4)
+"""The time from a call to the one that Plenary suggests as the next."""
+MAX_UPCOMING_CALLS = 20
+"""The limit for each group. A series counts as one call."""
+UNPLANNED_CALL_ID = 0
+MAX_TOPIC_LENGTH = 120
 """In code points."""
 
 
 @dataclass(frozen=True, slots=True)
 class Call:
     id: int
-    """`UNPLANNED` for a later call of a series that is not stored yet"""
+    """`UNPLANNED_CALL_ID` for a later call of a series that is not stored yet."""
     group_id: int
-    """the plenary's, if it is for all members"""
+    """For a call of all members, the id of the plenary group."""
     starts_at: datetime
     ends_at: datetime
     zone: str
-    """in which it was planned: the next call keeps its hour there"""
+    """The time zone in which it was planned. The next call keeps the same local hour there."""
     link: str
-    """to join it; may be empty, and visitors never see it"""
+    """The URL for joining it. It may be empty, and visitors never see it."""
     topic: str
-    """may be empty. It is the title of a call for all members"""
+    """May be empty. A call of all members uses it as its title."""
     member_id: int
-    """who planned it"""
+    """The member who planned it."""
     planned_at: datetime
     changed_at: datetime
     revision: int = 0
     cancelled_at: datetime | None = None
     series_id: int | None = None
     place: str = ""
-    """where people meet; may be empty"""
+    """Where people meet in person. May be empty."""
 
     @property
     def uid(self) -> str:
-        """Identifies it in calendars."""
+        """The id that identifies the call in calendars."""
         return f"call-{self.id}-{self.planned_at:%Y%m%dT%H%M%SZ}"
 
     @property
@@ -56,13 +60,13 @@ class Call:
         return self.ends_at - self.starts_at
 
     @property
-    def repeated_at(self) -> datetime:
-        """The same day and hour four weeks later, even if the clocks change."""
-        return add_by_clock(self.starts_at, REPEATED_AFTER, self.zone)
+    def suggested_next_at(self) -> datetime:
+        """The suggested start of the next call: the same weekday and local hour four weeks later."""
+        return add_in_local_time(self.starts_at, NEXT_CALL_INTERVAL, self.zone)
 
     @property
     def is_in_person(self) -> bool:
-        """Whether people can only come to a place. They need a reminder the day before, and no link."""
+        """Whether it has a location but no link. People then need a reminder the day before."""
         return bool(self.place) and not self.link
 
     def is_ahead(self, now: datetime) -> bool:
@@ -70,12 +74,18 @@ class Call:
         return self.cancelled_at is None and now < self.ends_at
 
     def is_live(self, now: datetime) -> bool:
-        return self.is_ahead(now) and self.starts_at - EARLY <= now
+        """Whether people can join it now."""
+        return self.is_ahead(now) and self.starts_at - EARLY_JOIN_WINDOW <= now
 
     def is_beginning(self, now: datetime) -> bool:
-        return self.is_ahead(now) and self.starts_at - ANNOUNCED <= now <= self.starts_at + ANNOUNCED
+        """Whether it is time for the message that the call begins."""
+        return (
+            self.is_ahead(now)
+            and self.starts_at - START_NOTICE_WINDOW <= now <= self.starts_at + START_NOTICE_WINDOW
+        )
 
 
 def check_topic(text: str) -> str:
+    """Returns the topic on one line. Refuses one that is too long."""
     too_long = phrase("The topic is too long ({length} characters, maximum {limit}).")
-    return check_length(" ".join(text.split()), LONGEST_TOPIC, too_long)
+    return check_length(" ".join(text.split()), MAX_TOPIC_LENGTH, too_long)

@@ -1,4 +1,4 @@
-"""Groups, their members and roles, and finding a group by name."""
+"""Groups, their states and the roles in them, and finding a group by a typed name."""
 
 from __future__ import annotations
 
@@ -14,6 +14,11 @@ from bot.domain.spelling import fold_text
 
 
 class Role(StrEnum):
+    """A member's role in a group.
+
+    `REPRESENTATIVE` is an ordinary member, who represents their organisation.
+    """
+
     LEAD = "lead"
     COLEAD = "co-lead"
     FOCAL_POINT = "focal-point"
@@ -22,10 +27,10 @@ class Role(StrEnum):
     GUEST = "guest"
 
 
-LEADING = frozenset({Role.LEAD, Role.COLEAD})
-IN_CHARGE = LEADING | {Role.FOCAL_POINT}
+LEAD_ROLES = frozenset({Role.LEAD, Role.COLEAD})
+OFFICE_ROLES = LEAD_ROLES | {Role.FOCAL_POINT}
 """Roles that need a successor and a hand-over."""
-WITHOUT_VOTE = frozenset({Role.OBSERVER, Role.GUEST})
+NON_VOTING_ROLES = frozenset({Role.OBSERVER, Role.GUEST})
 """Roles whose holders do not vote in their group, even as delegates."""
 
 
@@ -37,44 +42,46 @@ class GroupState(StrEnum):
     EXTENDED = "extended"
     DORMANT = "dormant"
     CLOSING = "closing"
-    """decided to close, waits for its last open vote"""
+    """The group will be closed once its last open vote has ended."""
     COMPLETING = "completing"
-    """decided to complete, waits for its last open vote"""
+    """The group will be completed once its last open vote has ended."""
     COMPLETED = "completed"
     CLOSED = "closed"
 
 
-JOINABLE = frozenset({GroupKind.WORKING, GroupKind.INFORMATION})
+JOINABLE_KINDS = frozenset({GroupKind.WORKING, GroupKind.INFORMATION})
 """Kinds that people can join and that can end. The others last as long as the community."""
 ACTIVE_STATES = frozenset(
     {GroupState.APPROVED, GroupState.ACTIVE, GroupState.UNDER_REVIEW, GroupState.EXTENDED}
 )
-WINDING_UP = frozenset({GroupState.CLOSING, GroupState.COMPLETING})
-OVER = frozenset({GroupState.COMPLETED, GroupState.CLOSED})
-ENDED_STATES = WINDING_UP | OVER
+WINDING_UP_STATES = frozenset({GroupState.CLOSING, GroupState.COMPLETING})
+FINAL_GROUP_STATES = frozenset({GroupState.COMPLETED, GroupState.CLOSED})
+ENDED_STATES = WINDING_UP_STATES | FINAL_GROUP_STATES
 
 
 @dataclass(frozen=True, slots=True)
 class GroupStep:
+    """An entry in a group's history: the state that it took, when, and who decided that."""
+
     state: GroupState
     at: datetime
     member_id: int | None = None
-    """None if it happened automatically"""
+    """None if it happened automatically."""
     decision: str = ""
     reason: str = ""
     report: str = ""
-    """the final report, or the outcome of a review"""
+    """The final report, or the outcome of a review."""
 
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """A group of the running community, named by the community's file or by a proposal."""
+    """A stored group. Its `entry`, with its names and kind, comes from the community file or a proposal."""
 
     id: int
     entry: GroupEntry
     state: GroupState
     founded_at: datetime
-    """when it was first loaded or approved; before that, when it was proposed"""
+    """When it was first loaded or approved. Until it is approved, when it was proposed."""
 
     @property
     def kind(self) -> GroupKind:
@@ -92,20 +99,21 @@ class Group:
         return choose_name(self.names, language)
 
     def purpose_in(self, language: str) -> str:
-        """Empty if the group has no purpose of its own."""
+        """Returns the group's purpose, or "" if it has none of its own."""
         return choose_name(self.entry.purpose, language) if self.entry.purpose else ""
 
     def title_in(self, language: str) -> str:
-        """The name at the beginning of a line: “The global meeting”."""
+        """Returns the name with a capital letter, for the beginning of a line: “The global meeting”."""
         name = self.name_in(language)
         return name[:1].upper() + name[1:]
 
 
 def can_be_joined(group: Group) -> bool:
-    return group.kind in JOINABLE and group.state in ACTIVE_STATES
+    return group.kind in JOINABLE_KINDS and group.state in ACTIVE_STATES
 
 
 def can_be_amended(group: Group) -> bool:
+    """Whether the group's mandate can be amended."""
     return group.kind is GroupKind.WORKING and group.state not in ENDED_STATES
 
 
@@ -114,8 +122,9 @@ def can_have_outputs(group: Group) -> bool:
 
 
 def require_active(group: Group, language: str) -> None:
+    """Refuses if the group is not active, with the reason that fits its state."""
     name = group.name_in(language)
-    if group.state in WINDING_UP:
+    if group.state in WINDING_UP_STATES:
         raise Refusal(
             "{group} is closing and no longer accepts new members or votes.",
             group=name,
@@ -135,7 +144,7 @@ def require_active(group: Group, language: str) -> None:
         )
 
 
-MOST_LINKS = 5
+MAX_GROUP_LINKS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,42 +155,51 @@ class GroupLink:
     url: str
 
 
-MOST_NAME_WORDS = 20
-"""Maximum number of words in a group's name."""
+MAX_GROUP_NAME_WORDS = 20
 
 
 @dataclass(frozen=True, slots=True)
-class Match:
-    """The result of a search for a group: one, several to choose from, or similar names."""
+class GroupMatch:
+    """The result of a search for a group: one group, several to choose from, or only suggestions."""
 
     group: Group | None
-    taken: int
-    """number of words that belong to the name"""
-    several: tuple[Group, ...] = ()
-    nearest: tuple[Group, ...] = ()
+    word_count: int
+    """How many of the typed words belong to the name."""
+    candidates: tuple[Group, ...] = ()
+    """The groups whose names begin with the typed word, if there is more than one."""
+    suggestions: tuple[Group, ...] = ()
+    """Groups with similar names, if none matches."""
 
 
-def find_group(words: Sequence[str], groups: Iterable[Group]) -> Match:
-    """Finds the group whose slug, name, alias or abbreviation the `words` begin with."""
-    spelled = {fold_text(name): group for group in groups for name in group.entry.list_names()}
-    by_name = {name.replace(" ", ""): group for name, group in spelled.items()} | spelled
+def find_group(words: Sequence[str], groups: Iterable[Group]) -> GroupMatch:
+    """Finds the group whose slug, name, alias or abbreviation the `words` begin with.
+
+    The longest name wins. Without an exact match, the first word may also be the beginning of a name.
+    """
+    by_full_name = {fold_text(name): group for group in groups for name in group.entry.list_names()}
+    # A name also matches if it is typed without its spaces.
+    by_name = {name.replace(" ", ""): group for name, group in by_full_name.items()} | by_full_name
     folded_words = [fold_text(word) for word in words]
-    for length in range(min(len(words), MOST_NAME_WORDS), 0, -1):
-        named = by_name.get(fold_text(" ".join(words[:length])))
-        if named:
-            return Match(named, length)
+    for length in range(min(len(words), MAX_GROUP_NAME_WORDS), 0, -1):
+        named_group = by_name.get(fold_text(" ".join(words[:length])))
+        if named_group:
+            return GroupMatch(named_group, length)
     if not folded_words or not folded_words[0]:
-        return Match(None, 0)
+        return GroupMatch(None, 0)
     return _find_inexact(folded_words[0], by_name)
 
 
-def _find_inexact(word: str, by_name: dict[str, Group]) -> Match:
-    starts = {g.id: g for name, g in by_name.items() if name.startswith(word)}
+def _find_inexact(word: str, by_name: dict[str, Group]) -> GroupMatch:
+    """Matches the word as the beginning of a name, or else suggests similar names.
+
+    A single character only leads to suggestions.
+    """
+    prefix_matches = {g.id: g for name, g in by_name.items() if name.startswith(word)}
     if len(word) == 1:
-        return Match(None, 0, nearest=tuple(starts.values()))
-    if len(starts) == 1:
-        return Match(next(iter(starts.values())), 1)
-    if starts:
-        return Match(None, 1, several=tuple(starts.values()))
-    close = {by_name[name].id: by_name[name] for name in get_close_matches(word, by_name, 5)}
-    return Match(None, 0, nearest=tuple(close.values()))
+        return GroupMatch(None, 0, suggestions=tuple(prefix_matches.values()))
+    if len(prefix_matches) == 1:
+        return GroupMatch(next(iter(prefix_matches.values())), 1)
+    if prefix_matches:
+        return GroupMatch(None, 1, candidates=tuple(prefix_matches.values()))
+    similar = {by_name[name].id: by_name[name] for name in get_close_matches(word, by_name, 5)}
+    return GroupMatch(None, 0, suggestions=tuple(similar.values()))

@@ -1,4 +1,8 @@
-"""The life of a group: which steps are possible, and which happen automatically."""
+"""The lifecycle of a group: which changes of state are possible, and which happen automatically.
+
+A group whose mandate has ended comes under review automatically, and becomes dormant if the review takes too
+long. For a group that is idle or has no lead, Plenary only proposes dormancy (RULES §2).
+"""
 
 from __future__ import annotations
 
@@ -9,18 +13,18 @@ from enum import StrEnum
 from types import MappingProxyType
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, GroupStep
-from bot.domain.groups.mandates import EXPIRES_SOON, Mandate
+from bot.domain.groups.mandates import RENEWAL_LEAD_TIME, Mandate
 
-IDLE_FOR = timedelta(days=183)
-"""After this time without update, ballot or attendance, dormancy is proposed."""
-LED_BY_NOBODY_FOR = timedelta(weeks=4)
-"""The same after its last lead has left."""
-REVIEW_LASTS = timedelta(days=90)
+MAX_IDLE_TIME = timedelta(days=183)
+"""Dormancy is proposed after this time without an update, a ballot or attendance."""
+MAX_TIME_WITHOUT_LEAD = timedelta(weeks=4)
+"""Dormancy is proposed this long after the group's last lead has left."""
+MAX_REVIEW_TIME = timedelta(days=90)
 """A group whose mandate has ended becomes dormant after this time under review."""
 
 
 class GroupMove(StrEnum):
-    """A step that somebody can take, as it is typed."""
+    """A change of a group's state that a person can make. The values are the words that they type."""
 
     APPROVE = "approve"
     EXTEND = "extend"
@@ -30,30 +34,31 @@ class GroupMove(StrEnum):
     CLOSE = "close"
 
 
-_RUNNING = ACTIVE_STATES - {GroupState.APPROVED}
-_FROM: Mapping[GroupMove, frozenset[GroupState]] = MappingProxyType(
+_RUNNING_STATES = ACTIVE_STATES - {GroupState.APPROVED}
+_STATES_BY_MOVE: Mapping[GroupMove, frozenset[GroupState]] = MappingProxyType(
     {
         GroupMove.APPROVE: frozenset({GroupState.PROPOSED}),
-        GroupMove.EXTEND: _RUNNING | {GroupState.DORMANT},
-        GroupMove.COMPLETE: _RUNNING | {GroupState.DORMANT},
+        GroupMove.EXTEND: _RUNNING_STATES | {GroupState.DORMANT},
+        GroupMove.COMPLETE: _RUNNING_STATES | {GroupState.DORMANT},
         GroupMove.DORMANT: ACTIVE_STATES,
         GroupMove.REVIVE: frozenset({GroupState.DORMANT}),
         GroupMove.CLOSE: ACTIVE_STATES | {GroupState.DORMANT, GroupState.PROPOSED},
     }
 )
+"""The states in which each move is possible."""
 
 
-def can_take(move: GroupMove, state: GroupState) -> bool:
-    return state in _FROM[move]
+def can_make_move(move: GroupMove, state: GroupState) -> bool:
+    return state in _STATES_BY_MOVE[move]
 
 
-ENDINGS: Mapping[GroupState, GroupState] = MappingProxyType(
+FINAL_STATE_AFTER: Mapping[GroupState, GroupState] = MappingProxyType(
     {GroupState.CLOSING: GroupState.CLOSED, GroupState.COMPLETING: GroupState.COMPLETED}
 )
-"""The final state of a group that waits for its last open vote."""
+"""The state that a closing or completing group takes once its last open vote has ended."""
 
 
-class RestReason(StrEnum):
+class DormancyReason(StrEnum):
     """Why dormancy is proposed."""
 
     IDLE = "idle"
@@ -62,27 +67,28 @@ class RestReason(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class GroupLife:
+    """The facts about a group from which its automatic changes of state and their times follow."""
+
     group: Group
     steps: Sequence[GroupStep]
-    """oldest first"""
-    over_at: datetime | None
-    """end of its mandate; None without a mandate"""
+    """Its changes of state, oldest first."""
+    mandate_ends_at: datetime | None
+    """None without a mandate."""
     acted_at: datetime | None
-    """last update, ballot or attendance"""
-    led_until: datetime | None
-    """when its last lead left; None while it has one, and before its first"""
+    """The time of its last update, ballot or attendance."""
+    last_lead_left_at: datetime | None
+    """None while it has a lead, and before it has had one."""
     mandate: Mandate | None = None
 
-    def is_over(self, now: datetime) -> bool:
-        """Whether its mandate has ended."""
-        return self.over_at is not None and now >= self.over_at
+    def has_mandate_ended(self, now: datetime) -> bool:
+        return self.mandate_ends_at is not None and now >= self.mandate_ends_at
 
-    def is_to_be_renewed(self, now: datetime) -> bool:
+    def needs_renewal(self, now: datetime) -> bool:
         """Whether its mandate has ended or ends soon."""
-        return self.over_at is not None and now >= self.over_at - EXPIRES_SOON
+        return self.mandate_ends_at is not None and now >= self.mandate_ends_at - RENEWAL_LEAD_TIME
 
-    def unreviewed_since(self, now: datetime) -> datetime | None:
-        """When the review of its mandate was due; None if it is not due, or already under way."""
+    def review_due_since(self, now: datetime) -> datetime | None:
+        """Returns when the mandate's review became due, or None if it is not due or already under way."""
         if self.mandate is None or self.group.state not in ACTIVE_STATES - {GroupState.UNDER_REVIEW}:
             return None
         due = find_review_date(self.mandate.since, self.steps, self.mandate.charter.review)
@@ -90,66 +96,85 @@ class GroupLife:
 
     @property
     def _last_active_at(self) -> datetime:
-        """When something last happened in the group, including steps of its life."""
-        known = (self.group.founded_at, self.acted_at, *(step.at for step in self.steps[-1:]))
-        return max(at for at in known if at is not None)
+        """When something last happened in the group. Its founding and changes of state count too."""
+        times = (self.group.founded_at, self.acted_at, *(step.at for step in self.steps[-1:]))
+        return max(at for at in times if at is not None)
 
     @property
-    def _rest_dues(self) -> Mapping[RestReason, datetime]:
-        """When dormancy will be proposed if nothing happens."""
+    def _dormancy_due_times(self) -> Mapping[DormancyReason, datetime]:
+        """For each reason, when dormancy will be proposed if nothing happens."""
         if self.group.state not in ACTIVE_STATES:
             return {}
-        dues = {RestReason.IDLE: self._last_active_at + IDLE_FOR}
-        if self.led_until is not None:
-            dues[RestReason.LED_BY_NOBODY] = self.led_until + LED_BY_NOBODY_FOR
-        return dues
+        due_times = {DormancyReason.IDLE: self._last_active_at + MAX_IDLE_TIME}
+        if self.last_lead_left_at is not None:
+            due_times[DormancyReason.LED_BY_NOBODY] = self.last_lead_left_at + MAX_TIME_WITHOUT_LEAD
+        return due_times
 
     @property
     def dormant_at(self) -> datetime | None:
-        """When it becomes dormant automatically: its mandate is over and its review takes too long."""
-        if self.group.state is not GroupState.UNDER_REVIEW or self.over_at is None:
+        """When it becomes dormant automatically, because its mandate has ended and its review takes too long.
+
+        None unless it has a mandate and is under review.
+        """
+        if self.group.state is not GroupState.UNDER_REVIEW or self.mandate_ends_at is None:
             return None
-        return max(self.review_began_at, self.over_at) + REVIEW_LASTS
+        return max(self.review_began_at, self.mandate_ends_at) + MAX_REVIEW_TIME
 
     @property
     def review_began_at(self) -> datetime:
+        """When it last came under review from another state, or when it was founded if it never has."""
         since = self.group.founded_at
-        for before, step in zip((None, *self.steps), self.steps, strict=False):
-            if step.state is GroupState.UNDER_REVIEW and (before is None or before.state is not step.state):
+        for previous, step in zip((None, *self.steps), self.steps, strict=False):
+            if step.state is GroupState.UNDER_REVIEW and (
+                previous is None or previous.state is not step.state
+            ):
                 since = step.at
         return since
 
     def next_state(self, now: datetime) -> GroupState | None:
-        """The state that it takes automatically now. A group never closes automatically."""
-        if self.is_over(now) and self.group.state in ACTIVE_STATES - {GroupState.UNDER_REVIEW}:
+        """Returns the state that it takes automatically now, or None. A group never closes automatically."""
+        if self.has_mandate_ended(now) and self.group.state in ACTIVE_STATES - {GroupState.UNDER_REVIEW}:
             return GroupState.UNDER_REVIEW
         if self.dormant_at is not None and now >= self.dormant_at:
             return GroupState.DORMANT
         return None
 
-    def rest_proposal(self, now: datetime) -> tuple[RestReason, datetime] | None:
-        """Why and since when dormancy is proposed, if it is."""
-        due = ((at, why) for why, at in self._rest_dues.items() if now >= at)
-        at, why = min(due, default=(now, None))
-        return None if why is None else (why, at)
+    def find_dormancy_proposal(self, now: datetime) -> tuple[DormancyReason, datetime] | None:
+        """Returns why and since when dormancy is proposed, or None if it is not."""
+        due = ((at, reason) for reason, at in self._dormancy_due_times.items() if now >= at)
+        at, reason = min(due, default=(now, None))
+        return None if reason is None else (reason, at)
 
     def next_check_at(self, now: datetime) -> datetime | None:
-        """When to check this group again. While dormancy is proposed, its reason is checked now and then."""
-        again = now + LED_BY_NOBODY_FOR if self.rest_proposal(now) else None
-        dues = [*self._rest_dues.values(), self.over_at, self.dormant_at, again]
-        return min((at for at in dues if at is not None and at > now), default=None)
+        """Returns when to check this group again, or None if nothing will become due.
 
-    def state_when_woken(self, now: datetime) -> GroupState:
-        return GroupState.UNDER_REVIEW if self.is_over(now) else GroupState.ACTIVE
+        While dormancy is proposed, the reason for it is checked at regular intervals.
+        """
+        recheck_at = now + MAX_TIME_WITHOUT_LEAD if self.find_dormancy_proposal(now) else None
+        due_times = [*self._dormancy_due_times.values(), self.mandate_ends_at, self.dormant_at, recheck_at]
+        return min((at for at in due_times if at is not None and at > now), default=None)
+
+    def state_when_reactivated(self, now: datetime) -> GroupState:
+        return GroupState.UNDER_REVIEW if self.has_mandate_ended(now) else GroupState.ACTIVE
 
     def state_after_review(self, now: datetime) -> GroupState:
-        """The state after a review: the previous one, unless the mandate is over."""
-        if self.is_over(now):
+        """Returns the state from before the review.
+
+        If the mandate has ended, the group stays under review.
+        """
+        if self.has_mandate_ended(now):
             return GroupState.UNDER_REVIEW
-        before = [step.state for step in self.steps if step.state is not GroupState.UNDER_REVIEW]
-        return before[-1] if before and before[-1] in _RUNNING else GroupState.ACTIVE
+        earlier_states = [step.state for step in self.steps if step.state is not GroupState.UNDER_REVIEW]
+        return (
+            earlier_states[-1]
+            if earlier_states and earlier_states[-1] in _RUNNING_STATES
+            else GroupState.ACTIVE
+        )
 
 
-def find_review_date(since: datetime, steps: Sequence[GroupStep], rhythm: timedelta) -> datetime:
-    """When the review of a mandate is due, counted from the last review or from its beginning."""
-    return max([since, *(step.at for step in steps if step.report)]) + rhythm
+def find_review_date(since: datetime, steps: Sequence[GroupStep], interval: timedelta) -> datetime:
+    """Returns when a mandate's next review is due, counted from the last review or else from `since`.
+
+    Any step with a `report` counts as a review.
+    """
+    return max([since, *(step.at for step in steps if step.report)]) + interval

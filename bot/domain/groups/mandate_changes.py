@@ -1,4 +1,8 @@
-"""The differences between two versions of a mandate, down to single words."""
+"""Finds the differences between two versions of a group's mandate, down to single words.
+
+A `Charter` is the content of a mandate. Its texts are `Names`: (language, text) pairs, of which the first is
+the original and the others are translations.
+"""
 
 from __future__ import annotations
 
@@ -9,9 +13,9 @@ from datetime import timedelta
 from difflib import SequenceMatcher
 from enum import StrEnum
 
-from bot.domain.community import Charter, Names, Source, choose_name
+from bot.domain.community import Charter, MandateSource, Names, choose_name
 
-_WORDS = re.compile(r"\s+")
+_WHITESPACE = re.compile(r"\s+")
 
 
 class CharterPart(StrEnum):
@@ -27,34 +31,40 @@ class CharterPart(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
+class CharterChange:
     """One difference, in one language. `before` or `after` is empty if something was added or removed."""
 
     part: CharterPart
     before: str
     after: str
     number: int = 0
+    """The number of the objective or deliverable, or 0 for other parts."""
 
 
 class WordMark(StrEnum):
+    """Whether a run of words in a diff is unchanged, deleted or inserted."""
+
     KEPT = "kept"
-    OUT = "out"
-    IN = "in"
+    DELETED = "out"
+    INSERTED = "in"
 
 
-def compare_charters(before: Charter, after: Charter, language: str) -> tuple[Change, ...]:
-    """The differences, in `language` where there is a translation. Any change of the original counts."""
+def compare_charters(before: Charter, after: Charter, language: str) -> tuple[CharterChange, ...]:
+    """Returns the differences, in `language` where there is a translation.
+
+    Any change of the original counts, even if the translation is the same.
+    """
     return tuple(_find_changes(before, after, language))
 
 
-def _find_changes(before: Charter, after: Charter, language: str) -> Iterator[Change]:
+def _find_changes(before: Charter, after: Charter, language: str) -> Iterator[CharterChange]:
     yield from _compare_texts(CharterPart.PURPOSE, before.purpose, after.purpose, language)
     for part, old, new in (
         (CharterPart.PILLAR, before.pillar, after.pillar),
         (CharterPart.PLAN, before.plan, after.plan),
     ):
         if old != new:
-            yield Change(part, _write_source(old, language), _write_source(new, language))
+            yield CharterChange(part, _format_source(old, language), _format_source(new, language))
     yield from _compare_numbered(
         CharterPart.OBJECTIVE,
         {o.number: o.texts for o in before.objectives},
@@ -63,56 +73,65 @@ def _find_changes(before: Charter, after: Charter, language: str) -> Iterator[Ch
     )
     yield from _compare_numbered(
         CharterPart.DELIVERABLE,
-        {d.number: _add_due_day(d.titles, f" ({d.due})") for d in before.deliverables},
-        {d.number: _add_due_day(d.titles, f" ({d.due})") for d in after.deliverables},
+        {d.number: _append_due_date(d.titles, f" ({d.due})") for d in before.deliverables},
+        {d.number: _append_due_date(d.titles, f" ({d.due})") for d in after.deliverables},
         language,
     )
-    for part, was, becomes in (
+    for part, old_text, new_text in (
         (CharterPart.START, str(before.start), str(after.start)),
         (CharterPart.END, str(before.end), str(after.end)),
         (CharterPart.REVIEW, str(before.review // timedelta(days=1)), str(after.review // timedelta(days=1))),
         (CharterPart.MINIMUM, str(before.minimum_units), str(after.minimum_units)),
     ):
-        if was != becomes:
-            yield Change(part, was, becomes)
+        if old_text != new_text:
+            yield CharterChange(part, old_text, new_text)
 
 
-def _add_due_day(titles: Names, due: str) -> Names:
+def _append_due_date(titles: Names, due: str) -> Names:
     return tuple((language, title + due) for language, title in titles)
 
 
-def _write_source(source: Source | None, language: str) -> str:
+def _format_source(source: MandateSource | None, language: str) -> str:
     return f"{choose_name(source.titles, language)} {source.url}".strip() if source else ""
 
 
 def _compare_numbered(
     part: CharterPart, before: Mapping[int, Names], after: Mapping[int, Names], language: str
-) -> Iterator[Change]:
+) -> Iterator[CharterChange]:
+    """Compares the objectives, or the deliverables, that have the same number."""
     for number in sorted(before.keys() | after.keys()):
         yield from _compare_texts(part, before.get(number, ()), after.get(number, ()), language, number)
 
 
 def _compare_texts(
     part: CharterPart, before: Names, after: Names, language: str, number: int = 0
-) -> Iterator[Change]:
+) -> Iterator[CharterChange]:
+    """Yields the change of one text, if any: in `language` if its translation changed, else in the
+    original.
+    """
     old, new = dict(before), dict(after)
     if not old or not new:
-        was, becomes = (choose_name(texts, language) if texts else "" for texts in (before, after))
+        old_text, new_text = (choose_name(texts, language) if texts else "" for texts in (before, after))
     elif old.get(language) != new.get(language) and language in old.keys() & new.keys():
-        was, becomes = old[language], new[language]
+        old_text, new_text = old[language], new[language]
     else:
-        was, becomes = before[0][1], after[0][1]
-    if was != becomes:
-        yield Change(part, was, becomes, number)
+        old_text, new_text = before[0][1], after[0][1]
+    if old_text != new_text:
+        yield CharterChange(part, old_text, new_text, number)
 
 
-def mark_words(change: Change) -> tuple[tuple[WordMark, str], ...]:
-    """The words of both texts in one list: kept, taken out, put in."""
-    old, new = _WORDS.split(change.before), _WORDS.split(change.after)
+def mark_words(change: CharterChange) -> tuple[tuple[WordMark, str], ...]:
+    """Returns a word diff of the change: runs of words, each marked as kept, deleted or inserted."""
+    old, new = _WHITESPACE.split(change.before), _WHITESPACE.split(change.after)
     marked: list[tuple[WordMark, str]] = []
-    for tag, i, j, k, m in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(
+        None, old, new, autojunk=False
+    ).get_opcodes():
         if tag == "equal":
-            marked.append((WordMark.KEPT, " ".join(old[i:j])))
+            marked.append((WordMark.KEPT, " ".join(old[old_start:old_end])))
         else:
-            marked += [(WordMark.OUT, " ".join(old[i:j])), (WordMark.IN, " ".join(new[k:m]))]
-    return tuple((mark, words) for mark, words in marked if words)
+            marked += [
+                (WordMark.DELETED, " ".join(old[old_start:old_end])),
+                (WordMark.INSERTED, " ".join(new[new_start:new_end])),
+            ]
+    return tuple((mark, text) for mark, text in marked if text)

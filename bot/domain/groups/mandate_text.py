@@ -1,4 +1,11 @@
-"""Reads a mandate from the lines that members write, and writes it back, in one language."""
+"""Converts between a group's mandate and the text fields of the form in which members edit it.
+
+A `Charter` is the content of a mandate. Its texts are `Names`: (language, text) pairs, of which the first is
+the original. The form shows one language at a time. Objectives and deliverables are typed one per line, and
+keep their numbers from version to version:
+
+    2. Customs training module 2027-06-30
+"""
 
 from __future__ import annotations
 
@@ -7,29 +14,33 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
-from bot.domain.community import Charter, Deliverable, Names, Objective, Source
+from bot.domain.community import Charter, Deliverable, MandateSource, Names, Objective
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 
-LONGEST = 500
-"""Of an objective or a deliverable's title, in code points."""
-MOST = 20
+MAX_MANDATE_TEXT_LENGTH = 500
+"""The limit for each text, such as an objective or a deliverable's title, in code points."""
+MAX_MANDATE_ITEMS = 20
 """Maximum number of objectives, and of deliverables."""
-MOST_WEEKS, MOST_UNITS = 520, 1000
-EMPTY = Charter((), (), date.min, date.min, timedelta(weeks=26))
-"""Starting point for a group's first mandate."""
+MAX_REVIEW_WEEKS, MAX_MINIMUM_UNITS = 520, 1000
+"""Upper limits for the review interval, and for the number of organisations that a group needs."""
+EMPTY_CHARTER = Charter((), (), date.min, date.min, timedelta(weeks=26))
+"""The starting point for a group's first mandate. `date.min` means that a date is not set yet."""
 
 _WEEK = timedelta(weeks=1)
-_NUMBERED = re.compile(r"(\d{1,3})[.)] (.+)")
-_PROMISED = re.compile(r"\s*(.*?\S)[\s,;:–—-]+(\d{4}-\d{2}-\d{2})[.,;]?(?=\s|$)")
-_SOURCE = re.compile(r"(.*?)\s*(https?://\S+)?")
+_NUMBERED_LINE = re.compile(r"(\d{1,3})[.)] (.+)")
+"""Matches “2. Text” or “2) Text”."""
+_TITLE_AND_DUE_DATE = re.compile(r"\s*(.*?\S)[\s,;:–—-]+(\d{4}-\d{2}-\d{2})[.,;]?(?=\s|$)")
+"""Matches a deliverable's title, a separator and an ISO date."""
+_TITLE_AND_URL = re.compile(r"(.*?)\s*(https?://\S+)?")
+"""Matches a `MandateSource`, a document that the mandate is based on. Both parts are optional."""
 
 Fields = Mapping[str, str]
-"""Text per field. A missing field changes nothing, an empty one is deleted."""
+"""The form's text for each field. A missing field keeps its value, and an empty one deletes it."""
 
 
 def write_charter_fields(charter: Charter, language: str) -> dict[str, str]:
-    """The mandate in one language, as the values of a form."""
+    """Returns the mandate's values for the form, with its texts in `language`."""
     return {
         "purpose": dict(charter.purpose).get(language, ""),
         "objectives": "\n".join(
@@ -44,91 +55,102 @@ def write_charter_fields(charter: Charter, language: str) -> dict[str, str]:
         "end": str(charter.end) if charter.end != date.min else "",
         "review": str(charter.review // _WEEK),
         "units": str(charter.minimum_units),
-        "pillar": _write_source(charter.pillar, language),
-        "plan": _write_source(charter.plan, language),
+        "pillar": _format_source(charter.pillar, language),
+        "plan": _format_source(charter.plan, language),
     }
 
 
-def _write_source(source: Source | None, language: str) -> str:
+def _format_source(source: MandateSource | None, language: str) -> str:
     return f"{dict(source.titles).get(language, '')} {source.url}".strip() if source else ""
 
 
-def revise_charter(base: Charter, fields: Fields, original: str, earlier: Iterable[Charter] = ()) -> Charter:
-    """Applies `fields` to `base` in the original language. Refuses an invalid mandate.
+def revise_charter(
+    base: Charter, fields: Fields, original_language: str, earlier: Iterable[Charter] = ()
+) -> Charter:
+    """Returns `base` with the `fields` applied in its original language. Refuses an invalid mandate.
 
-    A changed text loses its translations, which would be outdated. Numbers of `earlier` objectives and
-    deliverables are never reused.
+    A changed text loses its translations, which would be outdated. The numbers of objectives and deliverables
+    in `earlier` versions are never reused.
     """
     versions = (base, *earlier)
-    drafted = replace(
+    revised = replace(
         base,
-        purpose=_keep_or_replace(base.purpose, original, _read_purpose(fields, base, original)),
-        objectives=_read_objectives(base, fields, original, versions),
-        deliverables=_read_deliverables(base, fields, original, versions),
-        start=_read_day_field(fields, "start", base.start),
-        end=_read_day_field(fields, "end", base.end),
-        review=_read_number_field(fields, "review", base.review // _WEEK, MOST_WEEKS) * _WEEK
+        purpose=_keep_or_replace(
+            base.purpose, original_language, _read_purpose(fields, base, original_language)
+        ),
+        objectives=_read_objectives(base, fields, original_language, versions),
+        deliverables=_read_deliverables(base, fields, original_language, versions),
+        start=_read_date_field(fields, "start", base.start),
+        end=_read_date_field(fields, "end", base.end),
+        review=_read_number_field(fields, "review", base.review // _WEEK, MAX_REVIEW_WEEKS) * _WEEK
         if "review" in fields
         else base.review,
-        minimum_units=_read_number_field(fields, "units", base.minimum_units, MOST_UNITS),
-        pillar=_read_source(fields, "pillar", base.pillar, original),
-        plan=_read_source(fields, "plan", base.plan, original),
+        minimum_units=_read_number_field(fields, "units", base.minimum_units, MAX_MINIMUM_UNITS),
+        pillar=_read_source(fields, "pillar", base.pillar, original_language),
+        plan=_read_source(fields, "plan", base.plan, original_language),
     )
-    if drafted.end <= drafted.start:
+    if revised.end <= revised.start:
         raise Refusal(
             "A mandate cannot end before it starts. "
             "You entered {start} as the start date and {end} as the end date.",
-            end=drafted.end,
-            start=drafted.start,
+            end=revised.end,
+            start=revised.start,
             remedy="Choose a later end date.",
         )
-    return drafted
+    return revised
 
 
-def _read_purpose(fields: Fields, base: Charter, original: str) -> str:
-    purpose = " ".join(fields.get("purpose", dict(base.purpose).get(original, "")).split())
+def _read_purpose(fields: Fields, base: Charter, original_language: str) -> str:
+    purpose = " ".join(fields.get("purpose", dict(base.purpose).get(original_language, "")).split())
     if not purpose:
         raise Refusal("A mandate needs a purpose.", remedy="One sentence is enough.")
-    return _refuse_too_long(purpose)
+    return _check_text_length(purpose)
 
 
 def _read_objectives(
-    base: Charter, fields: Fields, original: str, versions: Iterable[Charter]
+    base: Charter, fields: Fields, original_language: str, versions: Iterable[Charter]
 ) -> tuple[Objective, ...]:
     if "objectives" not in fields and base.objectives:
         return base.objectives
-    known = {o.number: o.texts for o in base.objectives}
-    used = max((o.number for charter in versions for o in charter.objectives), default=0)
-    lines = _number_lines(fields.get("objectives", "").splitlines(), known, used, original)
+    texts_by_number = {o.number: o.texts for o in base.objectives}
+    highest_number = max((o.number for charter in versions for o in charter.objectives), default=0)
+    lines = _number_lines(
+        fields.get("objectives", "").splitlines(), texts_by_number, highest_number, original_language
+    )
     if not lines:
         raise Refusal("A mandate needs at least one objective.", remedy="Enter one objective per line.")
-    return tuple(Objective(n, _keep_or_replace(known.get(n, ()), original, text)) for n, text in lines)
+    return tuple(
+        Objective(n, _keep_or_replace(texts_by_number.get(n, ()), original_language, text))
+        for n, text in lines
+    )
 
 
 def _read_deliverables(
-    base: Charter, fields: Fields, original: str, versions: Iterable[Charter]
+    base: Charter, fields: Fields, original_language: str, versions: Iterable[Charter]
 ) -> tuple[Deliverable, ...]:
     if "deliverables" not in fields:
         return base.deliverables
-    known = {d.number: d.titles for d in base.deliverables}
-    used = max((d.number for charter in versions for d in charter.deliverables), default=0)
-    dated = list(_parse_deliverables(fields["deliverables"]))
-    lines = _number_lines((title for title, _ in dated), known, used, original)
+    titles_by_number = {d.number: d.titles for d in base.deliverables}
+    highest_number = max((d.number for charter in versions for d in charter.deliverables), default=0)
+    titles_and_dates = list(_parse_deliverables(fields["deliverables"]))
+    lines = _number_lines(
+        (title for title, _ in titles_and_dates), titles_by_number, highest_number, original_language
+    )
     return tuple(
-        Deliverable(n, _keep_or_replace(known.get(n, ()), original, title), due)
-        for (n, title), (_, due) in zip(lines, dated, strict=True)
+        Deliverable(n, _keep_or_replace(titles_by_number.get(n, ()), original_language, title), due)
+        for (n, title), (_, due) in zip(lines, titles_and_dates, strict=True)
     )
 
 
 def _parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
-    """Reads the titles and due days of deliverables. Refuses a title without a day."""
-    at = 0
-    for match in _PROMISED.finditer(text):
-        if text[at : match.start()].strip():
+    """Yields the title and due date of each deliverable. Refuses a title without a date."""
+    offset = 0
+    for match in _TITLE_AND_DUE_DATE.finditer(text):
+        if text[offset : match.start()].strip():
             break
-        yield match[1].strip(), read_day(match[2])
-        at = match.end()
-    if rest := text[at:].strip():
+        yield match[1].strip(), parse_iso_date(match[2])
+        offset = match.end()
+    if rest := text[offset:].strip():
         raise Refusal(
             "“{words}” has no due date.",
             words=rest[:80],
@@ -137,89 +159,101 @@ def _parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
 
 
 def _number_lines(
-    lines: Iterable[str], known: Mapping[int, Names], used: int, original: str
+    lines: Iterable[str], existing: Mapping[int, Names], highest_number: int, original_language: str
 ) -> list[tuple[int, str]]:
-    """Numbers the lines: by the number at the beginning, by equal text, or with a new number."""
-    texts = {dict(names).get(original): number for number, names in known.items()}
+    """Returns each line as (number, text).
+
+    A line keeps an existing number if it begins with that number, or repeats its text. Any other line gets
+    the next number after `highest_number`.
+    """
+    number_by_text = {dict(names).get(original_language): number for number, names in existing.items()}
     numbered: dict[int, str] = {}
     for line in _clean_lines(lines):
-        mark = _NUMBERED.fullmatch(line)
-        number, text = (int(mark[1]), mark[2]) if mark else (texts.get(line, 0), line)
-        if number not in known or number in numbered:
-            number = used = used + 1
-        numbered[number] = _refuse_too_long(text)
-    if len(numbered) > MOST:
-        raise Refusal("You can enter up to {most} items.", most=MOST)
+        match = _NUMBERED_LINE.fullmatch(line)
+        number, text = (int(match[1]), match[2]) if match else (number_by_text.get(line, 0), line)
+        if number not in existing or number in numbered:
+            number = highest_number = highest_number + 1
+        numbered[number] = _check_text_length(text)
+    if len(numbered) > MAX_MANDATE_ITEMS:
+        raise Refusal("You can enter up to {most} items.", most=MAX_MANDATE_ITEMS)
     return list(numbered.items())
 
 
 def _clean_lines(lines: Iterable[str]) -> Iterator[str]:
+    """Yields the lines that are not empty, without bullets and extra spaces."""
     for line in lines:
-        if words := " ".join(line.split()).lstrip("•*- "):
-            yield words
+        if text := " ".join(line.split()).lstrip("•*- "):
+            yield text
 
 
 def _keep_or_replace(texts: Names, language: str, text: str) -> Names:
+    """Returns `texts` if `text` is unchanged, otherwise only the new text, without translations."""
     return texts if dict(texts).get(language) == text else ((language, text),)
 
 
-def _refuse_too_long(text: str) -> str:
-    if len(text) > LONGEST:
+def _check_text_length(text: str) -> str:
+    if len(text) > MAX_MANDATE_TEXT_LENGTH:
         raise Refusal(
             "“{words}…” is too long ({length} characters, maximum {limit}).",
             words=text[:40],
             length=len(text),
-            limit=LONGEST,
+            limit=MAX_MANDATE_TEXT_LENGTH,
             remedy="Shorten the text, and link to a document for the details.",
         )
     return text
 
 
-def _read_day_field(fields: Fields, name: str, before: date) -> date:
-    return read_day(fields.get(name, "")) if name in fields or before == date.min else before
+def _read_date_field(fields: Fields, name: str, previous: date) -> date:
+    """Returns the field's date, or `previous` if the field is missing. Refuses if there is neither."""
+    return parse_iso_date(fields.get(name, "")) if name in fields or previous == date.min else previous
 
 
-def read_day(words: str) -> date:
+def parse_iso_date(text: str) -> date:
     try:
-        return date.fromisoformat(words.strip())
+        return date.fromisoformat(text.strip())
     except ValueError:
         raise Refusal(
-            "“{words}” is not a valid date.", words=words, remedy="Enter the date in this format: 2028-12-31."
+            "“{words}” is not a valid date.", words=text, remedy="Enter the date in this format: 2028-12-31."
         ) from None
 
 
-def _read_number_field(fields: Fields, name: str, before: int, most: int) -> int:
-    words = fields.get(name, str(before)).strip()
-    if not 1 <= read_number(words) <= most:
-        raise Refusal("“{words}” is not a number between 1 and {most}.", words=words, most=most)
-    return read_number(words)
+def _read_number_field(fields: Fields, name: str, previous: int, maximum: int) -> int:
+    text = fields.get(name, str(previous)).strip()
+    if not 1 <= read_number(text) <= maximum:
+        raise Refusal("“{words}” is not a number between 1 and {most}.", words=text, most=maximum)
+    return read_number(text)
 
 
-def _read_source(fields: Fields, name: str, before: Source | None, original: str) -> Source | None:
+def _read_source(
+    fields: Fields, name: str, previous: MandateSource | None, original_language: str
+) -> MandateSource | None:
     if name not in fields:
-        return before
-    match = _SOURCE.fullmatch(" ".join(fields[name].split()))
+        return previous
+    match = _TITLE_AND_URL.fullmatch(" ".join(fields[name].split()))
     title, url = (match[1], match[2] or "") if match else ("", "")
     if not title and not url:
         return None
-    return Source(
-        _keep_or_replace(before.titles if before else (), original, _refuse_too_long(title or url)), url
+    return MandateSource(
+        _keep_or_replace(
+            previous.titles if previous else (), original_language, _check_text_length(title or url)
+        ),
+        url,
     )
 
 
 def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
-    """Sets the texts of another language than the original; an empty text deletes the translation."""
+    """Returns `base` with its translation into `language` replaced. An empty text deletes a translation."""
     objectives = _read_translations(fields, "objectives", [o.number for o in base.objectives])
     deliverables = _read_translations(fields, "deliverables", [d.number for d in base.deliverables])
     return replace(
         base,
-        purpose=_set_language(base.purpose, language, " ".join(fields.get("purpose", "").split())),
+        purpose=_set_translation(base.purpose, language, " ".join(fields.get("purpose", "").split())),
         objectives=tuple(
-            replace(o, texts=_set_language(o.texts, language, objectives.get(o.number, "")))
+            replace(o, texts=_set_translation(o.texts, language, objectives.get(o.number, "")))
             for o in base.objectives
         ),
         deliverables=tuple(
-            replace(d, titles=_set_language(d.titles, language, deliverables.get(d.number, "")))
+            replace(d, titles=_set_translation(d.titles, language, deliverables.get(d.number, "")))
             for d in base.deliverables
         ),
         pillar=_translate_source(base.pillar, language, fields.get("pillar", "")),
@@ -228,13 +262,18 @@ def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
 
 
 def _read_translations(fields: Fields, name: str, numbers: Sequence[int]) -> dict[int, str]:
-    """The translations by the number at their beginning, or in order. Due days are ignored."""
+    """Returns the translated lines by number. Due dates are ignored.
+
+    A line that does not begin with a number gets the first of `numbers` that is still free.
+    """
     texts: dict[int, str] = {}
     for line in _clean_lines(fields.get(name, "").splitlines()):
-        undated = promise[1] if (promise := _PROMISED.fullmatch(line)) else line
-        mark = _NUMBERED.fullmatch(undated)
-        following = next((n for n in numbers if n not in texts), 0)
-        number, text = (int(mark[1]), mark[2]) if mark else (following, undated)
+        undated = dated_match[1] if (dated_match := _TITLE_AND_DUE_DATE.fullmatch(line)) else line
+        numbered_match = _NUMBERED_LINE.fullmatch(undated)
+        next_number = next((n for n in numbers if n not in texts), 0)
+        number, text = (
+            (int(numbered_match[1]), numbered_match[2]) if numbered_match else (next_number, undated)
+        )
         if number not in numbers or number in texts:
             raise Refusal(
                 "“{words}” does not match any line in the original text.",
@@ -243,18 +282,18 @@ def _read_translations(fields: Fields, name: str, numbers: Sequence[int]) -> dic
                     "Enter one translated line for each line of the original, starting with the same number."
                 ),
             )
-        texts[number] = _refuse_too_long(text)
+        texts[number] = _check_text_length(text)
     return texts
 
 
-def _set_language(texts: Names, language: str, text: str) -> Names:
-    others = tuple((code, known) for code, known in texts if code != language)
-    return (*others, (language, _refuse_too_long(text))) if text else others
+def _set_translation(texts: Names, language: str, text: str) -> Names:
+    others = tuple((code, other_text) for code, other_text in texts if code != language)
+    return (*others, (language, _check_text_length(text))) if text else others
 
 
-def _translate_source(source: Source | None, language: str, line: str) -> Source | None:
+def _translate_source(source: MandateSource | None, language: str, line: str) -> MandateSource | None:
     """Sets the title in another language; the link is the same in all languages."""
     if source is None:
         return None
-    match = _SOURCE.fullmatch(" ".join(line.split()))
-    return replace(source, titles=_set_language(source.titles, language, match[1] if match else ""))
+    match = _TITLE_AND_URL.fullmatch(" ".join(line.split()))
+    return replace(source, titles=_set_translation(source.titles, language, match[1] if match else ""))

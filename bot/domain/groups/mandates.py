@@ -1,4 +1,8 @@
-"""Mandates: their versions, and the progress of their deliverables."""
+"""The versions of a group's mandate, and the progress of its deliverables.
+
+A mandate says what a group is to do, and until when. Its content is a `Charter`, which never changes: a
+decision adopts a new version.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +14,8 @@ from bot.domain.community import Charter, Deliverable
 from bot.domain.groups.updates import Update
 from bot.domain.instants import find_end_of_day
 
-EXPIRES_SOON = timedelta(weeks=26)
-"""Ask to renew a mandate this long before its end, because meetings are only twice a year."""
+RENEWAL_LEAD_TIME = timedelta(weeks=26)
+"""Plenary asks to renew a mandate this long before its end, because meetings are only twice a year."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,67 +27,79 @@ class Mandate:
     charter: Charter
     since: datetime
     until: datetime | None = None
-    """None while it is in force"""
+    """None while it is in force."""
     decision: str = ""
-    """empty if it comes from the community's file"""
+    """The decision that adopted it. Empty if it comes from the community file."""
     delivered: Mapping[int, datetime] = field(default_factory=dict)
-    """when each finished deliverable was done, by number"""
+    """When each finished deliverable was completed, by the deliverable's number."""
 
 
 @dataclass(frozen=True, slots=True)
 class MandateDraft:
-    """A version without a decision. A group has at most one."""
+    """A new version that no decision has adopted yet. A group has at most one."""
 
     group_id: int
     charter: Charter
     member_id: int
     at: datetime
-    """last change"""
+    """When it was last changed."""
 
 
 def find_mandate_end(charter: Charter, zone: str) -> datetime:
-    """The end of the last day in the community's time zone."""
+    """Returns the end of the mandate's last day. `zone` is the community's time zone."""
     return find_end_of_day(charter.end, zone)
 
 
-def is_outdated(mandate: Mandate, zone: str) -> bool:
-    """Whether it had ended when it was loaded. Nobody could renew it in time, so it hinders nobody."""
+def was_expired_on_load(mandate: Mandate, zone: str) -> bool:
+    """Whether the mandate had already ended when it was loaded.
+
+    Nobody could have renewed it in time, so its end has no consequences for the group.
+    """
     return find_mandate_end(mandate.charter, zone) <= mandate.since
 
 
 @dataclass(frozen=True, slots=True)
 class DeliverableProgress:
-    """The deliverables of a mandate by state, the earliest due first."""
+    """The deliverables of a mandate by state, each in the order of their due dates."""
 
     done: tuple[Deliverable, ...]
     overdue: tuple[Deliverable, ...]
-    to_come: tuple[Deliverable, ...]
+    upcoming: tuple[Deliverable, ...]
 
     @property
     def total(self) -> int:
-        return len(self.done) + len(self.overdue) + len(self.to_come)
+        return len(self.done) + len(self.overdue) + len(self.upcoming)
 
 
-def sort_deliverables(mandate: Mandate, now: datetime, zone: str) -> DeliverableProgress:
-    """The progress now; a deliverable is overdue after the end of its day in the community's time zone."""
+def classify_deliverables(mandate: Mandate, now: datetime, zone: str) -> DeliverableProgress:
+    """Splits the deliverables into done, overdue and upcoming ones.
+
+    A deliverable is overdue once its due date has ended in `zone`, the community's time zone.
+    """
     deliverables = sorted(mandate.charter.deliverables, key=lambda d: (d.due, d.number))
     undelivered = [d for d in deliverables if d.number not in mandate.delivered]
     late = [d for d in undelivered if now >= find_end_of_day(d.due, zone)]
     return DeliverableProgress(
         done=tuple(d for d in deliverables if d.number in mandate.delivered),
         overdue=tuple(late),
-        to_come=tuple(d for d in undelivered if d not in late),
+        upcoming=tuple(d for d in undelivered if d not in late),
     )
 
 
 def find_version_at(versions: Sequence[Mandate], at: datetime) -> Mandate | None:
-    """The version in force at a time, from all, oldest first. The first also counts for older updates."""
-    began = [version for version in versions if version.since <= at] or versions[:1]
-    return began[-1] if began else None
+    """Returns the version that was in force at `at`, or None if there are no versions.
+
+    `versions` are oldest first. The first one also applies to updates that are older than it.
+    """
+    candidates = [version for version in versions if version.since <= at] or versions[:1]
+    return candidates[-1] if candidates else None
 
 
 def find_latest_updates(updates: Iterable[Update]) -> dict[int, Update]:
-    """The latest valid update on each objective. `updates` are newest first."""
+    """Returns the latest update on each objective, by its number, ignoring withdrawn updates.
+
+    `updates` must be newest first.
+    """
     latest: dict[int, Update] = {}
     for update in updates:
         if update.objective is not None and update.withdrawn_at is None:

@@ -1,4 +1,4 @@
-"""Memberships: who is in a group, and how long an organisation stays without a representative."""
+"""Memberships: who has which role in a group, and which organisations are represented there."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, LEADING, Group, Role
+from bot.domain.groups.groups import ACTIVE_STATES, LEAD_ROLES, Group, Role
 
-UNREPRESENTED = timedelta(weeks=4)
+UNREPRESENTED_GRACE_PERIOD = timedelta(weeks=4)
 """An organisation without a representative leaves the group after this time."""
 
 
 @dataclass(frozen=True, slots=True)
 class Membership:
-    """The role of a member in a group. `founder` is exempt from the waiting time of the roll."""
+    """One role of a member in a group. A member with two roles has two memberships."""
 
     id: int
     group_id: int
@@ -24,33 +24,46 @@ class Membership:
     role: Role
     since: datetime
     founder: bool = False
+    """Whether the member may vote at once, without the waiting period for newcomers."""
     until: datetime | None = None
+    """When it ended, or None while it lasts."""
 
     @property
     def unrepresented_until(self) -> datetime | None:
         """When the organisation leaves the group if nobody else represents it."""
-        return None if self.until is None else self.until + UNREPRESENTED
+        return None if self.until is None else self.until + UNREPRESENTED_GRACE_PERIOD
 
 
 def find_vacant_roles(group: Group, memberships: Iterable[Membership]) -> tuple[Role, ...]:
-    """Lead and focal point, if nobody has that role now. A co-lead counts as a lead."""
+    """Returns which of the roles lead and focal point nobody has. A co-lead counts as a lead.
+
+    Only active working groups have vacancies.
+    """
     if group.kind is not GroupKind.WORKING or group.state not in ACTIVE_STATES:
         return ()
-    held = {m.role for m in memberships}
-    needed = ((Role.LEAD, LEADING), (Role.FOCAL_POINT, {Role.FOCAL_POINT}))
-    return tuple(role for role, by in needed if not held & by)
+    filled_roles = {m.role for m in memberships}
+    needed = ((Role.LEAD, LEAD_ROLES), (Role.FOCAL_POINT, {Role.FOCAL_POINT}))
+    return tuple(role for role, filled_by in needed if not filled_roles & filled_by)
 
 
-def find_represented(memberships: Iterable[Membership]) -> frozenset[int]:
+def find_represented_organisations(memberships: Iterable[Membership]) -> frozenset[int]:
+    """Returns the ids of the organisations that currently have a representative."""
     return frozenset(
         m.organisation_id for m in memberships if m.role is Role.REPRESENTATIVE and m.until is None
     )
 
 
 def find_last_representatives(memberships: Iterable[Membership], now: datetime) -> tuple[Membership, ...]:
-    """The last of the former representatives of each organisation that is still in the group without one."""
-    known = tuple(memberships)
-    present = find_represented(known)
-    ended = sorted((m.until, m.id, m) for m in known if m.role is Role.REPRESENTATIVE and m.until is not None)
-    last = {m.organisation_id: m for until, _, m in ended if now < until + UNREPRESENTED}
-    return tuple(m for organisation, m in last.items() if organisation not in present)
+    """Returns the last representative's membership for each organisation in its grace period.
+
+    Such an organisation has no representative left, but has not dropped out of the group yet.
+    """
+    all_memberships = tuple(memberships)
+    represented = find_represented_organisations(all_memberships)
+    ended = sorted(
+        (m.until, m.id, m) for m in all_memberships if m.role is Role.REPRESENTATIVE and m.until is not None
+    )
+    last_by_organisation = {
+        m.organisation_id: m for until, _, m in ended if now < until + UNREPRESENTED_GRACE_PERIOD
+    }
+    return tuple(m for organisation, m in last_by_organisation.items() if organisation not in represented)

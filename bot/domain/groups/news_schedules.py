@@ -1,4 +1,4 @@
-"""A regular request for news: when a group is asked, and how a lead types that."""
+"""Recurring update requests: when a group's members are asked, and parsing the schedule a lead types."""
 
 from __future__ import annotations
 
@@ -8,57 +8,65 @@ from datetime import datetime, time, timedelta
 from typing import NamedTuple
 
 from bot.domain.instants import from_local
-from bot.domain.rhythm_grammar import find_rhythms
+from bot.domain.rhythm_grammar import find_rhythm_spans
 from bot.domain.rhythms import Rhythm, iterate_days
 from bot.domain.vocabulary import Vocabulary
 
-JUST_POSTED = timedelta(days=3)
-"""Somebody who has posted in the group within this time is not asked."""
-USUAL_HOUR = time(10)
+RECENT_POST_WINDOW = timedelta(days=3)
+"""A member who has posted in the group within this time is not asked."""
+DEFAULT_REQUEST_TIME = time(10)
 
 _HOUR = re.compile(r"(?i)(?:\w{1,3} ){0,2}?\d{1,2}(?:[:h.]\d\d| ?h)?(?: ?[ap]m)?(?!\w)")
-"""It may follow short words: “at 10”, “a las 10:30”."""
-_BETWEEN = " ,:;–—\n\u00a0"
+"""Matches a time of day, which may follow up to two short words: “at 10”, “a las 10:30”."""
+_SEPARATORS = " ,:;–—\n\u00a0"
 _QUOTED = re.compile(r'["“«]\s*([^"“”«»]*?)\s*["”»]')
 
 
 @dataclass(frozen=True, slots=True)
 class NewsSchedule:
+    """The schedule on which a group's members are asked to post an update."""
+
     group_id: int
     rhythm: Rhythm
     begins: datetime
-    """its first day and its hour, without a time zone: each member is asked by their own clock"""
+    """The first day and the time of day. It is naive, because each member is asked in their own time zone."""
     question: str
-    """in Markdown; may be empty"""
+    """In Markdown. May be empty."""
     member_id: int
-    """who has set it"""
+    """The member who set the schedule."""
     set_at: datetime
 
     def find_next(self, after: datetime, zone: str) -> datetime:
-        """When somebody in this time zone is next asked."""
+        """Returns when a member in this time zone is next asked."""
         days = iterate_days(self.rhythm, self.begins.date())
         times = (from_local(datetime.combine(day, self.begins.time()), zone) for day in days)
         return next(at for at in times if at > max(after, self.set_at))
 
 
 class TypedSchedule(NamedTuple):
+    """The parts of a typed schedule, still as text. `hour` and `question` may be empty."""
+
     rhythm: str
     hour: str
     question: str
 
 
 def split_schedule(text: str, vocabulary: Vocabulary) -> TypedSchedule | None:
-    """Splits “every Friday 10:00 What is new?”. Returns None for a sentence: “Fridays are busy”."""
-    end = 0
-    for part in find_rhythms(text, vocabulary):
-        if not text[end : part.start].strip(_BETWEEN):
-            end = part.stop
-    rest = text[end:].lstrip(_BETWEEN)
+    """Splits a text such as “every Friday 10:00 What is new?” into rhythm, hour and question.
+
+    Returns None if it does not begin with a rhythm, or is an ordinary sentence: “Fridays are busy”.
+    """
+    rhythm_end = 0
+    # The rhythm may have several parts, as long as only separators are between them.
+    for part in find_rhythm_spans(text, vocabulary):
+        if not text[rhythm_end : part.start].strip(_SEPARATORS):
+            rhythm_end = part.stop
+    rest = text[rhythm_end:].lstrip(_SEPARATORS)
     hour = _HOUR.match(rest)
-    goes_on = rest[:1].islower() and not text[:1].islower()
-    if not end or (goes_on and not hour):
+    is_sentence = rest[:1].islower() and not text[:1].islower()
+    if not rhythm_end or (is_sentence and not hour):
         return None
-    hour_words = hour[0] if hour else ""
-    question = rest.removeprefix(hour_words).lstrip(_BETWEEN)
+    hour_text = hour[0] if hour else ""
+    question = rest.removeprefix(hour_text).lstrip(_SEPARATORS)
     quoted = _QUOTED.fullmatch(question)
-    return TypedSchedule(text[:end], hour_words, quoted[1] if quoted else question)
+    return TypedSchedule(text[:rhythm_end], hour_text, quoted[1] if quoted else question)

@@ -1,4 +1,4 @@
-"""A group's outputs, in versions that can be endorsed."""
+"""A group's outputs: the work that it publishes, in numbered versions that a vote can endorse."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_title
 
-LONGEST_TITLE = 120
+MAX_OUTPUT_TITLE_LENGTH = 120
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +35,7 @@ class Output:
         return self.versions[-1]
 
     def version(self, number: int) -> OutputVersion:
-        """The version with this number. Raises LookupError if there is none."""
+        """Returns the version with this number. Raises LookupError if there is none."""
         for version in self.versions:
             if version.number == number:
                 return version
@@ -43,5 +43,5 @@ class Output:
 
 
 def check_output_title(text: str) -> str:
-    """The title as it will be stored. Refuses an empty one or one that is too long."""
-    return check_title(text, LONGEST_TITLE, Refusal("An output needs a title."))
+    """Returns the title as it will be stored. Refuses one that is empty or too long."""
+    return check_title(text, MAX_OUTPUT_TITLE_LENGTH, Refusal("An output needs a title."))

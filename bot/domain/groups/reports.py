@@ -1,4 +1,8 @@
-"""A group's report for a meeting: its limits, its links, and whether it repeats an update."""
+"""A group's report for a meeting: its limits, its order in the briefing, and whether it copies an update.
+
+A report is stored as an `Update` of its own kind. The group's ordinary updates since the last meeting are
+attached to it. The briefing is the document that members get before a meeting.
+"""
 
 from __future__ import annotations
 
@@ -12,69 +16,82 @@ from bot.domain.groups.updates import ReportContent, ReportState, Update
 from bot.domain.links import check_link
 from bot.domain.refusal import Refusal
 
-LONGEST_REPORT = 20_000
-LONGEST_REQUEST = 500
-"""In code points."""
-MOST_LINKS = 5
-ASKED_APART = timedelta(weeks=1)
-"""Time between two requests for news to the same person."""
-SILENCE = timedelta(weeks=4)
-"""After this time without an update, Plenary proposes to ask somebody for news."""
-TROUBLED = (ReportState.NEEDS_HELP, ReportState.STALLED)
-SHORTEST_COPY = 20
-"""Characters of the shortest line that two people do not both write by chance."""
-COPIED_WORDS = 8
-"""The same for a part of a line, in words."""
-PRINTED_LINES = 3000
-"""Lines that all updates share in a briefing's file, about 55 pages. A PDF needs 1 MB of memory per page."""
-LINE_LENGTH = 90
-LINES_AROUND = 2
-"""For the day and the author of an update, and the gaps."""
+MAX_REPORT_LENGTH = 20_000
+MAX_REPORT_REQUEST_LENGTH = 500
+"""The limit for what a report asks of the meeting, in code points."""
+MAX_REPORT_LINKS = 5
+MIN_UPDATE_REQUEST_INTERVAL = timedelta(weeks=1)
+"""The minimum time between two update requests to the same person."""
+SILENCE_THRESHOLD = timedelta(weeks=4)
+"""After this time without an update, Plenary suggests requesting one."""
+TROUBLED_STATES = (ReportState.NEEDS_HELP, ReportState.STALLED)
+MIN_COPIED_LINE_LENGTH = 20
+"""A line with fewer characters never counts as copied, because two people could write it by chance."""
+COPIED_PASSAGE_WORDS = 8
+"""How many consecutive words of a longer line must be repeated to count as copied."""
+MAX_PRINTED_LINES = 3000
+"""The lines that all updates share in a briefing's file, about 55 pages.
+
+A PDF needs 1 MB of memory per page.
+"""
+PRINTED_LINE_LENGTH = 90
+EXTRA_LINES_PER_UPDATE = 2
+"""The lines for an update's date and author, and for the space around it."""
 
 _WORD = re.compile(r"[^\W_]+")
-_ADDRESS = re.compile(r"https?://\S+")
+_URL = re.compile(r"https?://\S+")
 _DRAFTED_ITEM = re.compile(r"^(?:-|\d+\.) .* \(.+\)$", re.MULTILINE)
-"""How the drafts of earlier versions begin the copy of an update: “- We met. (Fraser Aid)”."""
+"""Matches the first line of an update as earlier releases copied it into a draft: “- We met.
+(Fraser Aid)”.
+"""
 
 
 def check_links(text: str) -> tuple[str, ...]:
-    """The addresses in a text that has nothing else, each once."""
+    """Returns the URLs in a text, without duplicates. Refuses anything but URLs, and too many of them."""
     links = tuple(dict.fromkeys(map(check_link, text.split())))
-    if len(links) > MOST_LINKS:
+    if len(links) > MAX_REPORT_LINKS:
         raise Refusal(
-            "There are too many links ({length}, maximum {limit}).", length=len(links), limit=MOST_LINKS
+            "There are too many links ({length}, maximum {limit}).", length=len(links), limit=MAX_REPORT_LINKS
         )
     return links
 
 
 def sort_by_need(reports: Iterable[Update]) -> list[Update]:
-    """Reports of groups in trouble first and “nothing to report” last; otherwise the order stays."""
-    return sorted(reports, key=lambda report: (report.state not in TROUBLED, report.is_nothing))
+    """Sorts the reports of groups in trouble first, and “nothing to report” last. The sort is stable."""
+    return sorted(
+        reports, key=lambda report: (report.state not in TROUBLED_STATES, report.is_nothing_to_report)
+    )
 
 
-def choose_printed(attached: Sequence[Sequence[Update]]) -> list[Sequence[Update]]:
-    """The first updates of each report that fit into `PRINTED_LINES` together.
+def choose_printed_updates(attached: Sequence[Sequence[Update]]) -> list[Sequence[Update]]:
+    """Shortens each report's list of updates, so that all of them fit into `MAX_PRINTED_LINES`.
 
-    Reports share the lines equally, and short ones leave their share to the others. Each keeps one update.
+    `attached` and the result have one list for each report. Reports share the lines equally, and short ones
+    leave the rest of their share to the others. Each report keeps at least its first update.
     """
-    ends = [list(accumulate(map(_count_lines, updates))) for updates in attached]
+    running_totals = [list(accumulate(map(_estimate_lines, updates))) for updates in attached]
     printed = list(attached)
-    left = PRINTED_LINES
-    for done, at in enumerate(sorted(range(len(ends)), key=lambda at: ends[at][-1:])):
-        share = left // (len(ends) - done)
-        fitting = [end for end in ends[at] if end <= share] or ends[at][:1]
-        printed[at] = attached[at][: len(fitting)]
-        left -= max(fitting, default=0)
+    lines_left = MAX_PRINTED_LINES
+    # The shortest reports come first, so that the longer ones can use the lines that they leave.
+    for done_count, index in enumerate(
+        sorted(range(len(running_totals)), key=lambda index: running_totals[index][-1:])
+    ):
+        share = lines_left // (len(running_totals) - done_count)
+        fitting = [total for total in running_totals[index] if total <= share] or running_totals[index][:1]
+        printed[index] = attached[index][: len(fitting)]
+        lines_left -= max(fitting, default=0)
     return printed
 
 
-def _count_lines(update: Update) -> int:
-    return LINES_AROUND + sum(len(line) // LINE_LENGTH + 1 for line in update.text.splitlines())
+def _estimate_lines(update: Update) -> int:
+    return EXTRA_LINES_PER_UPDATE + sum(
+        len(line) // PRINTED_LINE_LENGTH + 1 for line in update.text.splitlines()
+    )
 
 
 @dataclass(frozen=True, slots=True)
 class SavedReport:
-    """A report or its kept draft, with who saved it last."""
+    """A report that was sent or saved as a draft, with the member who last saved it and when."""
 
     content: ReportContent
     member_id: int
@@ -82,37 +99,43 @@ class SavedReport:
     is_draft: bool
 
 
-def discards(before: ReportContent, after: ReportContent) -> bool:
+def discards_content(before: ReportContent, after: ReportContent) -> bool:
     """Whether a text, a request, a link or the state is lost if `after` replaces `before`."""
-    keeps_words = before.text in after.text and before.request in after.request
+    keeps_text = before.text in after.text and before.request in after.request
     keeps_state = before.state is None or after.state is not None
-    return not (keeps_words and keeps_state and set(before.links) <= set(after.links))
+    return not (keeps_text and keeps_state and set(before.links) <= set(after.links))
 
 
-def strip_marks(text: str) -> str:
-    """Only the words of a text, in lower case. An address is one word."""
-    joined = _ADDRESS.sub(lambda address: "".join(_WORD.findall(address[0])), text)
+def reduce_to_words(text: str) -> str:
+    """Returns only the words of a text, in lower case and without punctuation. A URL becomes one word."""
+    joined = _URL.sub(lambda url: "".join(_WORD.findall(url[0])), text)
     return " ".join(_WORD.findall(joined.casefold()))
 
 
 def is_copied(update: Update, wordings: Sequence[str], saved: SavedReport) -> bool:
-    """Whether a report repeats one of an update's wordings.
+    """Whether a report repeats a passage of an update. `wordings` are the texts of the update's versions.
 
-    People may make their own update the report, unless it is hidden or Plenary has copied it for them.
+    Authors may reuse their own update as the report, so that does not count, unless the update is hidden or
+    Plenary copied it for them.
     """
     is_drafted = bool(_DRAFTED_ITEM.search(saved.content.text))
     if update.member_id == saved.member_id and not (update.hidden or is_drafted):
         return False
-    words = f" {strip_marks(saved.content.text)} "
+    report_text = f" {reduce_to_words(saved.content.text)} "
     passages = (passage for wording in wordings for passage in _list_passages(wording))
-    items = (strip_marks(item[0].rpartition(" (")[0]) for item in _DRAFTED_ITEM.finditer(saved.content.text))
-    first_lines = {strip_marks(wording.partition("\n")[0]) for wording in wordings}
-    return any(f" {passage} " in words for passage in passages) or not first_lines.isdisjoint(items)
+    drafted_items = (
+        reduce_to_words(item[0].rpartition(" (")[0]) for item in _DRAFTED_ITEM.finditer(saved.content.text)
+    )
+    first_lines = {reduce_to_words(wording.partition("\n")[0]) for wording in wordings}
+    return any(f" {passage} " in report_text for passage in passages) or not first_lines.isdisjoint(
+        drafted_items
+    )
 
 
 def _list_passages(text: str) -> Iterator[str]:
-    for line in map(strip_marks, text.splitlines()):
+    """Yields each run of `COPIED_PASSAGE_WORDS` words within a line, or the whole line if it has fewer."""
+    for line in map(reduce_to_words, text.splitlines()):
         words = line.split()
-        if len(line) >= SHORTEST_COPY:
-            starts = range(max(len(words) - COPIED_WORDS, 0) + 1)
-            yield from (" ".join(words[start : start + COPIED_WORDS]) for start in starts)
+        if len(line) >= MIN_COPIED_LINE_LENGTH:
+            starts = range(max(len(words) - COPIED_PASSAGE_WORDS, 0) + 1)
+            yield from (" ".join(words[start : start + COPIED_PASSAGE_WORDS]) for start in starts)

@@ -1,39 +1,45 @@
-"""Which roles somebody has in a group after a change (RULES §2)."""
+"""Calculates a member's roles in a group after one is assigned, replaced or removed (RULES §2).
+
+A member can have several roles at once, such as lead and representative. Lists of people show only the main
+role, which is the first in `ROLES_BY_RANK`.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
-from bot.domain.groups.groups import IN_CHARGE, LEADING, WITHOUT_VOTE, Role
+from bot.domain.groups.groups import LEAD_ROLES, NON_VOTING_ROLES, OFFICE_ROLES, Role
 from bot.domain.groups.memberships import Membership
 from bot.domain.people.people import Member
 
 Roles = frozenset[Role]
 
-OUTSIDE = "none"
-"""What a list shows and sends for somebody without any role."""
-BY_RANK = (Role.LEAD, Role.COLEAD, Role.FOCAL_POINT, Role.OBSERVER, Role.GUEST, Role.REPRESENTATIVE)
+NO_ROLE = "none"
+"""The value that a list shows and submits for a person without any role."""
+ROLES_BY_RANK = (Role.LEAD, Role.COLEAD, Role.FOCAL_POINT, Role.OBSERVER, Role.GUEST, Role.REPRESENTATIVE)
 
-_ENDS: Mapping[Role, Roles] = {
-    Role.LEAD: LEADING | WITHOUT_VOTE,
-    Role.COLEAD: LEADING | WITHOUT_VOTE,
+_REPLACED_ROLES: Mapping[Role, Roles] = {
+    Role.LEAD: LEAD_ROLES | NON_VOTING_ROLES,
+    Role.COLEAD: LEAD_ROLES | NON_VOTING_ROLES,
     Role.FOCAL_POINT: frozenset(),
     Role.REPRESENTATIVE: frozenset(Role),
     Role.OBSERVER: frozenset(Role) - {Role.FOCAL_POINT},
     Role.GUEST: frozenset(Role) - {Role.FOCAL_POINT},
 }
-"""The roles that somebody loses when they get another."""
+"""For each role, the roles that a member loses when they get it."""
 
 
 @dataclass(frozen=True, slots=True)
 class RoleChange:
+    """A person's roles in a group before and after a change."""
+
     person: Member
     before: Roles
     after: Roles
 
     @property
-    def given(self) -> Roles:
+    def added(self) -> Roles:
         return self.after - self.before
 
     @property
@@ -45,49 +51,55 @@ class RoleChange:
         return self.before ^ self.after
 
     @property
-    def only_joins(self) -> bool:
-        return not self.ended and self.given == {Role.REPRESENTATIVE}
+    def is_plain_join(self) -> bool:
+        """Whether the person only becomes a representative, and loses no role."""
+        return not self.ended and self.added == {Role.REPRESENTATIVE}
 
     @property
     def ends_office(self) -> bool:
-        return not IN_CHARGE.isdisjoint(self.ended)
+        """Whether the person stops being a lead, co-lead or focal point."""
+        return not OFFICE_ROLES.isdisjoint(self.ended)
 
     @property
     def concerns_vote(self) -> bool:
-        return not IN_CHARGE.issuperset(self.changed)
+        """Whether it can affect who votes, because the role of representative, observer or guest changes."""
+        return not OFFICE_ROLES.issuperset(self.changed)
 
 
 def collect_roles(memberships: Iterable[Membership]) -> dict[int, Roles]:
-    """The roles of each person, by their id."""
+    """Returns the roles of each member, by member id."""
     roles: dict[int, Roles] = {}
-    for held in memberships:
-        roles[held.member_id] = roles.get(held.member_id, frozenset()) | {held.role}
+    for membership in memberships:
+        roles[membership.member_id] = roles.get(membership.member_id, frozenset()) | {membership.role}
     return roles
 
 
 def find_main_role(roles: Roles) -> Role | None:
-    """The one role that a list shows for somebody."""
-    return next((role for role in BY_RANK if role in roles), None)
+    """Returns the one role that a list shows for a member, or None if they have none."""
+    return next((role for role in ROLES_BY_RANK if role in roles), None)
 
 
 def rank_roles(roles: Roles) -> int:
-    """The key for sorting people by their main role. People without any come last."""
-    return min(map(BY_RANK.index, roles), default=len(BY_RANK))
+    """Returns the key for sorting people by their main role. People without a role come last."""
+    return min(map(ROLES_BY_RANK.index, roles), default=len(ROLES_BY_RANK))
 
 
-def add_role(held: Roles, role: Role | None) -> Roles:
-    """The roles of somebody who gets `role`. None takes them out of the group."""
-    return (held - _ENDS[role]) | {role} if role else frozenset()
+def add_role(roles: Roles, role: Role | None) -> Roles:
+    """Returns a member's roles after they get `role`. None removes them from the group."""
+    return (roles - _REPLACED_ROLES[role]) | {role} if role else frozenset()
 
 
-def replace_main_role(held: Roles, role: Role | None) -> Roles:
-    """The same if `role` is chosen in a list, instead of the one that it shows."""
-    main = find_main_role(held)
+def replace_main_role(roles: Roles, role: Role | None) -> Roles:
+    """Returns a member's roles after `role` is chosen in a list, in place of their main role.
+
+    Like `add_role`, but it also ends the main role, unless that is representative.
+    """
+    main = find_main_role(roles)
     if role is main:
-        return held
-    return add_role(held if main is Role.REPRESENTATIVE else held - {main}, role)
+        return roles
+    return add_role(roles if main is Role.REPRESENTATIVE else roles - {main}, role)
 
 
-def drop_role(held: Roles, role: Role) -> Roles:
-    """The roles of somebody who loses `role` and stays in the group."""
-    return held - {role} or frozenset({Role.REPRESENTATIVE})
+def drop_role(roles: Roles, role: Role) -> Roles:
+    """Returns a member's roles after they lose `role`. If none is left, they stay as a representative."""
+    return roles - {role} or frozenset({Role.REPRESENTATIVE})

@@ -1,4 +1,10 @@
-"""The standing of organisations in a group: it depends on what they do, and they are warned first."""
+"""Calculates an organisation's standing: whether it takes part enough to keep its vote in a group.
+
+An organisation stays active through acts: updates, ballots, calls and attendance at meetings. The community's
+`StandingRule` says how many it needs in what time. One that falls short is at risk and is warned before a
+meeting. If it still does nothing, it becomes inactive after that meeting (RULES §2). An override is a
+standing that a person has set by hand for a limited time.
+"""
 
 from __future__ import annotations
 
@@ -12,12 +18,11 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 
-OVERRIDDEN_FOR = timedelta(weeks=26)
-"""Default duration of an override."""
+DEFAULT_OVERRIDE_DURATION = timedelta(weeks=26)
 
 
 class Standing(StrEnum):
-    """The standing of an organisation. Inactive ones are not on the group's roll."""
+    """An organisation's standing. Inactive organisations are not on the roll (voter list) of the group."""
 
     ACTIVE = "active"
     AT_RISK = "at-risk"
@@ -29,8 +34,8 @@ def has_standing(group: Group) -> bool:
     return group.kind is GroupKind.WORKING and group.state in ACTIVE_STATES
 
 
-class Deed(StrEnum):
-    """What counts as taking part."""
+class ActKind(StrEnum):
+    """The kinds of act that count as participation."""
 
     UPDATE = "update"
     BALLOT = "ballot"
@@ -43,15 +48,17 @@ class Act:
     """Something that an organisation or person did in a group, or their attendance at the global meeting."""
 
     unit: str
-    """an organisation or voting unit ("o5"), or a person ("m7")"""
-    deed: Deed
+    """The id of an organisation or voting unit ("o5"), or of a person ("m7")."""
+    kind: ActKind
     at: datetime
     vote_id: int | None = None
-    """only for a ballot"""
+    """Set only for a ballot."""
 
 
 @dataclass(frozen=True, slots=True)
 class Absence:
+    """A period during which a member is away."""
+
     member_id: int
     since: datetime
     until: datetime
@@ -59,17 +66,17 @@ class Absence:
 
 @dataclass(frozen=True, slots=True)
 class StandingStep:
-    """A change of standing or a warning, automatic or set by somebody."""
+    """A change of standing, automatic or set by hand. A step to `AT_RISK` is a warning."""
 
     organisation_id: int
     standing: Standing
     at: datetime
     meeting_id: int | None = None
-    """the meeting after which it changes automatically"""
+    """The meeting after which the standing changes automatically."""
     member_id: int | None = None
-    """who set it; None if automatic"""
+    """The member who set it, or None if it was automatic."""
     until: datetime | None = None
-    """end of a standing that somebody set"""
+    """When an override ends."""
     reason: str = ""
 
 
@@ -78,78 +85,89 @@ Span = tuple[datetime, datetime]
 
 @dataclass(frozen=True, slots=True)
 class Engagement:
-    """What an organisation has done in a group."""
+    """An organisation's history in one group, from which its standing is calculated."""
 
     organisation_id: int
     since: datetime
-    """when it joined"""
+    """When it joined the group."""
     acts: tuple[Act, ...] = ()
     steps: tuple[StandingStep, ...] = ()
-    """oldest first"""
+    """Oldest first."""
     pauses: tuple[Span, ...] = ()
-    """times during which all its representatives were away, oldest first, without overlaps"""
+    """The periods during which all its representatives were away, oldest first and without overlaps."""
 
     def has_acted_since(self, at: datetime) -> bool:
         return any(act.at > at for act in self.acts)
 
 
 def find_lapse_time(engagement: Engagement, rule: StandingRule) -> datetime:
-    """When the organisation will have done too little if it does nothing more. Pauses do not count."""
-    latest = sorted(act.at for act in engagement.acts)[-rule.acts :]
-    enough = len(latest) == rule.acts
-    at = max(latest[0], engagement.since) if enough else engagement.since
-    left = rule.within
-    for begins, ends in engagement.pauses:
-        if ends <= at:
+    """Returns when the organisation will have done too little, if it does nothing more.
+
+    That is `rule.within` after the oldest of its last `rule.acts` acts, or after it joined. The clock stops
+    during pauses.
+    """
+    latest_times = sorted(act.at for act in engagement.acts)[-rule.acts :]
+    has_enough_acts = len(latest_times) == rule.acts
+    counted_from = max(latest_times[0], engagement.since) if has_enough_acts else engagement.since
+    time_left = rule.within
+    for pause_start, pause_end in engagement.pauses:
+        if pause_end <= counted_from:
             continue
-        if begins >= at + left:
+        if pause_start >= counted_from + time_left:
             break
-        left -= max(begins - at, timedelta(0))
-        at = ends
-    return at + left
+        time_left -= max(pause_start - counted_from, timedelta(0))
+        counted_from = pause_end
+    return counted_from + time_left
 
 
 def find_override(engagement: Engagement, now: datetime) -> StandingStep | None:
-    """The override that is valid now. “Inactive” ends with the organisation's next act."""
+    """Returns the override that applies now, or None. An override to inactive ends with the next act."""
     last = _find_last_change(engagement)
     if last is None or last.until is None or last.until <= now:
         return None
-    ended = last.standing is Standing.INACTIVE and engagement.has_acted_since(last.at)
-    return None if ended else last
+    has_ended = last.standing is Standing.INACTIVE and engagement.has_acted_since(last.at)
+    return None if has_ended else last
 
 
 def calculate_standing(
-    engagement: Engagement, rule: StandingRule, coming: Meeting | None, now: datetime
+    engagement: Engagement, rule: StandingRule, next_meeting: Meeting | None, now: datetime
 ) -> Standing:
-    """The standing now. `coming` is the current or next meeting."""
+    """Returns the standing now. `next_meeting` is the meeting that is under way, or else the next one."""
     if override := find_override(engagement, now):
         return override.standing
     if _is_still_inactive(engagement, rule):
         return Standing.INACTIVE
-    return Standing.AT_RISK if _is_at_risk(engagement, rule, coming, now) else Standing.ACTIVE
+    return Standing.AT_RISK if _is_at_risk(engagement, rule, next_meeting, now) else Standing.ACTIVE
 
 
 def _find_last_change(engagement: Engagement) -> StandingStep | None:
-    """The last step except warnings."""
+    """Returns the last step that is not a warning."""
     return next((s for s in reversed(engagement.steps) if s.standing is not Standing.AT_RISK), None)
 
 
 def _is_still_inactive(engagement: Engagement, rule: StandingRule) -> bool:
-    """Whether it became inactive after a meeting and still is, considering acts that became known later."""
+    """Whether it became inactive automatically after a meeting, and still is.
+
+    The lapse is calculated again, because earlier acts may have become known since.
+    """
     last = _find_last_change(engagement)
     if last is None or last.standing is not Standing.INACTIVE or last.member_id is not None:
         return False
     return not engagement.has_acted_since(last.at) and find_lapse_time(engagement, rule) <= last.at
 
 
-def _is_at_risk(engagement: Engagement, rule: StandingRule, coming: Meeting | None, now: datetime) -> bool:
-    lapses = find_lapse_time(engagement, rule)
-    if coming is None or now < coming.starts_at - rule.warning:
-        return lapses <= now
-    return lapses <= coming.ends_at
+def _is_at_risk(
+    engagement: Engagement, rule: StandingRule, next_meeting: Meeting | None, now: datetime
+) -> bool:
+    """Whether it has done too little already or, in the warning period, will have by the meeting's end."""
+    lapses_at = find_lapse_time(engagement, rule)
+    if next_meeting is None or now < next_meeting.starts_at - rule.warning:
+        return lapses_at <= now
+    return lapses_at <= next_meeting.ends_at
 
 
 def is_warned(engagement: Engagement, meeting: Meeting) -> bool:
+    """Whether the organisation was warned about this meeting before it began."""
     return any(
         s.standing is Standing.AT_RISK and s.meeting_id == meeting.id and s.at < meeting.starts_at
         for s in engagement.steps
@@ -162,41 +180,52 @@ def becomes_inactive(engagement: Engagement, rule: StandingRule, meeting: Meetin
     return at_risk and is_warned(engagement, meeting)
 
 
-def find_common_absences(absences: Iterable[Absence], members: Iterable[int]) -> tuple[Span, ...]:
-    """The times during which all members were away; none without members."""
-    known = tuple(absences)
-    spans = [_join_spans((a.since, a.until) for a in known if a.member_id == member) for member in members]
+def find_common_absences(absences: Iterable[Absence], member_ids: Iterable[int]) -> tuple[Span, ...]:
+    """Returns the periods during which all the members were away at once, or () if there are no members."""
+    all_absences = tuple(absences)
+    spans = [
+        _merge_spans((a.since, a.until) for a in all_absences if a.member_id == member_id)
+        for member_id in member_ids
+    ]
     if not spans:
         return ()
     common = spans[0]
     for others in spans[1:]:
-        both = ((max(a, c), min(b, d)) for a, b in common for c, d in others)
-        common = [(begins, ends) for begins, ends in both if begins < ends]
+        overlaps = ((max(a, c), min(b, d)) for a, b in common for c, d in others)
+        common = [(begins, ends) for begins, ends in overlaps if begins < ends]
     return tuple(common)
 
 
-def _join_spans(spans: Iterable[Span]) -> list[Span]:
-    """Sorts the times and joins those that overlap."""
-    joined: list[Span] = []
+def _merge_spans(spans: Iterable[Span]) -> list[Span]:
+    """Sorts the periods and merges those that overlap."""
+    merged: list[Span] = []
     for begins, ends in sorted(spans):
-        if joined and begins <= joined[-1][1]:
-            joined[-1] = (joined[-1][0], max(ends, joined[-1][1]))
+        if merged and begins <= merged[-1][1]:
+            merged[-1] = (merged[-1][0], max(ends, merged[-1][1]))
         else:
-            joined.append((begins, ends))
-    return joined
+            merged.append((begins, ends))
+    return merged
 
 
-def select_visible_acts(member: Member, engagement: Engagement, disclosed: Container[int]) -> tuple[Act, ...]:
-    """The acts that a member may see. Others' ballots only in `disclosed` votes, whose result shows them."""
+def select_visible_acts(
+    member: Member, engagement: Engagement, disclosed_vote_ids: Container[int]
+) -> tuple[Act, ...]:
+    """Returns the acts that a member may see.
+
+    Secretaries and the organisation's own people see all of them. Others see a ballot only if its vote is
+    among `disclosed_vote_ids`, the votes whose results show the ballots.
+    """
     if "secretary" in member.community_roles or engagement.organisation_id == member.organisation_id:
         return engagement.acts
-    return tuple(act for act in engagement.acts if act.vote_id is None or act.vote_id in disclosed)
+    return tuple(act for act in engagement.acts if act.vote_id is None or act.vote_id in disclosed_vote_ids)
 
 
-def list_deeds_by_period(acts: Iterable[Act], ends: Sequence[datetime]) -> tuple[frozenset[Deed], ...]:
-    """What was done in each period. `ends` are the ends of consecutive periods."""
-    known = tuple(acts)
+def list_act_kinds_by_period(
+    acts: Iterable[Act], period_ends: Sequence[datetime]
+) -> tuple[frozenset[ActKind], ...]:
+    """Returns the kinds of act in each of several consecutive periods. The first period has no beginning."""
+    all_acts = tuple(acts)
     return tuple(
-        frozenset(act.deed for act in known if (begins is None or begins < act.at) and act.at <= until)
-        for begins, until in zip((None, *ends), ends, strict=False)
+        frozenset(act.kind for act in all_acts if (begins is None or begins < act.at) and act.at <= until)
+        for begins, until in zip((None, *period_ends), period_ends, strict=False)
     )

@@ -1,4 +1,7 @@
-"""A group's updates. A report is stored as an update of its own kind."""
+"""Updates: the posts that members write in a group, and their drafts.
+
+A group's report for a meeting and an announcement are stored as updates too, each with its own `UpdateKind`.
+"""
 
 from __future__ import annotations
 
@@ -7,24 +10,28 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.domain.text_limits import Wording
+from bot.domain.text_limits import TextVersion
 
-_HIGHEST_OBJECTIVE = 9999
+_MAX_OBJECTIVE_NUMBER = 9999
 
 
 class UpdateKind(StrEnum):
     NEWS = "news"
+    """An ordinary update."""
     REPORT = "report"
-    """the group's one report for a meeting"""
+    """The group's one report for a meeting."""
     ENTERED = "entered"
-    """a report that a secretary has entered for the group"""
+    """A report that a secretary has entered on the group's behalf."""
     EARLIER = "earlier"
-    """an update for a meeting that began before there were reports; the meeting shows it in their place"""
+    """An update for a meeting that began before Plenary had reports. The meeting shows it in their place."""
     ANNOUNCEMENT = "announcement"
-    """is delivered at once, and is nobody's news. One to everybody belongs to the plenary group"""
+    """A message that is delivered at once, and does not count as anybody's update.
+
+    An announcement to all members belongs to the plenary group.
+    """
 
 
 class ReportState(StrEnum):
@@ -42,33 +49,36 @@ class Update:
     member_id: int
     organisation_id: int
     text: str
-    """of a report, its “In short”"""
+    """For a report, the summary that is labelled “In short”."""
     posted_at: datetime
     meeting_id: int | None = None
     objective: int | None = None
-    """number of the objective in the mandate of that time"""
+    """The number of an objective in the mandate that was in force at the time."""
     withdrawn_at: datetime | None = None
     version: int = 1
-    """greater than 1 after an edit"""
+    """Greater than 1 after an edit."""
     kind: UpdateKind = UpdateKind.NEWS
     state: ReportState | None = None
     request: str = ""
-    """what a report asks of the meeting"""
+    """What a report asks of the meeting."""
     links: tuple[str, ...] = ()
-    """the slides and papers of a report"""
+    """The URLs of a report's slides and papers."""
     hidden: str = ""
-    """why a lead has hidden it; it then counts as withdrawn"""
+    """The reason why a lead has hidden it, or "". A hidden update counts as withdrawn."""
     markdown_from: int | None = 1
-    """its first version that is Markdown; earlier ones, or all if None, are plain text"""
+    """The first version that is Markdown. Earlier versions are plain text, and so are all if this is None."""
     left_out: tuple[int, ...] = ()
-    """the updates that are not attached to a report"""
+    """For a report, the ids of the group's updates that are not attached to it."""
     is_deleted: bool = False
-    """whether it is withdrawn only because its chat message was deleted, which its author can undo"""
+    """Whether it is withdrawn only because its chat message was deleted, which its author can undo."""
     output_id: int | None = None
     output_version: int | None = None
-    """the version whose publication it announces. Its text is then Plenary's, for short quotations"""
+    """The version of the output whose publication it announces.
+
+    Plenary then writes the update's text itself, for use in short quotations.
+    """
     via: str | None = None
-    """the name of the API token that posted it"""
+    """The name of the API token that posted it."""
 
     @property
     def is_publication(self) -> bool:
@@ -83,15 +93,14 @@ class Update:
         return self.kind is UpdateKind.ANNOUNCEMENT
 
     @property
-    def is_nothing(self) -> bool:
-        """Whether it says “Nothing to report”."""
+    def is_nothing_to_report(self) -> bool:
         return not (self.text or self.state or self.request or self.links)
 
     @property
     def author_organisation_id(self) -> int | None:
         """None for an entered report, an announcement or a publication, which no organisation has written."""
-        has_none = self.is_publication or self.kind in (UpdateKind.ENTERED, UpdateKind.ANNOUNCEMENT)
-        return None if has_none else self.organisation_id
+        has_no_author = self.is_publication or self.kind in (UpdateKind.ENTERED, UpdateKind.ANNOUNCEMENT)
+        return None if has_no_author else self.organisation_id
 
     @property
     def is_markdown(self) -> bool:
@@ -99,16 +108,17 @@ class Update:
 
     @property
     def markdown(self) -> str:
-        return self.text if self.is_markdown else quote_plain(self.text)
+        """The text as Markdown. Plain text is escaped."""
+        return self.text if self.is_markdown else escape_plain_text(self.text)
 
     @property
     def content(self) -> ReportContent:
         return ReportContent(self.markdown, self.state, self.request, self.links, self.left_out)
 
-    def quote_wording(self, wording: Wording) -> str:
-        """An earlier version as Markdown."""
+    def wording_as_markdown(self, wording: TextVersion) -> str:
+        """Returns the text of one of the update's earlier versions as Markdown."""
         is_markdown = self.markdown_from is not None and wording.number >= self.markdown_from
-        return wording.text if is_markdown else quote_plain(wording.text)
+        return wording.text if is_markdown else escape_plain_text(wording.text)
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,11 +130,10 @@ class ReportContent:
     request: str = ""
     links: tuple[str, ...] = ()
     left_out: tuple[int, ...] = ()
-    """numbers of updates, newest first"""
+    """The ids of updates, newest first."""
 
     @property
-    def is_nothing(self) -> bool:
-        """Whether it says “Nothing to report”."""
+    def is_nothing_to_report(self) -> bool:
         return not (self.text or self.state or self.request or self.links)
 
 
@@ -134,7 +143,7 @@ class UpdateContent:
 
     text: str = ""
     objective: int | None = None
-    """the number of an objective in the group's mandate"""
+    """The number of an objective in the group's mandate."""
     file_ids: tuple[int, ...] = ()
 
 
@@ -146,34 +155,35 @@ class UpdateDraft:
     member_id: int
     content: UpdateContent
     origin: str | None = None
-    """the chat message in which it was typed"""
+    """The chat message in which it was typed."""
     update_id: int | None = None
-    """the update that it has become"""
+    """The update that it has become, once it is posted."""
 
     @property
     def text(self) -> str:
-        """Empty once it is posted or dropped."""
+        """Empty once the draft is posted or discarded."""
         return self.content.text
 
     @property
     def is_question(self) -> bool:
+        # Markdown's emphasis marks may follow the question mark.
         return self.text.rstrip("*_ ").endswith("?")
 
 
-def read_objective(typed: str) -> int | None:
-    """The number in words such as “#2”; None if nothing was typed."""
-    word = typed.strip().lstrip("#")
-    if word and not 0 < read_number(word) <= _HIGHEST_OBJECTIVE:
-        raise _refuse_objective(word)
+def read_objective(text: str) -> int | None:
+    """Returns the objective's number in a text such as “#2”, or None if it is empty. Refuses other text."""
+    word = text.strip().lstrip("#")
+    if word and not 0 < read_number(word) <= _MAX_OBJECTIVE_NUMBER:
+        raise _build_objective_refusal(word)
     return read_number(word) or None
 
 
 def check_objective(number: int | None, objectives: Collection[int]) -> None:
     if number is not None and number not in objectives:
-        raise _refuse_objective(str(number))
+        raise _build_objective_refusal(str(number))
 
 
-def _refuse_objective(word: str) -> Refusal:
+def _build_objective_refusal(word: str) -> Refusal:
     return Refusal(
         "Objective {number} was not found in this group.",
         number=word,

@@ -1,4 +1,4 @@
-"""Actions: who has agreed to do what, and by when (RULES §3)."""
+"""Action items: who has agreed to do what, and by when (RULES §3)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from datetime import datetime
 
 @dataclass(frozen=True, slots=True)
 class ActionPoint:
-    """An action. Its owner is a member, with their organisation at the time."""
+    """An action item. `member_id` is its owner, and `organisation_id` their organisation at the time."""
 
     id: int
     text: str
@@ -17,12 +17,13 @@ class ActionPoint:
     organisation_id: int | None
     due_at: datetime
     giver_id: int
+    """The member who assigned it."""
     given_at: datetime
     meeting_id: int | None = None
     done_at: datetime | None = None
     done_by: int | None = None
     item_id: int | None = None
-    """the item of the agenda during which it was given"""
+    """The agenda item during which it was assigned."""
     withdrawn_at: datetime | None = None
 
     def is_overdue(self, now: datetime) -> bool:
@@ -30,5 +31,5 @@ class ActionPoint:
 
 
 def sort_own_first(actions: Iterable[ActionPoint], member_id: int) -> list[ActionPoint]:
-    """The member's own actions first, then by due date."""
+    """Sorts the action items by due date, with the member's own first."""
     return sorted(actions, key=lambda action: (action.member_id != member_id, action.due_at, action.id))

@@ -1,4 +1,9 @@
-"""The agenda of a meeting: items, their order and who proposed them (RULES §3)."""
+"""A meeting's agenda: its items, their order and times, and the progress through them (RULES §3).
+
+People propose some items. Plenary adds the others automatically, such as one for each group's report and each
+vote. An automatic item has a `Source` and a default length, which is shortened if time is short. A meeting
+has one or more sessions, and its items are distributed over them.
+"""
 
 from __future__ import annotations
 
@@ -8,15 +13,15 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY, Session
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW, Session
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import check_title
 
-LONGEST_TITLE = 200
+MAX_ITEM_TITLE_LENGTH = 200
 """In code points."""
-LONGEST_ITEM = 480
-"""In minutes; no session is longer than a day."""
+MAX_ITEM_MINUTES = 480
+"""Eight hours, because an item has to fit into one day's session."""
 
 
 class ItemKind(StrEnum):
@@ -37,36 +42,42 @@ class SourceKind(StrEnum):
     """The origin of an item that was added automatically."""
 
     GROUP = "group"
-    """updates of a working group, or the report of the advisory group"""
+    """The updates of a working group, or the report of the advisory group."""
     VOTE = "vote"
-    """a motion of the global meeting"""
+    """A motion of the global meeting."""
     ACTIONS = "actions"
-    """actions of earlier meetings that are still open"""
+    """The action items of earlier meetings that are still open."""
     OPENING = "opening"
     OTHER_BUSINESS = "other"
 
 
-USUAL_MINUTES = {
+DEFAULT_ITEM_MINUTES = {
     SourceKind.OPENING: 15,
     SourceKind.ACTIONS: 10,
     SourceKind.GROUP: 20,
     SourceKind.VOTE: 15,
     SourceKind.OTHER_BUSINESS: 15,
 }
-_LIMITS = (20, 15, 12, 10, 8, 6, 5, 4, 3, 2, 1)
-"""The minutes to which usual items can be shortened."""
+_LENGTH_CAPS = (20, 15, 12, 10, 8, 6, 5, 4, 3, 2, 1)
+"""The lengths in minutes to which automatic items can be shortened, in the order in which they are tried."""
 
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """The origin of an item. A meeting has one item for each. `id` is 0 if there can be only one."""
+    """What an automatic item is about. A meeting has one item for each source.
+
+    `id` is that of the group or vote, or 0 for a kind that occurs only once.
+    """
 
     kind: SourceKind
     id: int = 0
 
     @classmethod
-    def read(cls, text: str) -> Source | None:
-        """Reads a stored source. Returns None for "", an item that somebody typed."""
+    def parse(cls, text: str) -> Source | None:
+        """Parses a stored source such as "vote:12".
+
+        Returns None for "", which marks an item that a person typed.
+        """
         kind, _, number = text.partition(":")
         return cls(SourceKind(kind), int(number)) if kind else None
 
@@ -84,41 +95,44 @@ class Item:
     kind: ItemKind
     state: ItemState
     place: int
-    """position on the agenda; not always consecutive"""
+    """Its position on the agenda. The numbers may have gaps."""
     proposed_at: datetime
     member_id: int | None = None
-    """who proposed it; None if it was added automatically"""
+    """The member who proposed it, or None if it was added automatically."""
     group_id: int | None = None
-    """the group whose lead accepts and orders it"""
+    """The group whose lead accepts and orders it."""
     minutes: int | None = None
+    """Its planned duration."""
     source: Source | None = None
     begun_at: datetime | None = None
     session_id: int | None = None
-    """None in the store until somebody chooses one; `assign_sessions` fills it in"""
+    """None in the store until a person chooses a session. `assign_sessions` fills it in."""
     placed_at: datetime | None = None
-    """when somebody last ordered it by hand"""
+    """When a person last moved it on the agenda."""
     timed_at: datetime | None = None
-    """when somebody last changed its length"""
+    """When a person last changed its length."""
     series_id: int | None = None
-    """the `ItemSeries` to which it belongs, which may have stopped"""
+    """The `ItemSeries` to which it belongs. That series may have been stopped since."""
 
     @property
     def source_kind(self) -> SourceKind | None:
         return self.source.kind if self.source else None
 
     @property
-    def is_waiting(self) -> bool:
+    def is_pending(self) -> bool:
         return self.state is ItemState.PROPOSED
 
     @property
-    def has_usual_length(self) -> bool:
+    def has_default_length(self) -> bool:
         """Whether it still has the length with which it was added automatically."""
-        return bool(self.source and not self.timed_at and self.minutes == USUAL_MINUTES[self.source.kind])
+        return bool(
+            self.source and not self.timed_at and self.minutes == DEFAULT_ITEM_MINUTES[self.source.kind]
+        )
 
     @property
     def length(self) -> timedelta:
         """The time that it takes from its session. A proposal takes none until it is accepted."""
-        return timedelta(minutes=0 if self.is_waiting else self.minutes or 0)
+        return timedelta(minutes=0 if self.is_pending else self.minutes or 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,13 +147,18 @@ class ItemSeries:
 
 @dataclass(frozen=True, slots=True)
 class Freeze:
+    """The closing of an agenda, after which ordinary members cannot change it."""
+
     at: datetime
     member_id: int | None = None
-    """None if it closed automatically"""
+    """The member who closed it, or None if it closed automatically."""
 
 
-def place_item(items: Sequence[Item], item: Item, position: int) -> tuple[int, ...]:
-    """The ids of `items` after `item` moved to a position, from 1. Refuses one that does not exist."""
+def reorder_items(items: Sequence[Item], item: Item, position: int) -> tuple[int, ...]:
+    """Returns the ids of `items` with `item` moved to `position`, which counts from 1.
+
+    Refuses a position that does not exist.
+    """
     if not 1 <= position <= len(items):
         raise Refusal(
             "Position {position} does not exist on the agenda. The last item is number {number}.",
@@ -152,26 +171,29 @@ def place_item(items: Sequence[Item], item: Item, position: int) -> tuple[int, .
 
 
 def check_item_title(text: str) -> str:
-    """The title to store. Refuses one that is empty or too long."""
-    return check_title(text, LONGEST_TITLE, Refusal("Enter a title for the agenda item."))
+    """Returns the title to store. Refuses one that is empty or too long."""
+    return check_title(text, MAX_ITEM_TITLE_LENGTH, Refusal("Enter a title for the agenda item."))
 
 
-def check_minutes(words: str) -> int | None:
-    """The duration of an item; None if nothing was given. Refuses anything but a number of minutes."""
-    if not words.strip():
+def check_item_duration(text: str) -> int | None:
+    """Returns a typed duration in minutes, or None for an empty text. Refuses anything else."""
+    if not text.strip():
         return None
-    minutes = read_number(words)
-    if not 1 <= minutes <= LONGEST_ITEM:
+    minutes = read_number(text)
+    if not 1 <= minutes <= MAX_ITEM_MINUTES:
         raise Refusal(
             "The duration must be between 1 and {limit} minutes, but you entered “{words}”.",
-            limit=LONGEST_ITEM,
-            words=words,
+            limit=MAX_ITEM_MINUTES,
+            words=text,
         )
     return minutes
 
 
-def order_as_usual(items: Sequence[Item], troubled: Container[int]) -> list[Item]:
-    """The order of an agenda that nobody has ordered. `troubled` are the ids of groups that need help."""
+def sort_in_default_order(items: Sequence[Item], troubled_group_ids: Container[int]) -> list[Item]:
+    """Returns the items in the order of an agenda that nobody has reordered.
+
+    Groups that need help come before the other groups. Typed items, which have no source, follow the votes.
+    """
     ranks = (
         SourceKind.OPENING,
         SourceKind.ACTIONS,
@@ -182,74 +204,86 @@ def order_as_usual(items: Sequence[Item], troubled: Container[int]) -> list[Item
     )
 
     def rank(item: Item) -> tuple[int, bool, int]:
-        needs_help = item.source_kind is SourceKind.GROUP and item.group_id in troubled
+        needs_help = item.source_kind is SourceKind.GROUP and item.group_id in troubled_group_ids
         return ranks.index(item.source_kind), not needs_help, item.id
 
     return sorted(items, key=rank)
 
 
-def fit_usual_items(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
-    """Shortens the longest of the usual items until all of them fit into the sessions.
+def shorten_automatic_items(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
+    """Shortens the longest of the automatic items until all automatic items fit into the sessions.
 
-    Lengths that people have chosen stay, and do not change those of other items.
+    A length that a person has chosen stays, and does not affect the other items.
     """
-    room = sum((session.ends_at - session.starts_at for session in sessions), timedelta(0))
-    usual = [USUAL_MINUTES[item.source.kind] for item in items if item.source and not item.is_waiting]
-    needed = {limit: timedelta(minutes=sum(min(length, limit) for length in usual)) for limit in _LIMITS}
-    limit = next((limit for limit in _LIMITS if needed[limit] <= room), _LIMITS[-1])
+    available = sum((session.ends_at - session.starts_at for session in sessions), timedelta(0))
+    default_lengths = [
+        DEFAULT_ITEM_MINUTES[item.source.kind] for item in items if item.source and not item.is_pending
+    ]
+    needed = {
+        limit: timedelta(minutes=sum(min(length, limit) for length in default_lengths))
+        for limit in _LENGTH_CAPS
+    }
+    limit = next((limit for limit in _LENGTH_CAPS if needed[limit] <= available), _LENGTH_CAPS[-1])
     return [
-        replace(item, minutes=min(item.minutes or 0, limit)) if item.has_usual_length else item
+        replace(item, minutes=min(item.minutes or 0, limit)) if item.has_default_length else item
         for item in items
     ]
 
 
 def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
-    """The items in the order of their sessions, each with a `session_id`.
+    """Returns the items in the order of their sessions, each with a `session_id`.
 
-    Items without a session, or with a cancelled one, fill the sessions one after the other.
-    Other business ends the last one.
+    Items without a session, or with a cancelled one, fill the sessions one after the other. If the last item
+    is “other business”, it goes into the last session.
     """
     if not sessions:
         return list(items)
-    used = {session.id: timedelta(0) for session in sessions}
+    time_used = {session.id: timedelta(0) for session in sessions}
     for item in items:
-        if item.session_id in used:
-            used[item.session_id] += item.length
+        if item.session_id in time_used:
+            time_used[item.session_id] += item.length
     assigned = []
     session = sessions[0]
     for item in items:
-        if item.session_id in used:
+        if item.session_id in time_used:
             assigned.append(item)
         elif item is items[-1] and item.source_kind is SourceKind.OTHER_BUSINESS:
             assigned.append(replace(item, session_id=sessions[-1].id))
         else:
-            session = _find_room(item, session, sessions, used)
-            used[session.id] += item.length
+            session = _find_session_with_time(item, session, sessions, time_used)
+            time_used[session.id] += item.length
             assigned.append(replace(item, session_id=session.id))
-    order: list[int | None] = list(used)
+    order: list[int | None] = list(time_used)
     return sorted(assigned, key=lambda item: order.index(item.session_id))
 
 
-def _find_room(
-    item: Item, session: Session, sessions: Sequence[Session], used: Mapping[int, timedelta]
+def _find_session_with_time(
+    item: Item, session: Session, sessions: Sequence[Session], time_used: Mapping[int, timedelta]
 ) -> Session:
-    """The first session from `session` on that has time for an item, or else the last."""
+    """Returns the first session from `session` on that has time for the item, or else the last one.
+
+    An empty session takes an item of any length. A session is skipped if it ended before the item was
+    proposed, or overlaps the one before it.
+    """
     for later in sessions:
-        free = session.ends_at - session.starts_at - used[session.id]
-        is_full = bool(used[session.id]) and (item.length > free or free <= timedelta(0))
+        free = session.ends_at - session.starts_at - time_used[session.id]
+        is_full = bool(time_used[session.id]) and (item.length > free or free <= timedelta(0))
         if later.starts_at >= session.ends_at and (is_full or session.ends_at <= item.proposed_at):
             session = later
     return session
 
 
 def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mapping[int, datetime]:
-    """When each accepted item is planned to begin; in each session up to the first one without a duration."""
+    """Returns the planned start of each accepted item, by item id.
+
+    Within a session, the items that follow one without a duration get no start.
+    """
     starts: dict[int, datetime] = {}
     assigned = assign_sessions(items, sessions)
     for session in sessions:
         at = session.starts_at
         for item in assigned:
-            if item.session_id != session.id or item.is_waiting:
+            if item.session_id != session.id or item.is_pending:
                 continue
             starts[item.id] = at
             if not item.length:
@@ -259,66 +293,72 @@ def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mappin
 
 
 def count_free_minutes(items: Sequence[Item], session: Session) -> int:
-    """The minutes that the items leave in a session; negative if they take too long."""
-    used = sum((item.length for item in items if item.session_id == session.id), timedelta(0))
-    return (session.ends_at - session.starts_at - used) // timedelta(minutes=1)
+    """Returns the minutes that the items leave free in a session, which are negative if they overrun."""
+    time_used = sum((item.length for item in items if item.session_id == session.id), timedelta(0))
+    return (session.ends_at - session.starts_at - time_used) // timedelta(minutes=1)
 
 
-OVERRUN = timedelta(hours=1)
+MAX_OVERRUN = timedelta(hours=1)
 """How much longer than planned a meeting may take."""
-SLIP = timedelta(minutes=1)
-"""An item that ends sooner was begun by mistake."""
+FALSE_START_WINDOW = timedelta(minutes=1)
+"""An item that the meeting leaves within this time was begun by mistake."""
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """How far a meeting has come."""
+    """How far a meeting has got through its agenda."""
 
-    now: Item | None = None
-    """None until the first item of a day begins"""
-    ahead: Sequence[Item] = ()
-    """the items that have not begun, and come after the one that began last"""
-    done: frozenset[int] = frozenset()
+    current: Item | None = None
+    """The item that began last. None until the first item of a day begins."""
+    upcoming: Sequence[Item] = ()
+    """The items after the current one that have not begun."""
+    done_ids: frozenset[int] = frozenset()
+    """The ids of the items that have begun, except the current one."""
 
     @property
     def next(self) -> Item | None:
-        return next((item for item in self.ahead if not item.is_waiting), None)
+        """The next accepted item, if any."""
+        return next((item for item in self.upcoming if not item.is_pending), None)
 
 
 def is_under_way(meeting: Meeting, now: datetime) -> bool:
-    """Whether the meeting takes place now: from check-in until it is ended, or well after its end."""
+    """Whether the meeting is running: from check-in until it is ended, or `MAX_OVERRUN` after its planned
+    end.
+    """
     is_held = meeting.dropped_at is None and meeting.adjourned_at is None
-    return is_held and meeting.starts_at - EARLY <= now < meeting.ends_at + OVERRUN
+    return is_held and meeting.starts_at - CHECK_IN_WINDOW <= now < meeting.ends_at + MAX_OVERRUN
 
 
 def find_latest_end(meeting: Meeting) -> datetime:
-    """When a meeting is no longer under way."""
-    return meeting.adjourned_at or meeting.ends_at + OVERRUN
+    """Returns the time from which the meeting no longer counts as under way."""
+    return meeting.adjourned_at or meeting.ends_at + MAX_OVERRUN
 
 
 def can_be_edited(meeting: Meeting, now: datetime) -> bool:
+    """Whether the meeting is still to come or under way, so that its agenda can be changed."""
     return meeting.is_ahead(now) or is_under_way(meeting, now)
 
 
 def find_progress(items: Sequence[Item]) -> Progress:
-    """The progress through these items, some of which may have been removed from the agenda."""
-    begun = [(item.begun_at, place) for place, item in enumerate(items) if item.begun_at]
-    place = max(begun)[1] if begun else -1
-    ahead = [item for item in items[place + 1 :] if item.begun_at is None]
-    done = frozenset(items[other].id for _, other in begun if other != place)
-    return Progress(items[place] if begun else None, ahead, done)
+    """Returns the progress through these items, some of which may have been removed from the agenda."""
+    starts = [(item.begun_at, index) for index, item in enumerate(items) if item.begun_at]
+    index = max(starts)[1] if starts else -1
+    upcoming = [item for item in items[index + 1 :] if item.begun_at is None]
+    done_ids = frozenset(items[other_index].id for _, other_index in starts if other_index != index)
+    return Progress(items[index] if starts else None, upcoming, done_ids)
 
 
-def is_going_back(items: Sequence[Item], left: Item, begun: Item, *, was_visited: bool) -> bool:
-    """Whether the meeting goes to the item just before, or returns to an earlier one that it has visited.
+def is_going_back(items: Sequence[Item], from_item: Item, to_item: Item, *, was_visited: bool) -> bool:
+    """Whether moving from `from_item` to `to_item` is a step back on the agenda.
 
-    It does not go back if it takes up an item that it has jumped over, further up on the agenda.
+    It is if `to_item` is the item just before, or an earlier one that the meeting has already visited. Taking
+    up an item further up that was skipped is not a step back.
     """
     order = [item.id for item in items]
-    earlier = order[: order.index(left.id)]
-    return begun.id in (earlier if was_visited else earlier[-1:])
+    earlier = order[: order.index(from_item.id)]
+    return to_item.id in (earlier if was_visited else earlier[-1:])
 
 
-def is_slip(item: Item, now: datetime) -> bool:
-    """Whether the item was begun by mistake, if the meeting leaves it now."""
-    return item.begun_at is not None and now < item.begun_at + SLIP
+def is_false_start(item: Item, now: datetime) -> bool:
+    """Whether the item began so recently that leaving it now means that it was begun by mistake."""
+    return item.begun_at is not None and now < item.begun_at + FALSE_START_WINDOW

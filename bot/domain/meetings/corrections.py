@@ -1,4 +1,8 @@
-"""Corrections of minutes that were sent round: the facts that can be corrected, and what has changed."""
+"""The types that describe corrections to minutes that have been sent for review.
+
+A `MinutedFact` is a snapshot of something that the minutes report, to compare with its current value. A
+`Correction` names a change for the voters who review the minutes.
+"""
 
 from __future__ import annotations
 
@@ -8,22 +12,27 @@ from enum import StrEnum
 
 
 class FactKind(StrEnum):
+    """What a `MinutedFact` is about. The kind determines the meaning of its `key` and `detail`."""
+
     ENTRY = "entry"
-    """a decision or a note, by its id. `detail` is its `HandCount`, or else `PLAIN` if it is not Markdown"""
+    """A decision or a note, with its id as the key.
+
+    `detail` is its `HandCount`, or else `PLAIN_TEXT_DETAIL` if it is not Markdown.
+    """
     TEXT = "text"
-    """a `MinuteText`, by its key and language with a space between them. `detail` is its source"""
+    """A `MinuteText`. The key is its key and language, separated by a space, and `detail` is its source."""
     ACTION = "action"
     CHAIR = "chair"
     PLACE = "place"
     ATTENDANCE = "attendance"
-    """`detail` is the number of marks, because a correction only adds marks"""
+    """`detail` is the number of attendance marks, because a correction only adds marks."""
     APOLOGY = "apology"
-    """one that was entered after the meeting, by its id. `detail` is the id of its organisation"""
+    """An apology that was entered after the meeting, by its id. `detail` is the id of its organisation."""
     GUEST = "guest"
-    """one who came, by their id. `detail` is their presence"""
+    """A guest who came, by their id. `detail` is their presence."""
 
 
-PLAIN = "plain"
+PLAIN_TEXT_DETAIL = "plain"
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,8 +47,8 @@ class MinutedFact:
     due_at: datetime | None = None
 
 
-class Change(StrEnum):
-    """What a correction changes. Versions store these words, so they must never change."""
+class CorrectionKind(StrEnum):
+    """What a correction changes. Versions of the minutes store these values, so they must never change."""
 
     TITLE = "title"
     REPORT = "report"
@@ -59,6 +68,6 @@ class Change(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    change: Change
+    change: CorrectionKind
     item: int = 0
-    """the number of its item on the agenda; 0 if it has none"""
+    """The number of the agenda item that it concerns, or 0 if there is none."""

@@ -1,4 +1,7 @@
-"""Decisions of the room and points of discussion, as the secretariat records them (RULES §3)."""
+"""The decisions and discussion notes that the secretariat records during a meeting (RULES §3).
+
+These decisions are taken without ballots, with or without a show of hands.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from bot.domain.meetings.hands import HandCount, Headcount
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 
 
 class EntryKind(StrEnum):
@@ -18,7 +21,7 @@ class EntryKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One entry in the minutes of a meeting. Entries of a kind are numbered from 1 in each meeting."""
+    """A decision or a note in the minutes. The entries of each kind are numbered from 1 in each meeting."""
 
     id: int
     meeting_id: int
@@ -29,23 +32,31 @@ class Entry:
     at: datetime
     item_id: int | None = None
     version: int = 1
-    """above 1 after a correction"""
+    """Greater than 1 after a correction."""
     markdown_from: int | None = None
-    """its first version that is Markdown. Decisions are plain text, and so are notes from earlier releases"""
+    """The first version that is Markdown, or None.
+
+    Decisions are plain text, as are notes from earlier releases.
+    """
     saved_at: datetime | None = None
-    """when notes were last saved; None for a decision"""
+    """When the notes were last saved. None for a decision."""
     count: HandCount | None = None
-    """None if nobody counted hands"""
+    """The show of hands, or None if nobody counted hands."""
     headcount: Headcount | None = None
-    """None if attendance was not taken, and for decisions of releases up to 0.3.0"""
+    """How many voters were present.
+
+    None if attendance was not taken, and for decisions up to release 0.3.0.
+    """
 
     def is_markdown(self, version: int) -> bool:
         return self.markdown_from is not None and version >= self.markdown_from
 
     @property
     def editable_text(self) -> str:
-        """Its text as the form for a correction takes it: plain for a decision, otherwise as Markdown."""
-        return self.text if self.is_decision or self.is_markdown(self.version) else quote_plain(self.text)
+        """The text for the correction form: plain text for a decision, and Markdown for notes."""
+        return (
+            self.text if self.is_decision or self.is_markdown(self.version) else escape_plain_text(self.text)
+        )
 
     @property
     def is_decision(self) -> bool:
@@ -61,10 +72,13 @@ class Entry:
 
     @property
     def reference(self) -> str:
-        """Its name when typed: "1.3" is number 3 of meeting 1."""
+        """How people refer to it when they type: "1.3" is entry 3 of meeting 1."""
         return f"{self.meeting_id}.{self.number}"
 
 
 def join_notes(notes: Iterable[Entry]) -> str:
-    """The Markdown of an item's notes. Earlier releases stored an entry for each point that was typed."""
+    """Returns an item's notes as one Markdown text.
+
+    Earlier releases stored one entry for each typed point.
+    """
     return "\n\n".join(entry.editable_text for entry in notes if entry.text)

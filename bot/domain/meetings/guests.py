@@ -10,8 +10,8 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
 
-MOST_GUESTS = 300
-LONGEST_NAME = 100
+MAX_GUESTS = 300
+MAX_GUEST_NAME_LENGTH = 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,9 +19,9 @@ class Guest:
     id: int
     meeting_id: int
     name: str
-    """empty once it is erased"""
+    """Empty once it is erased."""
     presence: Presence | None = None
-    """None while the guest is only expected"""
+    """None while the guest is only expected."""
 
     @property
     def has_come(self) -> bool:
@@ -29,11 +29,16 @@ class Guest:
 
 
 def read_guest_names(text: str) -> list[str]:
-    """The names in a typed list, each of them once."""
+    """Returns the names in a typed list, without duplicates.
+
+    Refuses one that is too long or has no letter.
+    """
     names: dict[str, str] = {}
     for name in split_names(text):
         check_length(
-            name, LONGEST_NAME, phrase("One of the names is too long ({length} characters, maximum {limit}).")
+            name,
+            MAX_GUEST_NAME_LENGTH,
+            phrase("One of the names is too long ({length} characters, maximum {limit})."),
         )
         if not any(map(str.isalpha, name)):
             raise Refusal("“{words}” is not a valid name.", words=name)

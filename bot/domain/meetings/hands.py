@@ -1,4 +1,4 @@
-"""The numbers behind a decision of the room: who was present, and the counted hands (RULES §3)."""
+"""The numbers behind a decision that a meeting takes without ballots: headcount and hands (RULES §3)."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ class Headcount:
 
     present: int
     quorum: int
-    """how many had to be present; 0 in a coalition, where each vote has its own quorum"""
+    """How many had to be present. It is 0 in a coalition, where each vote has its own quorum."""
     is_late: bool = False
-    """whether it was recorded after the meeting. `present` then counts everybody who attended"""
+    """Whether it was recorded after the meeting. `present` then counts everybody who attended."""
 
     @property
     def lacks_quorum(self) -> bool:
@@ -40,14 +40,14 @@ class RaisedHands:
 
 @dataclass(frozen=True, slots=True)
 class HandCount:
-    """Raised hands with their result. It is stored, because the rules and the members change."""
+    """A show of hands with its result. The result is stored, because the rules and the members can change."""
 
     hands: RaisedHands
     result: Result
     needed: int
-    """how many had to take part; 0 if the rules ask for no quorum"""
+    """How many had to take part, or 0 if the rules require no quorum."""
     headcount: Headcount | None
-    """the numbers that the result rests on; None if attendance was not taken"""
+    """The headcount that the result is based on, or None if attendance was not taken."""
 
     def to_json(self) -> str:
         return canonical_json(asdict(self))

@@ -1,4 +1,4 @@
-"""Meetings, changes of their date, and registrations (RULES §3)."""
+"""Meetings, changes to them, sign-ups, and the deadlines that depend on their dates (RULES §3)."""
 
 from __future__ import annotations
 
@@ -9,10 +9,12 @@ from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.domain.community import Names, PhasePlan
-from bot.domain.instants import add_by_clock, from_local, to_local
+from bot.domain.instants import add_in_local_time, from_local, to_local
 
 
 class Attendance(StrEnum):
+    """An answer to “Are you coming?”: in person, online or not at all."""
+
     IN = "in"
     ONLINE = "online"
     NO = "no"
@@ -20,7 +22,10 @@ class Attendance(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Meeting:
-    """A global meeting, from its first session to its last. It is announced in the IANA zone `zone`."""
+    """A meeting of the whole community, from its first session to its last.
+
+    `zone` is the IANA time zone in which it is announced.
+    """
 
     id: int
     title: str
@@ -28,16 +33,20 @@ class Meeting:
     ends_at: datetime
     zone: str
     link: str = ""
-    """link for taking part online, for members only"""
+    """The URL for taking part online. Only members see it."""
     dropped_at: datetime | None = None
+    """When it was cancelled."""
     names: Names = ()
-    """from the calendar rule. If there are any, people read them and the month instead of the title"""
+    """The calendar rule's name in each language.
+
+    If set, people see it with the month, in place of `title`.
+    """
     place: str = ""
-    """where people meet in person, such as “Rome”"""
+    """Where people meet in person, such as “Rome”."""
     chair: str = ""
-    """the name of the person who chairs it, for members only"""
+    """The name of the person who chairs it. Only members see it."""
     adjourned_at: datetime | None = None
-    """when the chair or the secretariat ended it, if they did"""
+    """When the chair or the secretariat ended it, if they did."""
 
     def is_ahead(self, now: datetime) -> bool:
         """Whether it is not over yet, and not cancelled."""
@@ -48,23 +57,28 @@ class Meeting:
         return self.dropped_at is None and self.starts_at <= now
 
     def move_to(self, starts_at: datetime) -> Meeting:
-        """The meeting at another time. The month at the end of a title from the calendar rule changes too."""
-        was, becomes = (f"{to_local(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))
-        title = self.title.removesuffix(was) + becomes if self.title.endswith(was) else self.title
+        """Returns the meeting with a new start.
+
+        A title from the calendar rule ends in the month, such as "2027-05", which is updated too.
+        """
+        old_month, new_month = (f"{to_local(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))
+        title = (
+            self.title.removesuffix(old_month) + new_month if self.title.endswith(old_month) else self.title
+        )
         ends_at = shift_instant(self.ends_at, self.zone, self.starts_at, starts_at)
         return replace(self, title=title, starts_at=starts_at, ends_at=ends_at)
 
 
-def shift_instant(at: datetime, zone: str, was: datetime, becomes: datetime) -> datetime:
-    """Moves an instant with the start of its meeting, at the same distance by the clocks of `zone`."""
-    begins = becomes.astimezone(ZoneInfo(zone))
-    local = begins.replace(tzinfo=None) + (to_local(at, zone) - to_local(was, zone))
-    return from_local(local.replace(fold=begins.fold), zone)
+def shift_instant(at: datetime, zone: str, old_start: datetime, new_start: datetime) -> datetime:
+    """Moves `at` along with a meeting's start, so that their distance in local time stays the same."""
+    local_start = new_start.astimezone(ZoneInfo(zone))
+    local = local_start.replace(tzinfo=None) + (to_local(at, zone) - to_local(old_start, zone))
+    return from_local(local.replace(fold=local_start.fold), zone)
 
 
 @dataclass(frozen=True, slots=True)
-class Move:
-    """A change of a meeting's start."""
+class MeetingMove:
+    """A change of a meeting's start, from `was` to `becomes`."""
 
     id: int
     meeting_id: int
@@ -77,18 +91,18 @@ class Move:
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
-    """A change of a meeting with its corrections, as one message in its channels."""
+class AnnouncedChange:
+    """A change of a meeting that one message in its channels announces, including later corrections."""
 
     id: int
     meeting_id: int
     heard: Mapping[str, str]
-    """the earlier values of the facts that have changed"""
+    """The earlier values of the facts that have changed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Registration:
-    """An answer to “Are you coming?”: that of an organisation, or the own answer of `member_id`."""
+    """An answer to “Are you coming?”, either for an organisation or for the member `member_id` alone."""
 
     meeting_id: int
     organisation_id: int
@@ -98,30 +112,36 @@ class Registration:
 
 
 class Phase(StrEnum):
-    """Something that is due at a time that depends on the meeting."""
+    """A deadline whose time depends on the date of a meeting."""
 
     PAPERS = "papers"
+    """Reports and papers are due."""
     FREEZE = "freeze"
+    """The agenda closes."""
     VOTING = "voting"
-    """the voting window, which opens with the first session, closes"""
+    """The voting window closes. It opens with the first session."""
     RECORD = "record"
+    """The minutes are drafted."""
 
 
 def schedule_phases(
-    plan: PhasePlan, meeting: Meeting, given: Mapping[Phase, datetime]
+    plan: PhasePlan, meeting: Meeting, overrides: Mapping[Phase, datetime]
 ) -> Mapping[Phase, datetime]:
-    """When each phase is, unless it is `given`. All but the voting window keep the hour of the meeting."""
-    counted = {
-        Phase.PAPERS: add_by_clock(meeting.starts_at, -plan.papers, meeting.zone),
-        Phase.FREEZE: add_by_clock(meeting.starts_at, -plan.freeze, meeting.zone),
+    """Returns the time of each phase: the one in `overrides`, or else the one that follows from `plan`.
+
+    All but the voting window keep the meeting's local hour when the clocks change.
+    """
+    defaults = {
+        Phase.PAPERS: add_in_local_time(meeting.starts_at, -plan.papers, meeting.zone),
+        Phase.FREEZE: add_in_local_time(meeting.starts_at, -plan.freeze, meeting.zone),
         Phase.VOTING: meeting.starts_at + plan.voting,
-        Phase.RECORD: add_by_clock(meeting.ends_at, plan.record, meeting.zone),
+        Phase.RECORD: add_in_local_time(meeting.ends_at, plan.record, meeting.zone),
     }
-    return {phase: given.get(phase, at) for phase, at in counted.items()}
+    return {phase: overrides.get(phase, at) for phase, at in defaults.items()}
 
 
-def can_be_at(phase: Phase, at: datetime, meeting: Meeting) -> bool:
-    """Whether a phase may be at this time."""
+def is_valid_phase_time(phase: Phase, at: datetime, meeting: Meeting) -> bool:
+    """Whether `at` is on the right side of the meeting's start or end for this phase."""
     match phase:
         case Phase.PAPERS | Phase.FREEZE:
             return at <= meeting.starts_at

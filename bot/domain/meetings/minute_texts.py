@@ -1,4 +1,4 @@
-"""The secretariat's own wordings and translations of the texts in the minutes."""
+"""Texts in the minutes that the secretariat has reworded or translated."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from dataclasses import dataclass
 @dataclass(frozen=True, slots=True)
 class MinuteText:
     key: str
-    """names the text, such as “report-7”"""
+    """Identifies the text within the minutes, such as “report-7”."""
     language: str
-    """empty for the wording of a title or a report, which replaces a text in any language"""
+    """Empty for a reworded title or report, which replaces the text in every language."""
     text: str | None
-    """None after it was taken back"""
+    """None after it was withdrawn."""
     source: str = ""
-    """the digest of the original that it translates; empty if it is the original"""
+    """For a translation, the digest of the original that it translates. Empty for an original."""

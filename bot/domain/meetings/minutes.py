@@ -1,4 +1,8 @@
-"""The minutes of a meeting: versions, state, number and hash (RULES §3)."""
+"""The minutes of a meeting: their versions, state, number and hash (RULES §3).
+
+Minutes are drafted, then circulated in a consensus call, which is a vote that passes if nobody objects. Once
+they are agreed, they are published with a number. A correction adds a version, and may need a new call.
+"""
 
 from __future__ import annotations
 
@@ -7,12 +11,12 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.domain.meetings.corrections import Change, Correction
+from bot.domain.meetings.corrections import Correction, CorrectionKind
 from bot.domain.spelling import hash_text
 
 
-class Part(StrEnum):
-    """The parts of the minutes, in the order of early versions."""
+class MinutesPart(StrEnum):
+    """The parts of the minutes, in the order in which early releases had them."""
 
     MEETING = "meeting"
     ATTENDANCE = "attendance"
@@ -25,39 +29,42 @@ class Part(StrEnum):
 
 
 class Edition(StrEnum):
-    """Who reads the minutes. Only members see the names of people."""
+    """The audience for which the minutes are rendered. Only members see the names of people."""
 
     MEMBERS = "members"
     PUBLIC = "public"
 
 
-class Erased(StrEnum):
+class ErasureScope(StrEnum):
     """What an erasure has changed in minutes after they were published."""
 
     PERSON = "person"
-    """somebody who is stored by id. Only the members' edition changes, and the hash stays"""
+    """A person whom the minutes store by id.
+
+    Only the members' edition changes, and the hash stays the same.
+    """
     TEXT = "text"
-    """the stored text, and so its hash"""
+    """The stored text itself, and so its hash."""
 
 
 class MinutesState(StrEnum):
     DRAFT = "draft"
     CIRCULATED = "circulated"
-    """its consensus call is open, or the vote that follows an objection"""
+    """The consensus call is open, or the vote that follows an objection is."""
     AGREED = "agreed"
     PUBLISHED = "published"
 
 
 class MinutesStep(StrEnum):
-    """A step that the secretariat can take, as it is typed."""
+    """A step that the secretariat can take. The values are the words that they type."""
 
     DRAFT = "draft"
-    """also to send the corrections of minutes that were sent round"""
+    """Also sends the corrections to minutes that are already circulated."""
     CIRCULATE = "circulate"
     PUBLISH = "publish"
 
 
-def can_take(step: MinutesStep, state: MinutesState) -> bool:
+def can_take_step(step: MinutesStep, state: MinutesState) -> bool:
     match step:
         case MinutesStep.DRAFT:
             return state is not MinutesState.PUBLISHED
@@ -68,14 +75,17 @@ def can_take(step: MinutesStep, state: MinutesState) -> bool:
 
 
 @dataclass(frozen=True, slots=True)
-class Version:
-    """One version of the minutes. `content` is canonical JSON with text, and member ids instead of names."""
+class MinutesVersion:
+    """One version of the minutes.
+
+    `content` is canonical JSON. It contains the text, with member ids in place of names.
+    """
 
     number: int
     content: str
     at: datetime
     member_id: int | None = None
-    """None if it was drafted automatically"""
+    """None if it was drafted automatically."""
 
     @property
     def hash(self) -> str:
@@ -84,13 +94,13 @@ class Version:
 
     @property
     def results(self) -> list[str] | None:
-        """The results of votes and elections that it reports; None in early versions."""
+        """The results of votes and elections that it reports. None if an early release stored it."""
         results: list[str] | None = json.loads(self.content).get("results")
         return results
 
     @property
     def entries(self) -> list[str] | None:
-        """The versions of the decisions and notes that it reports; None in early versions."""
+        """The versions of the decisions and notes that it reports. None if an early release stored it."""
         entries: list[str] | None = json.loads(self.content).get("entries")
         return entries
 
@@ -98,7 +108,8 @@ class Version:
     def changes(self) -> list[Correction]:
         """The corrections with which it was sent to the voters."""
         return [
-            Correction(Change(change), item) for change, item in json.loads(self.content).get("changes", ())
+            Correction(CorrectionKind(change), item)
+            for change, item in json.loads(self.content).get("changes", ())
         ]
 
     @property
@@ -107,22 +118,24 @@ class Version:
         return bool(json.loads(self.content).get("corrections"))
 
     @property
-    def overturns(self) -> int | None:
-        """The call whose agreement no longer holds, because the minutes were corrected after it."""
+    def overturned_call_id(self) -> int | None:
+        """The id of the consensus call whose agreement is void, because the minutes were corrected
+        after it.
+        """
         call: int | None = json.loads(self.content).get("overturns")
         return call
 
 
 @dataclass(frozen=True, slots=True)
-class Number:
-    """The number of published minutes. Each year of meetings has its own series."""
+class MinutesNumber:
+    """The number of published minutes. The count starts again with each year of meetings."""
 
     year: int
-    place: int
+    serial: int
 
-    def write(self, series: str) -> str:
-        """The number as text: "NFR 2027/1"."""
-        return f"{series} {self.year}/{self.place}"
+    def to_text(self, series: str) -> str:
+        """Returns the number as "NFR 2027/1", where `series` is the community's prefix "NFR"."""
+        return f"{series} {self.year}/{self.serial}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,22 +143,30 @@ class Minutes:
     """The minutes of a meeting, with their versions and consensus calls, oldest first."""
 
     meeting_id: int
-    versions: tuple[Version, ...]
+    versions: tuple[MinutesVersion, ...]
     calls: tuple[int, ...] = ()
-    """ids of votes"""
-    number: Number | None = None
+    """The vote ids of its consensus calls."""
+    number: MinutesNumber | None = None
     published_at: datetime | None = None
-    erased: Erased | None = None
+    erased: ErasureScope | None = None
     says_representative: bool = True
-    """False if an earlier release has published them: visitors then read only the organisation for a name"""
+    """Whether the public edition replaces a name with “a representative of” the organisation.
+
+    False for minutes that an earlier release published, which show only the organisation.
+    """
 
     @property
-    def latest(self) -> Version:
+    def latest(self) -> MinutesVersion:
         return self.versions[-1]
 
-    def list_opening_changes(self, call: int) -> list[Correction]:
-        """The corrections that have started a new round. Empty unless the round before it was agreed."""
-        previous = self.calls[: self.calls.index(call)][-1:]
+    def list_opening_changes(self, call_id: int) -> list[Correction]:
+        """Returns the corrections that made this consensus call necessary.
+
+        The list is empty unless the call before it had agreed the minutes.
+        """
+        previous = self.calls[: self.calls.index(call_id)][-1:]
         if not previous:
             return []
-        return next((version.changes for version in self.versions if version.overturns in previous), [])
+        return next(
+            (version.changes for version in self.versions if version.overturned_call_id in previous), []
+        )

@@ -1,4 +1,9 @@
-"""Where each person was at a meeting. Quorums do not ask this, because they count organisations."""
+"""Works out where each person was during a meeting: in the room, online or absent.
+
+A person's “place” is such a `Presence`. It is inferred from their sign-up, their ballots and the attendance
+marks: a check-in marks one person, and a roll-call marks a whole organisation. Quorums do not use this
+module, because they count organisations.
+"""
 
 from __future__ import annotations
 
@@ -8,72 +13,94 @@ from dataclasses import dataclass, replace
 from bot.domain.meetings.attendance import Mark, Presence
 
 
-def choose_nearest(places: Iterable[Presence]) -> Presence:
-    """The room counts before online, and online before absent."""
-    return min(places, key=list(Presence).index, default=Presence.ABSENT)
+def choose_best_presence(presences: Iterable[Presence]) -> Presence:
+    """Returns the best of the presences: room, then online, then absent, which is also the default."""
+    return min(presences, key=list(Presence).index, default=Presence.ABSENT)
 
 
 @dataclass(frozen=True, slots=True)
 class Party:
-    """What is known about the people who were at a meeting for one organisation."""
+    """What is known about the people who attended a meeting for one organisation."""
 
     marks: Sequence[Mark]
-    """its roll-calls and check-ins, in their order"""
+    """The organisation's roll-calls and check-ins, oldest first."""
     ballots: Sequence[Mark]
-    """one for each open ballot in a session, with the place for which the organisation has signed up"""
+    """A mark for each non-secret ballot that was cast during a session.
+
+    Its `said_by` is the voter, and its `presence` is the one for which the organisation signed up.
+    """
     expected: Mapping[int, Presence]
-    """the place for which each of its people has signed up"""
+    """The presence for which each of its people signed up, by member id."""
     only_person: int | None
-    """if it has no other people, a roll-call says where this person was"""
+    """The id of its only member, or None if it has several. A roll-call then says where this person was."""
 
     def find_checked_in(self) -> dict[int, Presence]:
-        """The place of each person who has checked in, or whom the secretariat has listed."""
-        named = {mark.member_id for mark in self.marks}
-        sessions = [self._find_in_session(one) for one in {mark.session_id for mark in self.marks}]
-        people = {person for marks in sessions for person in marks if person in named}
+        """Returns the presence of each person who checked in or whom the secretariat listed, by member id."""
+        marked_ids = {mark.member_id for mark in self.marks}
+        marks_by_session = [self._find_in_session(one) for one in {mark.session_id for mark in self.marks}]
+        people = {person for marks in marks_by_session for person in marks if person in marked_ids}
         return {
-            one: choose_nearest(marks[one].presence for marks in sessions if one in marks) for one in people
+            one: choose_best_presence(marks[one].presence for marks in marks_by_session if one in marks)
+            for one in people
         }
 
     def find_attendees(self, session_id: int) -> dict[int, Mark]:
-        """The last mark of each person who was at a session; for a voter without a mark, their ballot."""
+        """Returns the last mark of each person at a session, by member id.
+
+        A voter who has no mark gets their ballot in its place.
+        """
         ballots = (ballot for ballot in self.ballots if ballot.session_id == session_id)
-        voters = {one.said_by: replace(one, presence=self._place_voter(one)) for one in ballots}
+        voters = {
+            voter_ballot.said_by: replace(voter_ballot, presence=self._infer_voter_presence(voter_ballot))
+            for voter_ballot in ballots
+        }
         return voters | self._find_in_session(session_id)
 
     def list_departed(self) -> set[int]:
-        """The people who have left the last session they were at."""
-        last: dict[int, Mark] = {}
+        """Returns the ids of the people who have left the last session that they attended."""
+        last_marks: dict[int, Mark] = {}
         for session_id in dict.fromkeys(mark.session_id for mark in (*self.marks, *self.ballots)):
-            last |= self.find_attendees(session_id)
-        return {person for person, mark in last.items() if mark.has_left}
+            last_marks |= self.find_attendees(session_id)
+        return {person for person, mark in last_marks.items() if mark.has_left}
 
     def _find_in_session(self, session_id: int) -> dict[int, Mark]:
-        """The last mark of each person who is marked as present in a session."""
-        last: dict[int, Mark] = {}
+        """Returns the last mark of each person who is marked as present in a session, by member id."""
+        last_marks: dict[int, Mark] = {}
         for mark in (mark for mark in self.marks if mark.session_id == session_id):
+            # A roll-call that says “absent” or “has left” applies to all of the organisation's people.
             if mark.member_id is None and mark.presence is Presence.ABSENT:
-                last.clear()
+                last_marks.clear()
             elif person := mark.member_id or self.only_person:
-                last[person] = mark
+                last_marks[person] = mark
             elif mark.has_left:
-                last = {person: replace(own, has_left=True) for person, own in last.items()}
-        return {person: mark for person, mark in last.items() if mark.presence is not Presence.ABSENT}
+                last_marks = {
+                    person: replace(own_mark, has_left=True) for person, own_mark in last_marks.items()
+                }
+        return {person: mark for person, mark in last_marks.items() if mark.presence is not Presence.ABSENT}
 
     def find_roll_calls(self) -> dict[int, Presence]:
-        """The last roll-call of each session."""
+        """Returns the presence in the last roll-call of each session, by session id."""
         return {mark.session_id: mark.presence for mark in self.marks if mark.member_id is None}
 
     def find_places(self, checked_in: Mapping[int, Presence]) -> dict[int, Presence]:
-        """The place of each person. `checked_in` covers everybody, because a voter may be a proxy."""
-        voters = {one.said_by: checked_in.get(one.said_by) or self._place_voter(one) for one in self.ballots}
+        """Returns the presence of each person who checked in or voted, by member id.
+
+        `checked_in` covers the people of all organisations, because a voter may be a proxy.
+        """
+        voters = {
+            ballot.said_by: checked_in.get(ballot.said_by) or self._infer_voter_presence(ballot)
+            for ballot in self.ballots
+        }
         return voters | self.find_checked_in()
 
-    def _place_voter(self, ballot: Mark) -> Presence:
-        """A roll-call says more than the voter's sign-up, unless it may have meant a colleague."""
-        own = self.expected.get(ballot.said_by)
-        called = choose_nearest(self.find_roll_calls().values())
-        if called is Presence.ABSENT:
-            return own or ballot.presence
-        people = {**self.expected, **self.find_checked_in()}
-        return own if own and called in people.values() else called
+    def _infer_voter_presence(self, ballot: Mark) -> Presence:
+        """Returns where a voter probably was.
+
+        A roll-call outweighs the voter's own sign-up, unless it may have meant a colleague.
+        """
+        own_sign_up = self.expected.get(ballot.said_by)
+        roll_call = choose_best_presence(self.find_roll_calls().values())
+        if roll_call is Presence.ABSENT:
+            return own_sign_up or ballot.presence
+        presences = {**self.expected, **self.find_checked_in()}
+        return own_sign_up if own_sign_up and roll_call in presences.values() else roll_call

@@ -1,4 +1,8 @@
-"""Search in decisions, votes, outputs, updates, calls and minutes, ignoring case and accents."""
+"""Full-text search: splitting text for the index, parsing queries and cutting excerpts.
+
+The index is `tx.archive`. Each entry in it is a piece: a vote, decision, output, update or call, or a
+meeting's minutes. A search ignores case and accents.
+"""
 
 from __future__ import annotations
 
@@ -10,92 +14,98 @@ from enum import StrEnum
 
 from bot.domain.spelling import strip_accents
 
-LONGEST_WORD = 60
+MAX_INDEXED_WORD_LENGTH = 60
 """The rest of a longer word is ignored, because PostgreSQL refuses to search for very long words."""
-MOST_TERMS = 12
-EXCERPT = 80
-"""Length of an excerpt, in code points."""
-BEFORE = 25
-"""How much of an excerpt comes before the first match."""
+MAX_SEARCH_TERMS = 12
+EXCERPT_LENGTH = 80
+"""In code points."""
+EXCERPT_LEAD_IN = 25
+"""How many characters a shortened excerpt may show before the first match."""
 NO_GROUP = 0
+"""The group id in the index for a piece that belongs to no group."""
 
 _WORD = re.compile(r"[^\W_]+")
-_PASSAGE = re.compile('["“”„«»]([^"“”„«»]+)["“”„«»]|([^"“”„«»]+)')
-_LETTERS = str.maketrans({"œ": "oe", "æ": "ae", "ø": "o", "ł": "l", "đ": "d", "ı": "i"})
-"""Letters that stay when accents are removed, as people type them."""
+_QUOTED_OR_PLAIN = re.compile('["“”„«»]([^"“”„«»]+)["“”„«»]|([^"“”„«»]+)')
+"""Matches either a passage in quotation marks (group 1) or the text outside them (group 2)."""
+_ASCII_SPELLINGS = str.maketrans({"œ": "oe", "æ": "ae", "ø": "o", "ł": "l", "đ": "d", "ı": "i"})
+"""How people type the letters that removing accents does not change."""
 
 
 class PieceKind(StrEnum):
     VOTE = "vote"
     DECISION = "decision"
-    """of a meeting, without a vote"""
+    """A decision that a meeting took without a vote."""
     OUTPUT = "output"
     UPDATE = "update"
     CALL = "call"
     MINUTES = "note"
-    """published minutes in the members' edition, with the number of their meeting"""
+    """Published minutes as members see them. The piece's number is the meeting's id."""
     PUBLIC_MINUTES = "public-note"
-    """their public edition, which a search finds only if its `only` names it"""
+    """The public edition of the minutes. A search finds it only if its `allowed_numbers` include it."""
 
 
-DECIDED = (PieceKind.VOTE, PieceKind.DECISION)
-"""Results that were decided. They come first if words are given."""
+DECISION_KINDS = (PieceKind.VOTE, PieceKind.DECISION)
+"""The pieces that record a decision. They come first in the results of a search with terms."""
 
 
 @dataclass(frozen=True, slots=True)
 class Piece:
+    """Identifies an entry in the index, such as vote 12."""
+
     kind: PieceKind
     number: int
 
 
 @dataclass(frozen=True, slots=True)
 class Term:
-    """Consecutive words to find. If `begins` is set, each may be the beginning of a longer word."""
+    """Consecutive words to find."""
 
     words: tuple[str, ...]
-    begins: bool = True
+    is_prefix: bool = True
+    """Whether each word also matches longer words that begin with it."""
 
     def matches(self, word: str) -> bool:
-        return word.startswith(self.words) if self.begins else word in self.words
+        return word.startswith(self.words) if self.is_prefix else word in self.words
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
-    """A search. Fields that are not set match everything."""
+class SearchCriteria:
+    """What to search for. Fields that are not set match everything."""
 
     terms: tuple[Term, ...] = ()
-    named: Collection[int] = ()
-    """groups with a matching name, whose results all match"""
+    named_group_ids: Collection[int] = ()
+    """The groups whose name matches the terms. All their pieces count as matches."""
     kinds: Collection[PieceKind] = tuple(PieceKind)
     groups: Collection[int] = ()
     meeting_id: int | None = None
     since: datetime | None = None
     until: datetime | None = None
-    only: Mapping[PieceKind, Collection[int]] | None = None
-    """the only numbers that may be found, if there is a limit"""
-    begins_with_decided: bool = False
-    """whether decisions come first, also without words"""
+    allowed_numbers: Mapping[PieceKind, Collection[int]] | None = None
+    """For each kind, the only numbers that may be found. None means no restriction."""
+    puts_decisions_first: bool = False
+    """Whether decisions come first even if there are no terms."""
 
 
 def fold_letters(text: str) -> str:
-    """The text without case and accents. Unlike `fold_text`, it keeps spaces and punctuation."""
-    return text.lower() if text.isascii() else strip_accents(text).translate(_LETTERS)
+    """Returns the text without case and accents. Unlike `fold_text`, it keeps spaces and punctuation."""
+    return text.lower() if text.isascii() else strip_accents(text).translate(_ASCII_SPELLINGS)
 
 
 def split_for_index(text: str) -> list[str]:
-    """The words of a text as in the index. Stored text and searches both use this function."""
-    return [word[:LONGEST_WORD] for word in _WORD.findall(fold_letters(text))]
+    """Returns a text's words as the index has them. Both stored texts and queries are split this way."""
+    return [word[:MAX_INDEXED_WORD_LENGTH] for word in _WORD.findall(fold_letters(text))]
 
 
-def parse_terms(text: str, small: Collection[str] = ()) -> tuple[Term, ...]:
-    """Splits a search into terms. No input is an error.
+def parse_terms(text: str, stop_words: Collection[str] = ()) -> tuple[Term, ...]:
+    """Splits a query into terms. It accepts any input, and never raises.
 
-    Each word may be the beginning of a longer one. Words in quotation marks must match exactly. `small` words
-    are ignored if there are others. Text without any words finds nothing.
+    Each word may be the beginning of a longer one, but words in quotation marks must match exactly.
+    `stop_words` are ignored if there are other words. A query that has characters but no words gives one
+    empty term, which finds nothing.
     """
     terms = tuple(_split_terms(text))
-    important = tuple(t for t in terms if not t.begins or t.words[0] not in small)
-    return (important or terms)[:MOST_TERMS] or ((Term(()),) if text.strip() else ())
+    important = tuple(t for t in terms if not t.is_prefix or t.words[0] not in stop_words)
+    return (important or terms)[:MAX_SEARCH_TERMS] or ((Term(()),) if text.strip() else ())
 
 
 def matches_name(terms: Collection[Term], names: Iterable[str]) -> bool:
@@ -106,39 +116,48 @@ def matches_name(terms: Collection[Term], names: Iterable[str]) -> bool:
 
 
 def _split_terms(text: str) -> Iterator[Term]:
-    for passage, free in _PASSAGE.findall(text):
-        if words := split_for_index(passage):
-            yield Term(tuple(words), begins=False)
-        for word in split_for_index(free):
+    for quoted, unquoted in _QUOTED_OR_PLAIN.findall(text):
+        if words := split_for_index(quoted):
+            yield Term(tuple(words), is_prefix=False)
+        for word in split_for_index(unquoted):
             yield Term((word,))
 
 
-def cut_excerpt(text: str, terms: Collection[Term] = (), longest: int = EXCERPT) -> list[tuple[str, bool]]:
-    """A part of a text around the first match, in pieces: each with whether it matches."""
+def cut_excerpt(
+    text: str, terms: Collection[Term] = (), max_length: int = EXCERPT_LENGTH
+) -> list[tuple[str, bool]]:
+    """Returns the part of a text around its first match, as (text, is_match) segments for highlighting."""
     line = " ".join(text.split())
     hits = [
-        w.span()
-        for w in _WORD.finditer(line)
-        if any(t.matches(p) for p in split_for_index(w[0]) for t in terms)
+        word_match.span()
+        for word_match in _WORD.finditer(line)
+        if any(term.matches(word) for word in split_for_index(word_match[0]) for term in terms)
     ]
-    start, end = _choose_window(line, hits[0] if hits else (0, 0), longest)
-    pieces, at = [("… ", False)] if start else [], start
-    for begins, ends in hits:
-        if ends <= end:
-            pieces += [(line[at:begins], False), (line[begins:ends], True)]
-            at = ends
-    pieces += [(line[at:end], False), (" …" if end < len(line) else "", False)]
-    return [piece for piece in pieces if piece[0]]
+    start, end = _choose_window(line, hits[0] if hits else (0, 0), max_length)
+    segments, offset = [("… ", False)] if start else [], start
+    for hit_start, hit_end in hits:
+        if hit_end <= end:
+            segments += [(line[offset:hit_start], False), (line[hit_start:hit_end], True)]
+            offset = hit_end
+    segments += [(line[offset:end], False), (" …" if end < len(line) else "", False)]
+    return [segment for segment in segments if segment[0]]
 
 
-def _choose_window(line: str, hit: tuple[int, int], longest: int) -> tuple[int, int]:
-    """The range of a line to show: up to the end of a sentence if possible, otherwise whole words."""
-    start = line.find(" ", hit[0] - BEFORE, hit[0]) + 1 if hit[1] > longest else 0
-    if len(line) - start <= longest:
+def _choose_window(line: str, hit: tuple[int, int], max_length: int) -> tuple[int, int]:
+    """Returns the start and end of the excerpt around `hit`, the span of the first match.
+
+    It ends with a sentence if possible, and otherwise with a whole word.
+    """
+    start = line.find(" ", hit[0] - EXCERPT_LEAD_IN, hit[0]) + 1 if hit[1] > max_length else 0
+    if len(line) - start <= max_length:
         return start, len(line)
-    whole, words = (line.rfind(mark, hit[1], start + longest) for mark in (". ", " "))
-    is_sentence = whole > start and not line[start:whole].isdecimal()  # “1. Mai”
-    end = whole + 1 if is_sentence else max(words, 0) or start + longest
-    if "://" in line[start:end].rpartition(" ")[2]:  # a part of an address would be a link to nowhere
+    last_full_stop, last_space = (
+        line.rfind(separator, hit[1], start + max_length) for separator in (". ", " ")
+    )
+    # The full stop after a number, as in “1. Mai”, does not end a sentence.
+    is_sentence = last_full_stop > start and not line[start:last_full_stop].isdecimal()
+    end = last_full_stop + 1 if is_sentence else max(last_space, 0) or start + max_length
+    # A URL is never cut, because the part would be a broken link.
+    if "://" in line[start:end].rpartition(" ")[2]:
         end = f"{line} ".index(" ", end)
     return start, end

@@ -1,4 +1,8 @@
-"""Splits notes into sentences, and merges two versions of one sentence word by word."""
+"""Splits a meeting's notes into sentences, and merges two edits of one sentence word by word.
+
+`notes.py` uses these functions for its three-way merge. There, `base` is the text that a writer began with,
+`own` is the writer's version, and `theirs` is the version that others have stored in the meantime.
+"""
 
 from __future__ import annotations
 
@@ -8,9 +12,10 @@ from dataclasses import dataclass, field, replace
 from difflib import SequenceMatcher
 
 _END_MARKS = ".!?…。！？"
-_BREAK = re.compile(r"(?<=[.!?…])(?= +\S)|(?<=[。！？])(?=\w)")
-_SHORT_FORM = re.compile(r"\W*\w{1,4}\.")
-"""Such as “Dr.”, or the number of a list's entry."""
+_SENTENCE_BREAK = re.compile(r"(?<=[.!?…])(?= +\S)|(?<=[。！？])(?=\w)")
+"""Matches the position after an end mark. The full-width marks need no space after them."""
+_ABBREVIATION = re.compile(r"\W*\w{1,4}\.")
+"""Matches a short word with a full stop that ends no sentence, such as “Dr.” or a list's “1.”."""
 _TOKEN = re.compile(r"\s*(?:\w+|\S)")
 _WORD = re.compile(r"\w+")
 
@@ -28,26 +33,31 @@ class Sentence:
 
     @property
     def is_complete(self) -> bool:
-        return self.text.endswith(tuple(_END_MARKS)) and not _SHORT_FORM.fullmatch(self.text)
+        """Whether it has an end mark, and is more than an abbreviation."""
+        return self.text.endswith(tuple(_END_MARKS)) and not _ABBREVIATION.fullmatch(self.text)
 
 
 def split_sentences(text: str) -> list[Sentence]:
     sentences: list[Sentence] = []
     for line in text.splitlines():
-        first, *others = _BREAK.split(line.rstrip())
+        first, *fragments = _SENTENCE_BREAK.split(line.rstrip())
         sentences.append(Sentence(first))
-        for other in others:
+        for fragment in fragments:
             last = sentences[-1]
-            words = other.lstrip(" ")
+            stripped = fragment.lstrip(" ")
             if last.is_complete:
-                sentences.append(Sentence(words, other.removesuffix(words)))
+                sentences.append(Sentence(stripped, fragment.removesuffix(stripped)))
             else:
-                sentences[-1] = replace(last, text=last.text + other)
+                sentences[-1] = replace(last, text=last.text + fragment)
     return sentences
 
 
 def join_sentences(sentences: Iterable[Sentence]) -> str:
-    """A sentence that somebody is still typing ends its line, so that it can be found again."""
+    """Joins the sentences into a text.
+
+    An incomplete sentence, which a person may still be typing, ends its line, so that `split_sentences` finds
+    it again.
+    """
     text = ""
     is_complete = False
     for sentence in sentences:
@@ -57,18 +67,25 @@ def join_sentences(sentences: Iterable[Sentence]) -> str:
 
 
 def pair_versions(old: Sequence[Sentence], new: Sequence[Sentence]) -> dict[Sentence, Sentence]:
-    """For each old sentence that is gone, the new one that has most of its words, and at least half."""
-    known = set(old)
-    kept = set(new)
-    candidates = {one: set(_WORD.findall(one.text)) for one in new if one not in known}
+    """Maps each old sentence that has disappeared to the new one that is probably its rewording.
+
+    That is the new sentence that shares the most words with it, and at least half of its words.
+    """
+    old_sentences = set(old)
+    new_sentences = set(new)
+    candidates = {
+        candidate: set(_WORD.findall(candidate.text)) for candidate in new if candidate not in old_sentences
+    }
     versions = {}
     for sentence in old:
         words = set(_WORD.findall(sentence.text))
-        if sentence in kept or sentence in versions or len(words) <= 1 or not candidates:
+        if sentence in new_sentences or sentence in versions or len(words) <= 1 or not candidates:
             continue
-        shared = {one: len(words & its_words) for one, its_words in candidates.items()}
-        best = max(shared, key=shared.__getitem__)
-        if 2 * shared[best] >= len(words):
+        shared_counts = {
+            candidate: len(words & candidate_words) for candidate, candidate_words in candidates.items()
+        }
+        best = max(shared_counts, key=shared_counts.__getitem__)
+        if 2 * shared_counts[best] >= len(words):
             versions[sentence] = best
             del candidates[best]
     return versions
@@ -83,6 +100,9 @@ class _Edit:
     tokens: Sequence[str]
 
     def includes(self, other: _Edit) -> bool:
+        """Whether this edit covers the range of `other`, and its tokens begin or end with those of
+        `other`.
+        """
         size = len(other.tokens)
         ends = (self.tokens[:size], self.tokens[-size:])
         return self.start <= other.start and other.end <= self.end and other.tokens in ends
@@ -92,37 +112,48 @@ class _Edit:
 
 
 def merge_words(theirs: str, base: str, own: str) -> str | None:
-    """A sentence with both changes; None if they replace the same words differently."""
+    """Returns the sentence with the changes of both sides, or None if they replace the same words
+    differently.
+    """
     their_edits = _list_edits(base, theirs)
+    # An edit that the other side's edit already includes must not be applied twice.
     own_edits = [e for e in _list_edits(base, own) if not any(other.includes(e) for other in their_edits)]
     their_edits = [e for e in their_edits if not any(other.includes(e) for other in own_edits)]
     if any(edit.overlaps(other) for edit in own_edits for other in their_edits):
         return None
     tokens = _list_tokens(base)
-    # At the same place the writer's words come first, because they continue what the writer has saved.
+    # At the same position the writer's words come first, because they continue what the writer has saved.
     edits = sorted((*own_edits, *their_edits), key=lambda edit: (edit.start, edit.end))
     for edit in reversed(edits):
         tokens[edit.start : edit.end] = edit.tokens
-    mark = _read_end_mark(theirs if _read_end_mark(own) == _read_end_mark(base) else own)
-    return "".join(tokens).removeprefix(" ") + mark
+    end_mark = _read_end_mark(theirs if _read_end_mark(own) == _read_end_mark(base) else own)
+    return "".join(tokens).removeprefix(" ") + end_mark
 
 
 def list_new_words(old: str, new: str) -> list[str]:
-    """The passages of a sentence that its old version does not have."""
+    """Returns the passages of a sentence that its old version does not have."""
     passages = ("".join(edit.tokens).lstrip(_END_MARKS).strip() for edit in _list_edits(old, new))
     return [passage for passage in passages if passage]
 
 
 def _list_edits(old: str, new: str) -> list[_Edit]:
     tokens = _list_tokens(new)
-    changes = SequenceMatcher(None, _list_tokens(old), tokens).get_opcodes()
-    return [_Edit(start, end, tokens[a:b]) for change, start, end, a, b in changes if change != "equal"]
+    opcodes = SequenceMatcher(None, _list_tokens(old), tokens).get_opcodes()
+    return [
+        _Edit(start, end, tokens[new_start:new_end])
+        for opcode, start, end, new_start, new_end in opcodes
+        if opcode != "equal"
+    ]
 
 
 def _list_tokens(text: str) -> list[str]:
-    """Words and punctuation without the end mark. Each has the space before it, also the first."""
+    """Splits a sentence into words and punctuation, without its end mark.
+
+    Each token includes the space before it, and the first one is given a space too.
+    """
     return _TOKEN.findall(" " + text.removesuffix(_read_end_mark(text)))
 
 
 def _read_end_mark(text: str) -> str:
+    """Returns the punctuation that ends the text, with any space before it, or ""."""
     return text[len(text.rstrip(_END_MARKS).rstrip()) :]

@@ -1,40 +1,42 @@
-"""How long a meeting has spent on an item."""
+"""Measures how long a meeting has spent on an agenda item."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.sessions import Session, Span
 
-NIGHT = timedelta(hours=4)
-"""After so long a break the room has gone home, even if nobody has ended its last item."""
+OVERNIGHT_BREAK = timedelta(hours=4)
+"""After a longer break than this, people have gone home, even if nobody has ended the last item."""
 
 
 def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Session]) -> timedelta | None:
-    """The time since an item began, without the breaks between the sessions; None after a night.
+    """Returns the time since an item began, without the breaks between sessions, or None after a night.
 
-    If it began in a break, the room is running late or has started early. Up to `OVERRUN` of that counts.
+    If the item began during a break, the meeting is running late or has started early. The rest of that break
+    then counts too, unless it is longer than `MAX_OVERRUN`.
     """
     if has_night_passed(begun_at, now, sessions):
         return None
     spent = now - begun_at
     for starts_at, ends_at in _list_breaks(sessions):
         overlap = max(min(ends_at, now) - max(starts_at, begun_at), timedelta(0))
-        is_working = starts_at <= begun_at and overlap <= OVERRUN
+        is_working = starts_at <= begun_at and overlap <= MAX_OVERRUN
         if not is_working:
             spent -= overlap
     return spent
 
 
 def has_night_passed(since: datetime, now: datetime, sessions: Sequence[Session]) -> bool:
+    """Whether more than `OVERNIGHT_BREAK` of one break has passed between `since` and `now`."""
     breaks = _list_breaks(sessions)
-    return any(max(starts_at, since) + NIGHT < min(ends_at, now) for starts_at, ends_at in breaks)
+    return any(max(starts_at, since) + OVERNIGHT_BREAK < min(ends_at, now) for starts_at, ends_at in breaks)
 
 
 def _list_breaks(sessions: Sequence[Session]) -> Iterator[Span]:
-    """The periods between sessions. Sessions in different rooms can overlap."""
+    """Yields the periods between sessions. Sessions at different venues can overlap."""
     busy_until = None
     for session in sorted(sessions, key=lambda session: session.starts_at):
         if busy_until and busy_until < session.starts_at:

@@ -1,4 +1,10 @@
-"""Who votes for a unit: delegate and alternate, or the holder of a seat and their stand-in (RULES §2, §4)."""
+"""Works out who may vote for an organisation or a seat (RULES §2, §4).
+
+A unit is anything that has one vote. Its key is a letter and an id: "o12" for an organisation, "s3" for a
+seat, and "m7" for a member who votes for themselves. An organisation votes through its delegate, and a seat
+through its holder. Each may have an alternate, whose ballot is a reserve. An organisation appoints them for
+the plenary, and may appoint others for a single group.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +17,10 @@ from bot.domain.people.organisations import Organisation
 
 
 class Rank(StrEnum):
-    """Whose ballot it is. The delegate's counts; the alternate's is a reserve."""
+    """Whether somebody votes as delegate or alternate.
+
+    The delegate's ballot counts; the other is a reserve.
+    """
 
     DELEGATE = "delegate"
     ALTERNATE = "alternate"
@@ -19,7 +28,7 @@ class Rank(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Delegation:
-    """A member's mandate to vote for an organisation, in the plenary (`group_id` is None) or in one group."""
+    """A member's right to vote for an organisation, in the plenary (`group_id` is None) or in one group."""
 
     id: int
     organisation_id: int
@@ -30,7 +39,7 @@ class Delegation:
     until: datetime | None = None
     reference: str = ""
     awaited: bool = False
-    """whether they have no account yet, so that the present holder goes on until they come"""
+    """Whether the member has no account yet. The current holder continues until they have one."""
 
     @property
     def is_plenary_delegate(self) -> bool:
@@ -39,13 +48,15 @@ class Delegation:
 
 @dataclass(frozen=True, slots=True)
 class Seat:
+    """A seat in a group. Its holder ranks as delegate, and `stand_in_id` is their alternate."""
+
     id: int
     slug: str
     group_id: int
     holder_id: int | None = None
     stand_in_id: int | None = None
     until: datetime | None = None
-    """when the term of its current or last holder ends"""
+    """When the term of its current or last holder ends."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,26 +66,27 @@ class Voter:
     unit: str
     member_id: int
     rank: Rank
-    named: Rank
-    """as it was given; an alternate ranks as delegate while the delegate is away"""
+    appointed_rank: Rank
+    """The rank of their appointment. It differs from `rank` while an alternate replaces the delegate."""
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
-    """Something in which somebody votes as delegate or seat holder, and who replaces them."""
+class VotingPosition:
+    """A unit for which a member votes as delegate or seat holder, and their alternate there."""
 
     unit: str
     group_id: int | None
+    """None for the plenary."""
     alternate_id: int | None
 
 
 def organisation_unit(organisation_id: int) -> str:
-    """The unit of an organisation, including those below it."""
+    """Returns the unit key of an organisation. The unit includes the organisations below it."""
     return f"o{organisation_id}"
 
 
 def read_unit_id(unit: str) -> int:
-    """The id of a unit's organisation, seat or member."""
+    """Returns the id of a unit's organisation, seat or member: 12 for "o12"."""
     return int(unit[1:])
 
 
@@ -82,8 +94,8 @@ def seat_unit(seat_id: int) -> str:
     return f"s{seat_id}"
 
 
-def represent_self(member_id: int) -> Voter:
-    """Somebody who votes for themselves, in a vote of persons."""
+def build_personal_voter(member_id: int) -> Voter:
+    """Returns a member as their own unit, for a vote in which each person has a ballot."""
     return Voter(f"m{member_id}", member_id, Rank.DELEGATE, Rank.DELEGATE)
 
 
@@ -96,20 +108,21 @@ def find_voters(
     away: Collection[int] = (),
     barred: Collection[int] = (),
 ) -> tuple[Voter, ...]:
-    """Who can vote for `unit` in a group: the delegate first, those who are away last.
+    """Returns everybody who can vote for `unit` in a group: the delegate first, absent members last.
 
-    `delegations` are in force, for one or more organisations. An organisation without a delegate for the
-    group uses its delegates for the plenary. `away` are the members who are away now. `barred` are the
-    group's observers and guests: they are left out, and the alternate takes a delegate's place.
+    `delegations` are those in force, for one or more organisations. An organisation that has appointed nobody
+    for the group uses its delegates for the plenary. `away` has the ids of the members who are away now.
+    `barred` has those of the group's observers and guests, who are left out. If the delegate is away or
+    barred, the alternate ranks as delegate.
     """
-    named = _list_delegated(unit, group_id, delegations) or _list_seated(unit, seats)
-    named.sort(key=lambda pair: (pair[1] in away, pair[0] is not Rank.DELEGATE))
+    appointees = _list_delegated(unit, group_id, delegations) or _list_seated(unit, seats)
+    appointees.sort(key=lambda pair: (pair[1] in away, pair[0] is not Rank.DELEGATE))
     is_replaced = any(
-        rank is Rank.DELEGATE and (member in away or member in barred) for rank, member in named
+        rank is Rank.DELEGATE and (member in away or member in barred) for rank, member in appointees
     )
     return tuple(
         Voter(unit, member, Rank.DELEGATE if is_replaced else rank, rank)
-        for rank, member in named
+        for rank, member in appointees
         if member not in barred
     )
 
@@ -123,7 +136,11 @@ def find_voting_units(
     away: Collection[int] = (),
     barred: Collection[int] = (),
 ) -> tuple[Voter, ...]:
-    """The units for which a member can vote, on the roll or not. One where they are delegate comes first."""
+    """Returns the member as a `Voter` for each unit that they can vote for in a group.
+
+    It does not check the roll (the units entitled to take part in a particular vote). Units for which they
+    were appointed delegate come first. The keyword arguments are those of `find_voters`.
+    """
     units = {organisation_unit(d.organisation_id) for d in delegations if d.member_id == member_id}
     units |= {seat_unit(seat.id) for seat in seats if member_id in (seat.holder_id, seat.stand_in_id)}
     voters: dict[str, Voter] = {}
@@ -134,26 +151,31 @@ def find_voting_units(
             if voter.member_id == member_id:
                 voters.setdefault(unit, voter)
     return tuple(
-        sorted(voters.values(), key=lambda v: (v.named is not Rank.DELEGATE, v.unit[0], int(v.unit[1:])))
+        sorted(
+            voters.values(), key=lambda v: (v.appointed_rank is not Rank.DELEGATE, v.unit[0], int(v.unit[1:]))
+        )
     )
 
 
-def find_places(
+def list_voting_positions(
     member_id: int, delegations: Collection[Delegation], seats: Iterable[Seat]
-) -> tuple[Place, ...]:
-    """Everything in which a member votes, mandates before seats. `delegations` are all those in force."""
+) -> tuple[VotingPosition, ...]:
+    """Returns a member's positions as delegate, followed by the seats that they hold.
+
+    `delegations` must be all those in force, because they also supply the alternates.
+    """
     alternates = {
         (d.organisation_id, d.group_id): d.member_id for d in delegations if d.rank is Rank.ALTERNATE
     }
-    mandates = [
-        Place(
+    as_delegate = [
+        VotingPosition(
             organisation_unit(d.organisation_id), d.group_id, alternates.get((d.organisation_id, d.group_id))
         )
         for d in delegations
         if d.member_id == member_id and d.rank is Rank.DELEGATE
     ]
-    held = (s for s in seats if s.holder_id == member_id)
-    return (*mandates, *(Place(seat_unit(s.id), s.group_id, s.stand_in_id) for s in held))
+    held_seats = (s for s in seats if s.holder_id == member_id)
+    return (*as_delegate, *(VotingPosition(seat_unit(s.id), s.group_id, s.stand_in_id) for s in held_seats))
 
 
 def has_delegate(organisation_id: int, group_id: int | None, delegations: Iterable[Delegation]) -> bool:
@@ -164,16 +186,21 @@ def has_delegate(organisation_id: int, group_id: int | None, delegations: Iterab
     )
 
 
-def find_present_holders(
+def list_current_holders(
     rank: Rank, group_id: int | None, delegations: Iterable[Delegation]
 ) -> tuple[int, ...]:
-    """Who acts with this rank for an organisation until somebody else is named for the group or the plenary.
+    """Returns the ids of the members who hold this rank until somebody else is appointed.
 
-    The first mandate for a group ends that of the plenary's delegates there.
+    `delegations` are those of one organisation, and `group_id` is None for the plenary. The plenary's
+    delegates also act in a group, until the organisation makes its first appointment for that group.
     """
-    held = list(delegations)
-    own = [d for d in held if d.group_id == group_id]
-    return tuple(d.member_id for d in (own or held) if d.rank is rank and d.group_id in (group_id, None))
+    all_delegations = list(delegations)
+    for_group = [d for d in all_delegations if d.group_id == group_id]
+    return tuple(
+        d.member_id
+        for d in (for_group or all_delegations)
+        if d.rank is rank and d.group_id in (group_id, None)
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,28 +209,37 @@ class Vacancy:
 
     unit: Organisation
     alternate_id: int | None
-    """who votes until a delegate is named"""
-    namers: tuple[int, ...]
-    """delegates of the organisations below it, who may name one; the secretariat always may"""
+    """The member who votes until a delegate is appointed."""
+    appointer_ids: tuple[int, ...]
+    """The delegates of the organisations below it, who may appoint one. The secretariat always may."""
 
 
 def find_vacancy(unit: Organisation, delegations: Collection[Delegation]) -> Vacancy | None:
-    """The vacancy of a unit without a delegate. `delegations` include those of organisations below it."""
+    """Returns the unit's vacancy, or None if it has a delegate for the plenary.
+
+    `delegations` include those of the organisations below it.
+    """
     if has_delegate(unit.id, None, delegations):
         return None
-    held = [d for d in delegations if d.group_id is None]
-    alternates = (d.member_id for d in held if d.organisation_id == unit.id and d.rank is Rank.ALTERNATE)
-    namers = {d.member_id for d in held if d.organisation_id != unit.id and d.rank is Rank.DELEGATE}
-    return Vacancy(unit, next(alternates, None), tuple(sorted(namers)))
+    for_plenary = [d for d in delegations if d.group_id is None]
+    alternates = (
+        d.member_id for d in for_plenary if d.organisation_id == unit.id and d.rank is Rank.ALTERNATE
+    )
+    appointer_ids = {
+        d.member_id for d in for_plenary if d.organisation_id != unit.id and d.rank is Rank.DELEGATE
+    }
+    return Vacancy(unit, next(alternates, None), tuple(sorted(appointer_ids)))
 
 
 def _list_delegated(unit: str, group_id: int, delegations: Iterable[Delegation]) -> list[tuple[Rank, int]]:
-    own = [d for d in delegations if organisation_unit(d.organisation_id) == unit]
-    for_group = [d for d in own if d.group_id == group_id]
-    return [(d.rank, d.member_id) for d in for_group or own if d.group_id in (group_id, None)]
+    """Returns (rank, member id) of the unit's appointees for the group, or otherwise for the plenary."""
+    of_unit = [d for d in delegations if organisation_unit(d.organisation_id) == unit]
+    for_group = [d for d in of_unit if d.group_id == group_id]
+    return [(d.rank, d.member_id) for d in for_group or of_unit if d.group_id in (group_id, None)]
 
 
 def _list_seated(unit: str, seats: Iterable[Seat]) -> list[tuple[Rank, int]]:
+    """Returns (rank, member id) of the seat's holder and alternate. It is empty if `unit` is no seat."""
     return [
         (rank, member)
         for seat in seats

@@ -8,12 +8,12 @@ from datetime import time
 
 @dataclass(frozen=True, slots=True)
 class Hours:
-    """The hours in which somebody wants messages, in their own zone. The end is not included."""
+    """The hours in which a member accepts messages, in their own time zone. The end is exclusive."""
 
     start: time = time(8)
     end: time = time(19)
     weekends: bool = True
-    """whether messages may come on Saturdays and Sundays"""
+    """Whether messages may also arrive at the weekend."""
 
 
 DEFAULT_HOURS = Hours()

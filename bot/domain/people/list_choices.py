@@ -1,4 +1,10 @@
-"""Names the choices with which the secretariat says how a list is meant."""
+"""Builds the names of the choices with which the secretariat corrects the import of a list.
+
+A list is a table of organisations or people, and the importer has to guess what its columns, lines and words
+mean. A choice overrides one guess. It is a (name, value) pair that comes from a form or from the command
+line. Most names consist of a subject and the hash of the text in question: the choice
+`role_<hash of "Chair">` with the value "lead" says that “Chair” means the role of lead.
+"""
 
 from __future__ import annotations
 
@@ -8,36 +14,47 @@ from functools import lru_cache
 from bot.domain.spelling import fold_text, hash_json
 from bot.domain.tables import Row, clean_cell
 
-Chosen = tuple[tuple[str, str], ...]
-"""The names of choices (see `name_choice`), and the value that was chosen."""
+Choices = tuple[tuple[str, str], ...]
+"""Pairs of a choice's name (see `build_choice_name`) and its value."""
 
-COLUMN = "column"
+COLUMN_CHOICE = "column"
 """The subject of a choice that says what a column contains: `--column`, or a form of 0.2.0."""
-FIELD = "field"
+FIELD_CHOICE = "field"
 """The subject of a choice that says which column holds a field, such as the first name."""
-SAME = "same"
-"""The subject of a choice that says which known name a similar one means."""
-LINE = "line"
-"""The subject of a choice that says how a line is read: `LOAD`, `HEADINGS` or `LEFT_OUT`."""
-LOAD, HEADINGS = "load", "headings"
+SAME_NAME_CHOICE = "same"
+"""The subject of a choice that says which known name is meant by a similar name in the list."""
+LINE_CHOICE = "line"
+"""The subject of a choice that says how to read a line: `READ_AS_ENTRY`, `READ_AS_HEADINGS` or `LEFT_OUT`."""
+READ_AS_ENTRY, READ_AS_HEADINGS = "load", "headings"
 LEFT_OUT = "none"
 """The value for a column or a line that is not read."""
-NEW = "+"
-"""The value for a similar name that means something new. No name begins like this."""
-SKIP = "all_skip"
+NEW_NAME = "+"
+"""The value which says that a similar name is a new one. No real name begins with this character."""
+SKIP_PROBLEMS_CHOICE = "all_skip"
 """The choice to leave out the lines with problems."""
-ALL_NEW = "all_new"
-"""The choice that all similar names without an answer are new."""
-_SUBJECTS = ("all", COLUMN, FIELD, LINE, SAME, "class", "language", "parent", "role", "votes")
+ALL_NEW_CHOICE = "all_new"
+"""The choice to treat every similar name as new, unless it has a choice of its own."""
+_SUBJECTS = (
+    "all",
+    COLUMN_CHOICE,
+    FIELD_CHOICE,
+    LINE_CHOICE,
+    SAME_NAME_CHOICE,
+    "class",
+    "language",
+    "parent",
+    "role",
+    "votes",
+)
 
 
 @lru_cache(maxsize=1024)
-def name_choice(subject: str, word: str) -> str:
-    """The name of the choice of what a word means, the same wherever the word is written."""
+def build_choice_name(subject: str, word: str) -> str:
+    """Returns the name of the choice about `word`. It is the same for every occurrence of the word."""
     return f"{subject}_{hash_json(fold_text(word))[:12]}"
 
 
-def is_choice(name: str) -> bool:
+def is_choice_name(name: str) -> bool:
     return name.partition("_")[0] in _SUBJECTS
 
 
@@ -45,13 +62,21 @@ def join_cells(cells: Iterable[str]) -> str:
     return ", ".join(filter(None, map(clean_cell, cells)))
 
 
-def name_line_choice(row: Row) -> str:
-    """A form names a line by its text, because the list may be edited before it is sent again."""
-    return name_choice(LINE, f"text {join_cells(row[1])}")
+def build_line_choice_name(row: Row) -> str:
+    """Returns the name of the choice about a line, as a form uses it.
+
+    It depends on the line's text, not on its number, because the list may be edited before it is sent again.
+    """
+    return build_choice_name(LINE_CHOICE, f"text {join_cells(row[1])}")
 
 
-def get_line_choice(chosen: Mapping[str, str], row: Row) -> str:
-    """How a line is to be read. The operator names it by its number."""
-    if not chosen:
+def get_line_choice(choices: Mapping[str, str], row: Row) -> str:
+    """Returns how the user chose to read a line, or "" if they did not choose.
+
+    A form identifies the line by its text, and the operator's command line by its number.
+    """
+    if not choices:
         return ""
-    return chosen.get(name_line_choice(row)) or chosen.get(name_choice(LINE, str(row[0])), "")
+    return choices.get(build_line_choice_name(row)) or choices.get(
+        build_choice_name(LINE_CHOICE, str(row[0])), ""
+    )

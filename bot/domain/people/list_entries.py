@@ -1,6 +1,8 @@
-"""Decides for every row of a list whether it is an entry. Titles, subheadings, totals and footers are not.
+"""Decides for each row of an imported list whether it is an entry: a person or an organisation.
 
-This is a guess, so the preview names every row that is left out, and the secretariat can correct it.
+Titles, subheadings, totals and footers are not entries. This is a guess, so the preview names every row that
+is left out, and the secretariat can correct it. A `Row` is (line number, cells). A column's `meaning` is the
+field that it holds; "name" is the organisation's name, and "class" its category.
 """
 
 from __future__ import annotations
@@ -10,9 +12,15 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from bot.domain.people.list_choices import HEADINGS, LEFT_OUT, LOAD, get_line_choice, join_cells
-from bot.domain.people.list_lines import Words, find_kind, read_cell
-from bot.domain.people.mail import split_address
+from bot.domain.people.list_choices import (
+    LEFT_OUT,
+    READ_AS_ENTRY,
+    READ_AS_HEADINGS,
+    get_line_choice,
+    join_cells,
+)
+from bot.domain.people.list_lines import ListContext, find_kind, read_cell
+from bot.domain.people.mail import split_name_and_email
 from bot.domain.people.organisation_columns import (
     NAME_PARTS,
     Column,
@@ -26,9 +34,10 @@ from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Row
 
 _TOTAL = re.compile(r"\W*(?:sub|sous|grand)?\W?(?:total(?:es)?|totaux)\b", re.IGNORECASE)
+"""The start of a row of totals, in English, French or Spanish."""
 _CAPTION = re.compile(r":\s*(?:\d|$)|\b\d{1,4}[./-]\d\d?[./-]\d{1,4}\b|^page \d|^p[aá]gina \d", re.IGNORECASE)
-"""A label before a number or at the end of the line, a date, or the number of a page."""
-_LABELS = frozenset(
+"""Matches a colon before a number or at the end of the line, a date, or a page number."""
+_TITLE_WORDS = frozenset(
     """
     adults board club committee guests juniors list members membership names others section seniors
     staff team updated volunteers youth
@@ -37,86 +46,91 @@ _LABELS = frozenset(
     socios voluntarios
     """.split()  # noqa: SIM905
 )
-"""Folded words of titles and subheadings, in English, French and Spanish."""
+"""Typical words of titles and subheadings in English, French and Spanish, without case and accents."""
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class RowVerdict:
     """How one row is read."""
 
     row: Row
     reading: str
-    """`LOAD`, `LEFT_OUT` or `HEADINGS`"""
+    """`READ_AS_ENTRY`, `READ_AS_HEADINGS` or `LEFT_OUT`."""
     reason: Phrase | None = None
-    """why it is no entry. Only known headings need no reason"""
+    """Why the row is not an entry. None for entries and for recognised headings."""
     is_doubtful: bool = True
-    """whether the preview offers another reading"""
+    """Whether the preview offers to read the row in another way."""
     may_be_headings: bool = False
+    """Whether the row could be the header row: it is, or no header and no entry precedes it."""
 
 
-def judge_rows(table: Table, columns: Sequence[Column], words: Words) -> Iterator[Verdict]:
-    """One verdict for each row, in order."""
+def judge_rows(table: Table, columns: Sequence[Column], context: ListContext) -> Iterator[RowVerdict]:
+    """Yields one verdict for each row, in order. The user's choice about a line overrides the guess."""
     for row in table.above:
-        yield Verdict(row, LEFT_OUT, phrase("this text is above the column headings"), is_doubtful=False)
+        yield RowVerdict(row, LEFT_OUT, phrase("this text is above the column headings"), is_doubtful=False)
     if table.header:
-        reason = None if table.is_certain else _name_headings(table.header)
-        is_doubtful = bool(reason or table.above or get_line_choice(words.chosen, table.header))
-        yield Verdict(table.header, HEADINGS, reason, is_doubtful, may_be_headings=True)
-    judge = _Judge(table, columns, words)
+        reason = None if table.is_certain else _describe_header_row(table.header)
+        is_doubtful = bool(reason or table.above or get_line_choice(context.choices, table.header))
+        yield RowVerdict(table.header, READ_AS_HEADINGS, reason, is_doubtful, may_be_headings=True)
+    judge = _RowJudge(table, columns, context)
     is_first = table.header is None
     for row in table.body:
-        answer = get_line_choice(words.chosen, row)
+        answer = get_line_choice(context.choices, row)
         if judge.repeats_headings(row[1]):
-            yield Verdict(row, LEFT_OUT, _name_headings(row), is_doubtful=False)
-        elif answer == LOAD or (answer != LEFT_OUT and judge.is_entry(row[1])):
+            yield RowVerdict(row, LEFT_OUT, _describe_header_row(row), is_doubtful=False)
+        elif answer == READ_AS_ENTRY or (answer != LEFT_OUT and judge.is_entry(row[1])):
             is_doubtful = is_first or bool(answer) or judge.has_only_a_name(row[1])
-            yield Verdict(row, LOAD, is_doubtful=is_doubtful, may_be_headings=is_first)
+            yield RowVerdict(row, READ_AS_ENTRY, is_doubtful=is_doubtful, may_be_headings=is_first)
             is_first = False
         else:
-            reason = phrase("{word} does not look like a name", word=_quote(row))
-            yield Verdict(row, LEFT_OUT, reason, may_be_headings=is_first)
+            reason = phrase("{word} does not look like a name", word=_quote_row(row))
+            yield RowVerdict(row, LEFT_OUT, reason, may_be_headings=is_first)
 
 
-def _name_headings(row: Row) -> Phrase:
-    return phrase("{word} looks like a header row", word=_quote(row))
+def _describe_header_row(row: Row) -> Phrase:
+    return phrase("{word} looks like a header row", word=_quote_row(row))
 
 
-def _quote(row: Row) -> str:
+def _quote_row(row: Row) -> str:
     return quote_text(join_cells(row[1]))
 
 
-class _Judge:
-    """Compares a row that has only one text with the other rows of its list."""
+class _RowJudge:
+    """Recognises entries. A row with only one text cell is compared with the other rows of the list."""
 
-    def __init__(self, table: Table, columns: Sequence[Column], words: Words) -> None:
-        self._kinds = words.kinds
+    def __init__(self, table: Table, columns: Sequence[Column], context: ListContext) -> None:
+        self._kinds = context.kinds
         self._meanings = {column.number - 1: column.meaning for column in columns}
         self._headings = _fold_cells(table.header[1]) if table.header else None
         self._has_people = has_people(columns)
         rows = [cells for _, cells in table.body if not self.repeats_headings(cells)]
-        full = [cells for cells in rows if len(_find_texts(cells)) > 1]
-        self._has_full_rows = bool(full)
-        names = [*filter(None, map(self._read_name, full or rows))]
+        # A row with several text cells is "full", and shows what the names in this list look like.
+        full_rows = [cells for cells in rows if len(_list_text_indexes(cells)) > 1]
+        self._has_full_rows = bool(full_rows)
+        names = [*filter(None, map(self._read_name, full_rows or rows))]
         counts = Counter(trait for name in names for trait in _list_traits(name))
-        self._usual = {trait for trait, count in counts.items() if 2 * count >= len(names)}
+        self._usual_traits = {trait for trait, count in counts.items() if 2 * count >= len(names)}
+        """The traits (see `_list_traits`) that at least half of the names have."""
 
     def _read_name(self, cells: Sequence[str]) -> str:
-        parts = (cell for at, cell in enumerate(cells) if self._meanings.get(at) in NAME_PARTS)
-        return split_address(" ".join(parts))[0] if self._has_people else ""
+        """Returns the person's name in a row, without an email address; "" in a list of organisations."""
+        parts = (cell for index, cell in enumerate(cells) if self._meanings.get(index) in NAME_PARTS)
+        return split_name_and_email(" ".join(parts))[0] if self._has_people else ""
 
     def has_only_a_name(self, cells: Sequence[str]) -> bool:
-        return self._has_people and self._has_full_rows and len(_find_texts(cells)) == 1
+        """Whether a row in a list of people has a single text cell, although other rows have more."""
+        return self._has_people and self._has_full_rows and len(_list_text_indexes(cells)) == 1
 
     def repeats_headings(self, cells: Sequence[str]) -> bool:
         return self._headings == _fold_cells(cells)
 
     def is_entry(self, cells: Sequence[str]) -> bool:
-        texts = _find_texts(cells)
-        if not texts:  # an organisation may be called “350”
+        text_indexes = _list_text_indexes(cells)
+        if not text_indexes:  # an organisation may be called “350”
             return not self._has_people and any(map(str.isalnum, "".join(cells)))
-        text = read_cell(cells[texts[0]])
-        meaning = self._meanings.get(texts[0], "")
-        if len(texts) > 1:
+        text = read_cell(cells[text_indexes[0]])
+        meaning = self._meanings.get(text_indexes[0], "")
+        if len(text_indexes) > 1:
             has_address = any("@" in cell for cell in cells)
             return has_address or meaning not in NAME_PARTS or not _is_caption(text)
         if meaning == "name":
@@ -124,20 +138,27 @@ class _Judge:
         return meaning == "class" or (bool(meaning) and self._is_person(text))
 
     def _is_organisation(self, text: str, cells: Sequence[str]) -> bool:
-        """Organisations have names of every shape, and some begin with “Total”."""
+        """Whether a row's only text is an organisation's name.
+
+        Such names can look like anything, and some begin with “Total”.
+        """
+        # A bare “Total” has its figures in other cells. In a longer text, they must be in the text itself.
         figures = "".join(cells) if _TOTAL.fullmatch(text) else text
         is_total = _TOTAL.match(text) and any(map(str.isdecimal, figures))
         if is_total or _CAPTION.search(text):
             return False
         lacks_class = self._has_full_rows and "class" in self._meanings.values()
-        is_subheading = lacks_class and (_has_label(text) or find_kind(self._kinds, text.removesuffix("s")))
+        is_subheading = lacks_class and (
+            _has_title_word(text) or find_kind(self._kinds, text.removesuffix("s"))
+        )
         return not is_subheading
 
     def _is_person(self, text: str) -> bool:
-        name, address = split_address(text)
-        if not name or ("@" in text and not address):  # a wrong address is reported later
+        """Whether a row's only text is a person: no caption or title, and written like the other names."""
+        name, address = split_name_and_email(text)
+        if not name or ("@" in text and not address):  # an invalid address is reported later
             return True
-        return not (_is_caption(name) or _has_label(name)) and _list_traits(name) <= self._usual
+        return not (_is_caption(name) or _has_title_word(name)) and _list_traits(name) <= self._usual_traits
 
 
 def _is_caption(text: str) -> bool:
@@ -148,17 +169,17 @@ def _fold_cells(cells: Sequence[str]) -> list[str]:
     return [fold_heading(cell) for cell in cells if cell.strip()]
 
 
-def _find_texts(cells: Sequence[str]) -> list[int]:
-    """The places of the cells that contain letters."""
-    return [at for at, cell in enumerate(cells) if has_letters(read_cell(cell))]
+def _list_text_indexes(cells: Sequence[str]) -> list[int]:
+    """Returns the indexes of the cells that contain letters."""
+    return [index for index, cell in enumerate(cells) if has_letters(read_cell(cell))]
 
 
-def _has_label(text: str) -> bool:
-    return not _LABELS.isdisjoint(re.findall(r"\w+", fold_text(text)))
+def _has_title_word(text: str) -> bool:
+    return not _TITLE_WORDS.isdisjoint(re.findall(r"\w+", fold_text(text)))
 
 
 def _list_traits(name: str) -> set[str]:
-    """The ways in which a text differs from a name such as “Ana de Reyes”."""
+    """Returns the ways in which a text differs from a typical name such as “Ana de Reyes”."""
     words = name.split()
     has_case = name.lower() != name.upper()
     traits = {
@@ -167,4 +188,4 @@ def _list_traits(name: str) -> set[str]:
         "sentence": name[0].isupper() and words[-1].islower(),
         "digits or symbols": re.search(r"[\d:=*#©?!]|^\W", name),
     }
-    return {trait for trait, is_there in traits.items() if is_there}
+    return {trait for trait, is_present in traits.items() if is_present}

@@ -1,4 +1,9 @@
-"""Reads the cells of one line of a list, and collects the problems of all lines."""
+"""Reads and validates the cells of one line of an imported list, and collects the problems of all lines.
+
+A column is identified by its meaning, such as "mail" or "class". The class is an organisation's category (an
+`OrganisationKind`). If a cell has an unknown word, the secretariat can choose what it means, and the list is
+read again with that choice (see list_choices.py). “Folded” text has no case and no accents.
+"""
 
 from __future__ import annotations
 
@@ -9,29 +14,29 @@ from functools import lru_cache
 
 from bot.domain import tables
 from bot.domain.community import OrganisationKind
-from bot.domain.people.list_choices import name_choice
-from bot.domain.people.mail import is_address, read_address
+from bot.domain.people.list_choices import build_choice_name
+from bot.domain.people.mail import is_email_address, parse_email_address
 from bot.domain.refusal import Phrase, phrase
-from bot.domain.spelling import LANGUAGE, find_nearest, fold_text, is_printable, quote_text
+from bot.domain.spelling import LANGUAGE_TAG, find_nearest, fold_text, is_printable, quote_text
 from bot.domain.tables import Problem
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 
-LONGEST_CELL = 200
-_ERROR = re.compile(r"#[¡¿]?[A-ZÁÉÍÓÚ0-9/]+[!?]|#N/[AD]|Err:\d+")
+MAX_CELL_LENGTH = 200
+_FORMULA_ERROR = re.compile(r"#[¡¿]?[A-ZÁÉÍÓÚ0-9/]+[!?]|#N/[AD]|Err:\d+")
 """What spreadsheets show for a formula with an error, in several languages."""
-_TRUTH = dict.fromkeys(("yes", "y", "oui", "true", "vrai", "1"), True) | dict.fromkeys(
+_BOOLEAN_WORDS = dict.fromkeys(("yes", "y", "oui", "true", "vrai", "1"), True) | dict.fromkeys(
     ("no", "n", "non", "false", "faux", "0"), False
 )
 
 _NEGATIONS = frozenset({"no", "non", "not"})
 
-Names = tuple[tuple[str, str], ...]
-"""Words that a list may use, and what each means."""
+WordMeanings = tuple[tuple[str, str], ...]
+"""Pairs of a word that a list may use and its meaning, such as ("French", "fr")."""
 
 
 @dataclass
-class Problems:
-    """Keeps each problem once, with all its lines."""
+class ProblemCollector:
+    """Collects problems. Identical ones are merged into one, with all their line numbers."""
 
     _lines: dict[str, tuple[Problem, dict[int, None]]] = field(default_factory=dict)
 
@@ -43,131 +48,153 @@ class Problems:
         lines[problem.line] = None
 
     def collect(self) -> tuple[Problem, ...]:
-        """The problems in the order of their first lines."""
+        """Returns the merged problems, ordered by their first line."""
         joined = ((problem, sorted(lines)) for problem, lines in self._lines.values())
         problems = (replace(problem, line=lines[0], also=tuple(lines[1:])) for problem, lines in joined)
         return tuple(sorted(problems, key=lambda problem: problem.line))
 
 
 @dataclass(frozen=True, slots=True)
-class Words:
-    """What the words in a list mean."""
+class ListContext:
+    """Everything that is needed to interpret a list: the community's vocabulary and the user's choices."""
 
     kinds: tuple[OrganisationKind, ...]
-    truths: Mapping[str, bool]
-    languages: Names
+    boolean_words: Mapping[str, bool]
+    """The folded words for yes and no in the community's languages."""
+    languages: WordMeanings
+    """Pairs of a language's name and its code."""
     roles: Mapping[str, str]
-    chosen: Mapping[str, str]
+    """The role or rank that each word means. The keys are folded with `fold_role`."""
+    choices: Mapping[str, str]
+    """The value of each choice that the user has made, by the choice's name."""
     is_of_people: bool
-    """whether the members of the community are people"""
+    """Whether the community's members are people rather than organisations."""
     infers_names: bool = False
-    """whether to look for names under unknown headings, because nobody can be asked"""
-    used: dict[tuple[str, str], tuple[str, str]] = field(default_factory=dict)
-    """the classes and roles in the list, by column and folded word: the word and its meaning"""
+    """Whether to guess which columns with unknown headings hold the names, because nobody can be asked."""
+    used_words: dict[tuple[str, str], tuple[str, str]] = field(default_factory=dict)
+    """The classes and roles found so far, as (column, folded word) -> (word as written, meaning)."""
 
     def note_use(self, column: str, word: str, meaning: str) -> None:
-        self.used.setdefault((column, fold_text(word)), (word, meaning))
+        self.used_words.setdefault((column, fold_text(word)), (word, meaning))
 
 
 @dataclass(slots=True)
-class Line:
-    """One line of a list. Reading a wrong cell adds to its `faults`."""
+class ListLine:
+    """One line of a list. Its `read_…` methods do not raise for an invalid cell, but add to `faults`."""
 
     number: int
-    written: Mapping[str, str]
-    """its cells, by the meaning of their column"""
-    words: Words
+    cells: Mapping[str, str]
+    """The raw cells, by the meaning of their column."""
+    context: ListContext
     faults: list[Problem] = field(default_factory=list)
 
-    def refuse(
+    def add_fault(
         self, what: Phrase, remedy: Phrase, column: str = "", value: str = "", choices: tuple[str, ...] = ()
     ) -> None:
-        """Adds a fault. Another value can be chosen for a `value`."""
+        """Records a problem of this line.
+
+        With `column` and `value`, the user can choose a replacement for that value: one of `choices`, or by
+        default anything that the column allows.
+        """
         self.faults.append(Problem(self.number, what, remedy, (), column, value, choices))
 
     def read(self, column: str) -> str:
-        return read_cell(self.written.get(column, ""))
+        return read_cell(self.cells.get(column, ""))
 
     def read_corrected(self, column: str) -> str:
-        """The text of a cell, or what was chosen instead."""
+        """Returns the text of a cell, or the replacement that the user chose for it."""
         text = self.read(column)
-        return self.words.chosen.get(name_choice(column, text), text) if self.words.chosen else text
+        return (
+            self.context.choices.get(build_choice_name(column, text), text) if self.context.choices else text
+        )
 
     def check_cells(self) -> None:
-        for what, remedy in _find_unsafe(self.written):
-            self.refuse(what, remedy)
+        """Adds a fault for each formula, formula error, control character and overlong cell."""
+        for what, remedy in _list_cell_problems(self.cells):
+            self.add_fault(what, remedy)
 
-    def read_mail(self) -> str:
+    def read_email(self) -> str:
         cell = self.read("mail")
-        mail = cell and (read_address(cell) or cell)
-        if mail and not is_address(mail):
+        mail = cell and (parse_email_address(cell) or cell)
+        if mail and not is_email_address(mail):
             what = phrase("{word} is not a valid email address", word=quote_text(mail))
-            self.refuse(what, phrase("enter an address such as {example}", example="`name@example.org`"))
+            self.add_fault(what, phrase("enter an address such as {example}", example="`name@example.org`"))
         return mail
 
     def read_language(self) -> str:
-        """The code of a language that is given by its code or its name: “fr-FR”, “French”."""
+        """Returns the language code for a cell such as “fr-FR” or “French”; "" for an empty cell."""
         cell = self.read_corrected("language")
         code = cell.lower().replace("_", "-")
-        if not cell or LANGUAGE.fullmatch(code):
+        if not cell or LANGUAGE_TAG.fullmatch(code):
             return code
-        words = split_texts(cell)
-        named = {code for name, code in self.words.languages if _is_part(split_texts(name), words)}
-        if len(named) == 1:
-            return named.pop()
+        words = split_normalised(cell)
+        matching_codes = {
+            code for name, code in self.context.languages if _is_sublist(split_normalised(name), words)
+        }
+        if len(matching_codes) == 1:
+            return matching_codes.pop()
         what = phrase("{word} is not a recognised language", word=quote_text(cell))
-        self.refuse(
+        self.add_fault(
             what, phrase("enter a language code such as {example}", example="`en`, `fr`"), "language", cell
         )
         return cell
 
     def read_kind(self, *, is_needed: bool = True) -> OrganisationKind | None:
-        """The class that is named in any language, or was chosen for the word."""
-        kinds = self.words.kinds
+        """Returns the class that the cell names in any language, or that the user chose for its word.
+
+        Returns None if there is none. An empty cell is a fault only if `is_needed`.
+        """
+        kinds = self.context.kinds
         word = self.read("class")
         kind = find_kind(kinds, self.read_corrected("class")) or find_kind(kinds, word)
         if kind:
-            self.words.note_use("class", word, kind.slug)
+            self.context.note_use("class", word, kind.slug)
         elif word or is_needed:
             what = phrase("{word} is not an organisation category", word=quote_text(word))
             remedy = suggest_word(word, tuple(kind.slug for kind in kinds))
-            self.refuse(what if word else phrase("the category is missing"), remedy, "class", word)
+            self.add_fault(what if word else phrase("the category is missing"), remedy, "class", word)
         return kind
 
     def read_class_word(self, kind: OrganisationKind | None) -> str:
-        """What the list says, if the class had to be chosen for it."""
+        """Returns the list's own word for `kind` if the user had to choose its meaning, otherwise ""."""
         word = self.read("class")
-        return "" if find_kind(self.words.kinds, word) == kind else word
+        return "" if find_kind(self.context.kinds, word) == kind else word
 
     def read_votes(self) -> bool | None:
+        """Returns whether the organisation has a vote; None if the cell is empty or invalid."""
         cell = self.read_corrected("votes")
         folded = fold_text(cell)
-        votes = self.words.truths.get(folded, _TRUTH.get(folded))
+        votes = self.context.boolean_words.get(folded, _BOOLEAN_WORDS.get(folded))
         if cell and votes is None:
             what = phrase("{word} is not a valid value in the votes column", word=quote_text(cell))
-            self.refuse(what, phrase("enter yes or no, or leave the cell empty"), "votes", cell)
+            self.add_fault(what, phrase("enter yes or no, or leave the cell empty"), "votes", cell)
         return votes
 
 
 def fold_role(word: str) -> str:
+    """Normalises a role for comparison, so that “Focal point” equals “focal-point”."""
     return fold_text(word).replace("-", "").replace("_", "").replace(" ", "")
 
 
 def read_cell(cell: str) -> str:
-    """The text of a cell. A dash stands for nothing."""
+    """Returns the cleaned text of a cell. A dash or “n/a” counts as empty."""
     text = cell and tables.clean_cell(cell)
-    return "" if tables.DASH.fullmatch(text) else text
+    return "" if tables.EMPTY_CELL_PLACEHOLDER.fullmatch(text) else text
 
 
 @lru_cache
-def suggest_word(word: str, among: tuple[str, ...]) -> Phrase:
+def suggest_word(word: str, known_words: tuple[str, ...]) -> Phrase:
     """Suggests the nearest known word, or lists all of them."""
-    near = find_nearest(word, among)
-    return ask_if_meant(near) if near else phrase("use one of these values: {words}", words=", ".join(among))
+    nearest = find_nearest(word, known_words)
+    return (
+        ask_if_meant(nearest)
+        if nearest
+        else phrase("use one of these values: {words}", words=", ".join(known_words))
+    )
 
 
-def ask_if_meant(near: str) -> Phrase:
-    return phrase("did you mean {word}?", word=quote_text(near))
+def ask_if_meant(suggestion: str) -> Phrase:
+    return phrase("did you mean {word}?", word=quote_text(suggestion))
 
 
 @lru_cache
@@ -177,46 +204,56 @@ def _list_kind_names(kind: OrganisationKind) -> set[str]:
 
 @lru_cache
 def find_kind(kinds: tuple[OrganisationKind, ...], name: str) -> OrganisationKind | None:
-    """The class with this name, or the only one that begins or ends so, as with “Red Crescent”."""
-    if named := next((kind for kind in kinds if fold_text(name) in _list_kind_names(kind)), None):
-        return named
-    words = split_texts(name)
+    """Returns the class with this name, or the only one whose name begins or ends with these words.
 
-    def fits(called: Sequence[str]) -> bool:
-        return words == called[: len(words)] or (len(words) > 1 and words == called[-len(words) :])
+    “Red Crescent” finds a class whose name ends so. An ending must have at least two words.
+    """
+    if exact_match := next((kind for kind in kinds if fold_text(name) in _list_kind_names(kind)), None):
+        return exact_match
+    words = split_normalised(name)
 
-    fitting = [kind for kind in kinds if words and any(map(fits, map(split_texts, _list_kind_names(kind))))]
+    def fits(kind_words: Sequence[str]) -> bool:
+        return words == kind_words[: len(words)] or (len(words) > 1 and words == kind_words[-len(words) :])
+
+    fitting = [
+        kind for kind in kinds if words and any(map(fits, map(split_normalised, _list_kind_names(kind))))
+    ]
     return fitting[0] if len(fitting) == 1 else None
 
 
 def guess_kind(kinds: Iterable[OrganisationKind], name: str) -> OrganisationKind | None:
-    """The only class that is a part of the name, as in “National NGO”. Somebody must confirm it."""
-    words = split_texts(name)
+    """Returns the only class whose name is part of `name`, as in “National NGO”, or begins with it.
 
-    def fits(called: str) -> bool:
-        return _is_part(split_texts(called), words) or (len(name) > 5 and called.startswith(fold_text(name)))
+    This is a guess, which somebody must confirm. A name with a negation, such as “non”, matches nothing.
+    """
+    words = split_normalised(name)
+
+    def fits(kind_name: str) -> bool:
+        return _is_sublist(split_normalised(kind_name), words) or (
+            len(name) > 5 and kind_name.startswith(fold_text(name))
+        )
 
     fitting = [kind for kind in kinds if any(map(fits, _list_kind_names(kind)))]
     return fitting[0] if len(fitting) == 1 and _NEGATIONS.isdisjoint(words) else None
 
 
-def _is_part(words: Sequence[str], line: Sequence[str]) -> bool:
-    """Whether a line has these words, one after the other."""
+def _is_sublist(words: Sequence[str], line: Sequence[str]) -> bool:
+    """Whether `words` occur in `line`, one directly after the other."""
     starts = range(len(line) - len(words) + 1)
-    return bool(words) and any(tuple(line[at : at + len(words)]) == tuple(words) for at in starts)
+    return bool(words) and any(tuple(line[start : start + len(words)]) == tuple(words) for start in starts)
 
 
-def _find_unsafe(written: Mapping[str, str]) -> Iterator[tuple[Phrase, Phrase]]:
-    """Content that is not allowed in any cell."""
-    for column, cell in written.items():
+def _list_cell_problems(cells: Mapping[str, str]) -> Iterator[tuple[Phrase, Phrase]]:
+    """Yields (problem, remedy) for content that is not allowed in any column."""
+    for column, cell in cells.items():
         text = tables.clean_cell(cell)
-        if text.startswith(tables.FORMULA) and not tables.DASH.fullmatch(text):
+        if text.startswith(tables.FORMULA_PREFIXES) and not tables.EMPTY_CELL_PLACEHOLDER.fullmatch(text):
             what = phrase(
                 "{word} in column {column} looks like a formula", column=column, word=quote_text(cell)
             )
             first = quote_text(text[0])
             yield what, phrase("remove the {character} at the start", character=first)
-        elif _ERROR.fullmatch(cell.strip()):
+        elif _FORMULA_ERROR.fullmatch(cell.strip()):
             what = phrase(
                 "{word} in column {column} is a formula error", column=column, word=quote_text(cell)
             )
@@ -224,11 +261,11 @@ def _find_unsafe(written: Mapping[str, str]) -> Iterator[tuple[Phrase, Phrase]]:
         elif not is_printable(text):
             what = phrase("column {column} contains a line break or control character", column=column)
             yield what, phrase("put the text on one line")
-        if len(cell) > LONGEST_CELL:
+        if len(cell) > MAX_CELL_LENGTH:
             what = phrase(
                 "{word} in column {column} is longer than {limit} characters",
                 column=column,
                 word=quote_text(cell),
-                limit=LONGEST_CELL,
+                limit=MAX_CELL_LENGTH,
             )
             yield what, phrase("shorten the text")

@@ -1,4 +1,7 @@
-"""What loading a list would change. The preview shows it, and loading carries it out."""
+"""The changes that importing a list would make. The preview shows them, and the import applies them.
+
+Dictionaries whose values are None serve as ordered sets.
+"""
 
 from __future__ import annotations
 
@@ -7,25 +10,25 @@ from dataclasses import dataclass, field
 from bot.domain.community import OrganisationRow
 from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
-from bot.domain.people.list_lines import Problems
+from bot.domain.people.list_lines import ProblemCollector
 from bot.domain.people.people import Member
 
 
 @dataclass(eq=False, slots=True)
-class Entry:
-    """One person, however many lines name them."""
+class PlannedPerson:
+    """One person to import, merged from all the lines that name them."""
 
     name: str
     mail: str
     organisation: str
-    """empty in a community of people, and for somebody who is not confirmed"""
+    """Empty in a community of people, and for somebody who is not confirmed."""
     language: str = ""
     member: Member | None = None
-    """None for somebody new"""
+    """The existing member; None for a new person."""
     rank: Rank | None = None
-    """the rank that they would get"""
+    """The rank, delegate or alternate, that they would get."""
     places: dict[tuple[str, Role], None] = field(default_factory=dict)
-    """the groups, by name, and the roles that they would get there"""
+    """The memberships that they would get, as (group name, role)."""
 
     @property
     def is_unconfirmed(self) -> bool:
@@ -38,40 +41,39 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class SimilarName:
-    """A name on the list that is nearly another one."""
+    """A name in the list that is almost the same as `other`, so that the user is asked which is meant."""
 
     name: str
     other: str
     answer: str
-    """`other`, `NEW`, or empty if nobody has answered yet"""
+    """`other` if both are the same, `NEW_NAME` if they are not, and "" until somebody has answered."""
     labels: tuple[str, str]
-    """both names, with the addresses of people"""
+    """Both names for display, with email addresses if they are people."""
 
 
 @dataclass(slots=True)
-class Plan:
-    organisations: list[OrganisationRow] = field(default_factory=list)
-    """the new ones"""
-    known: int = 0
-    """how many organisations are registered already"""
+class ImportPlan:
+    new_organisations: list[OrganisationRow] = field(default_factory=list)
+    known_count: int = 0
+    """How many of the list's organisations are already registered."""
     ended: list[str] = field(default_factory=list)
-    """organisations whose membership has ended"""
+    """The names of organisations that are skipped because their membership has ended."""
     without_delegate: list[str] = field(default_factory=list)
-    people: dict[Entry, None] = field(default_factory=dict)
-    """everybody who is not left out"""
-    groups: dict[str, None] = field(default_factory=dict)
-    """the names of the new ones"""
+    people: dict[PlannedPerson, None] = field(default_factory=dict)
+    """Everybody who is not left out, whether new or known."""
+    new_groups: dict[str, None] = field(default_factory=dict)
+    """The names of the groups to create."""
     similar: list[SimilarName] = field(default_factory=list)
-    notes: Problems = field(default_factory=Problems)
-    """what is left out, and why"""
+    notes: ProblemCollector = field(default_factory=ProblemCollector)
+    """What is left out, and why."""
 
     @property
-    def new_people(self) -> list[Entry]:
+    def new_people(self) -> list[PlannedPerson]:
         return [entry for entry in self.people if entry.member is None]
 
     @property
     def open_questions(self) -> list[SimilarName]:
         return [similar for similar in self.similar if not similar.answer]
 
-    def count_places(self) -> int:
+    def count_memberships(self) -> int:
         return sum(len(entry.places) for entry in self.people)

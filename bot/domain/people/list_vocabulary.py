@@ -1,18 +1,19 @@
-"""Words that show whether a column of a list has people's names.
+"""Word lists for guessing whether a column of an imported list holds people's names.
 
-They are folded, and mostly English, French, Spanish and German, whatever languages a community speaks.
+The words are folded (lower case, without accents). They are mostly English, French, Spanish and German,
+whichever languages a community uses.
 """
 
 from __future__ import annotations
 
 
-def _collect(words: str) -> frozenset[str]:
+def _word_set(words: str) -> frozenset[str]:
     return frozenset(words.split())
 
 
-MEMBER_HEADINGS = _collect("member membre miembro mitglied")
-"""They also head names next to a word for a group, as in “Team member”."""
-PERSON_HEADINGS = MEMBER_HEADINGS | _collect(
+MEMBER_HEADINGS = _word_set("member membre miembro mitglied")
+"""These still mean names when combined with one of `GROUP_HEADINGS`, as in “Team member”."""
+PERSON_HEADINGS = MEMBER_HEADINGS | _word_set(
     """
     applicant athlete attendee child chorister display full fullname musician name participant people
     person player pupil resident rider rower runner singer student swimmer volunteer who
@@ -24,19 +25,20 @@ PERSON_HEADINGS = MEMBER_HEADINGS | _collect(
     lid membro naam nome имя участник фио 会员 名前 姓名 成员 氏名 이름 الاسم
     """
 )
-FIRST_NAME_HEADINGS = _collect("first firstname fname forename given prenom rufname voornaam vorname")
-LAST_NAME_HEADINGS = _collect(
+FIRST_NAME_HEADINGS = _word_set("first firstname fname forename given prenom rufname voornaam vorname")
+LAST_NAME_HEADINGS = _word_set(
     """
     achternaam apelido apellido cognome familienname famille family last lastname lname nachname sobrenome
     surname фамилия
     """
 )
-BARE_NAME_HEADINGS = _collect("name nom nombre nome naam имя")
+BARE_NAME_HEADINGS = _word_set("name nom nombre nome naam имя")
 """Next to a heading for one part of a name, these mean the other part."""
-GROUP_HEADINGS = _collect("board club committee group team bureau comite equipe groupe equipo grupo junta")
-FILLERS = _collect("and d de del der des du et l la of primer s segundo su the tu und votre y your")
+GROUP_HEADINGS = _word_set("board club committee group team bureau comite equipe groupe equipo grupo junta")
+FILLER_WORDS = _word_set("and d de del der des du et l la of primer s segundo su the tu und votre y your")
+"""Words that are ignored in a heading, such as “your” in “Your name”."""
 
-TOPIC_HEADINGS = _collect(
+TOPIC_HEADINGS = _word_set(
     """
     address age boat branch by category city class comment committee company country county date department
     district emergency employer fee function group horse id instrument job level location login membership no
@@ -52,8 +54,8 @@ TOPIC_HEADINGS = _collect(
     город группа статус 城市 状态
     """
 )
-"""Headings of columns about a person."""
-RELATIVES = _collect(
+"""Headings of columns that hold details about a person, not their name."""
+RELATIVE_HEADINGS = _word_set(
     """
     coach father guardian kin mentor mother parent partner payer referee sponsor spouse teacher trainer
     conjoint entraineur mere parrain payeur pere responsable tuteur
@@ -61,9 +63,9 @@ RELATIVES = _collect(
     eltern mutter vater
     """
 )
-"""Headings of columns that name somebody else than the member."""
+"""Headings of columns that name somebody other than the member."""
 
-ORGANISATION_WORDS = _collect(
+ORGANISATION_WORDS = _word_set(
     """
     agency aid alliance association bank centre center church club coalition college consulting council
     federation foundation fund gmbh inc institute international llc logistics ltd ministry network relief
@@ -73,12 +75,13 @@ ORGANISATION_WORDS = _collect(
     hilfe stiftung verband
     """
 )
+"""Words that mark a name as an organisation's."""
 COMMON_WORDS = (
     PERSON_HEADINGS
     | TOPIC_HEADINGS
-    | RELATIVES
+    | RELATIVE_HEADINGS
     | ORGANISATION_WORDS
-    | _collect(
+    | _word_set(
         # statuses
         """
         active adult advanced annual approved associate awaiting basic beginner bronze cancelled confirmed
@@ -132,12 +135,12 @@ COMMON_WORDS = (
         """
     )
 )
-"""Words of statuses, roles, groups, voices and places."""
-ALSO_NAMES = _collect(
+"""Words that are typical of other columns: headings, statuses, roles, groups, voices and places."""
+NAME_LIKE_WORDS = _word_set(
     """
     alt angeles bank bass berlin blue bristol child church cork east france gold green horn india jeune
     kenya kind lima london lyon madrid nord north paris red rider san sanger silver singer south street
     sydney valencia viola west york
     """
 )
-"""The common words that are also the names of people."""
+"""Those of `COMMON_WORDS` that can also be a person's name."""

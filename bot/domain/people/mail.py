@@ -1,4 +1,4 @@
-"""Mail addresses, and how far the invitations by mail have come. A code must first prove an address."""
+"""Parses and validates email addresses, and tracks the progress of invitations by email."""
 
 from __future__ import annotations
 
@@ -8,49 +8,58 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.domain.people.codes import BETWEEN_CODES, INVITATION
+from bot.domain.people.codes import INVITATION_LIFETIME, MIN_CODE_INTERVAL
 from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import clean_text
 
-_LETTER = r"[^@\s,;:.<>\"“”„«»‹›()\[\]\\|?!/*]"
-_ADDRESS = re.compile(rf"(?:{_LETTER}|\.){{1,64}}@(?:{_LETTER}{{1,63}}\.){{1,9}}{_LETTER}{{2,63}}")
+_ADDRESS_CHARACTER = r"[^@\s,;:.<>\"“”„«»‹›()\[\]\\|?!/*]"
+_ADDRESS = re.compile(
+    rf"(?:{_ADDRESS_CHARACTER}|\.){{1,64}}@(?:{_ADDRESS_CHARACTER}{{1,63}}\.){{1,9}}{_ADDRESS_CHARACTER}{{2,63}}"
+)
 
 
-def is_address(text: str) -> bool:
+def is_email_address(text: str) -> bool:
     return text.isprintable() and _ADDRESS.fullmatch(text) is not None
 
 
-_WRITTEN = re.compile(rf"(?:mailto:)?({_ADDRESS.pattern})(?:\?\S*)?", re.IGNORECASE)
-_SET_OFF = re.compile(r"[<(\[:]\s*[^\s@]+@|^\s*[^\s@]+@\S+\s*[(\[<][^@]*[)\]>]\W*$")
-"""An address after a name, or before a name in brackets, as mail programs write it."""
-_AROUND = re.compile(r"[<>()\[\]\"“”„«»‹›;*|!/]+")
+_ADDRESS_IN_TEXT = re.compile(rf"(?:mailto:)?({_ADDRESS.pattern})(?:\?\S*)?", re.IGNORECASE)
+"""An address, possibly as a `mailto:` link with a query. Group 1 is the address itself."""
+_DELIMITED_ADDRESS = re.compile(r"[<(\[:]\s*[^\s@]+@|^\s*[^\s@]+@\S+\s*[(\[<][^@]*[)\]>]\W*$")
+"""An address after a bracket or colon, or before a name in brackets, as email programs write it."""
+_NAME_DELIMITERS = re.compile(r"[<>()\[\]\"“”„«»‹›;*|!/]+")
 
 
-def split_address(words: str) -> tuple[str, str]:
-    """Name and address in “Ana Reyes <ana@example.org>”, "" for what is missing. Several are no address."""
-    text = "".join(filter(str.isprintable, clean_text(unicodedata.normalize("NFKC", words))))
-    matches = _WRITTEN.findall(text) if "@" in text else ()
-    addresses = {(address := written.strip("'‘’")).casefold(): address for written in matches}
+def split_name_and_email(raw_text: str) -> tuple[str, str]:
+    """Splits “Ana Reyes <ana@example.org>” into (name, address). A missing part is "".
+
+    A text with several different addresses is returned as the name, without an address.
+    """
+    text = "".join(filter(str.isprintable, clean_text(unicodedata.normalize("NFKC", raw_text))))
+    matches = _ADDRESS_IN_TEXT.findall(text) if "@" in text else ()
+    addresses = {(address := candidate.strip("'‘’")).casefold(): address for candidate in matches}
     if len(addresses) != 1:
         return text, ""
-    name = " ".join(_AROUND.sub(" ", _WRITTEN.sub(" ", text)).split())
+    name = " ".join(_NAME_DELIMITERS.sub(" ", _ADDRESS_IN_TEXT.sub(" ", text)).split())
     return name.strip(" ,.:'‘’-–—"), addresses.popitem()[1]
 
 
-def read_address(words: str) -> str:
-    """The address that somebody typed or copied with the name next to it; "" for anything else."""
-    name, address = split_address(words)
-    return "" if name and not _SET_OFF.search(unicodedata.normalize("NFKC", words)) else address
+def parse_email_address(raw_text: str) -> str:
+    """Returns the address in a text, or "" if the text is anything other than one address.
+
+    A name may accompany it if brackets or a colon separate the two, as in “Ana <ana@example.org>”.
+    """
+    name, address = split_name_and_email(raw_text)
+    return "" if name and not _DELIMITED_ADDRESS.search(unicodedata.normalize("NFKC", raw_text)) else address
 
 
-def check_address(words: str) -> str:
-    """The address that somebody typed. Refuses anything else."""
-    address = read_address(words)
+def check_email_address(raw_text: str) -> str:
+    """Returns the address that the user typed, or raises `Refusal` if it is not valid."""
+    address = parse_email_address(raw_text)
     if not address:
         raise Refusal(
             "“{address}” is not a valid email address.",
-            address=words,
+            address=raw_text,
             remedy="Enter an email address in the format name@example.org.",
         )
     return address
@@ -58,46 +67,54 @@ def check_address(words: str) -> str:
 
 @dataclass(frozen=True, slots=True)
 class Mailbox:
-    """The mail address of a member, and the one they want to use."""
+    """A member's verified email address, and the one that they have asked to use.
+
+    A new address only counts once the member has entered the code that was sent to it.
+    """
 
     address: str = ""
-    """proven; empty if there is none"""
+    """The verified address; empty if there is none."""
     asked: str = ""
-    """an address whose code has not come back yet"""
+    """The requested address, whose code has not been entered yet."""
     asked_at: datetime | None = None
 
     def find_next_code_time(self, now: datetime) -> datetime | None:
-        """When another code can be sent; None for now."""
-        at = self.asked_at + BETWEEN_CODES if self.asked_at else None
-        return at if at and at > now else None
+        """Returns when another code may be sent, or None if it may be sent now."""
+        allowed_at = self.asked_at + MIN_CODE_INTERVAL if self.asked_at else None
+        return allowed_at if allowed_at and allowed_at > now else None
 
 
 @dataclass(frozen=True, slots=True)
 class InvitationProgress:
+    """People from the member list, grouped by the state of their invitation."""
+
     ready: Sequence[Member]
-    """can get an invitation now"""
-    unaddressed: Sequence[Member]
-    on_the_way: Sequence[Member]
-    """their invitation waits to be sent"""
+    """People who can be invited now."""
+    without_email: Sequence[Member]
+    queued: Sequence[Member]
+    """People whose invitation is still in the outbox."""
     failed: Sequence[Member]
-    """their invitation was not delivered; they are `ready` too, in case the address was corrected"""
+    """People whose invitation was not delivered. They are also `ready`, in case the address was corrected."""
     sent: Sequence[Member]
-    """invited, and have not come yet"""
-    come: Collection[int]
-    """invited, and have come"""
+    """People who were invited and have no account yet."""
+    joined_ids: Collection[int]
+    """The ids of people who were invited and have an account."""
 
 
-def sort_invitations(
-    listed: Sequence[Member], written: Mapping[int, tuple[datetime, str]], now: datetime
+def build_invitation_progress(
+    without_account: Sequence[Member], invitations: Mapping[int, tuple[datetime, str]], now: datetime
 ) -> InvitationProgress:
-    """Sorts people without an account. `written` has due time and state of the last invitation by member."""
-    fresh = {member: state for member, (at, state) in written.items() if now < at + INVITATION}
-    known = [m for m in listed if m.mail]
+    """Groups the people without an account by the state of their invitation. Expired ones are ignored.
+
+    `invitations` maps a member's id to the due time and the outbox state of their latest invitation.
+    """
+    states = {member: state for member, (at, state) in invitations.items() if now < at + INVITATION_LIFETIME}
+    with_email = [m for m in without_account if m.mail]
     return InvitationProgress(
-        ready=[m for m in known if fresh.get(m.id) not in ("new", "sent")],
-        unaddressed=[m for m in listed if not m.mail],
-        on_the_way=[m for m in known if fresh.get(m.id) == "new"],
-        failed=[m for m in known if fresh.get(m.id) in ("parked", "skipped")],
-        sent=[m for m in known if fresh.get(m.id) == "sent"],
-        come=written.keys() - {m.id for m in listed},
+        ready=[m for m in with_email if states.get(m.id) not in ("new", "sent")],
+        without_email=[m for m in without_account if not m.mail],
+        queued=[m for m in with_email if states.get(m.id) == "new"],
+        failed=[m for m in with_email if states.get(m.id) in ("parked", "skipped")],
+        sent=[m for m in with_email if states.get(m.id) == "sent"],
+        joined_ids=invitations.keys() - {m.id for m in without_account},
     )

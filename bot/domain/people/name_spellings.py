@@ -1,7 +1,11 @@
-"""Decides which parts of a text spell a person's name or address, and replaces them.
+"""Finds a person's name or email address in a text, however it is written, and replaces it.
 
-A text is first reduced to its outline: letters without case, accents and escapes, and one character for each
-kind of space, hyphen, apostrophe or mark. Names are searched in that outline.
+This removes names from stored texts, for example when a member's data is erased. The texts may be plain,
+Markdown, HTML or JSON, so “José Díaz” may appear as “**Jose** Diaz” or “Jos%C3%A9+D%C3%ADaz”.
+
+A text is therefore first reduced to its outline: letters without case, accents and escapes, and one character
+for each kind of space, hyphen, apostrophe or formatting mark. Names are searched in the outline, and the
+matches are mapped back to the original text.
 """
 
 from __future__ import annotations
@@ -19,114 +23,157 @@ from urllib.parse import unquote
 
 from bot.domain.meetings.search import fold_letters
 
-SEAM = "\0"
-"""Joins the runs of a stored text, because a name may be bold only in part."""
+RUN_SEPARATOR = "\0"
+"""Joins the runs of a rich text (its pieces with uniform formatting) for searching.
+
+A name can span several runs, for example if only a part of it is bold.
+"""
 _ESCAPES = (
     r"\\{1,8}u(?:(?i:d[89ab][0-9a-f]{2})\\{1,8}u)?(?i:[0-9a-f]{4})|\\{1,8}[nrt]"
     r"|(?i:%[0-7][0-9a-f]|%[c-f][0-9a-f](?:%[89ab][0-9a-f])+)"
     r"|&(?:amp;)?#?\w{2,8};|</?(?:[bius]|em|strong|at|br) ?/?>"
 )
-"""One character as JSON, an address or HTML writes it, or a tag."""
+"""Matches one character as it is escaped in JSON, a URL or HTML, or an HTML formatting tag."""
 _ESCAPE = re.compile(_ESCAPES)
-_UNIT = re.compile(rf"{_ESCAPES}|\*+|_+|~+|.", re.DOTALL)
-_KINDS = {"␣+": " ", "‐‑‒–−": "-", "’‘ʼʻ`´′": "'", "“”„«»": '"', "~[]": "*", "\\": ""}
-_OUTLINES = {character: kind for characters, kind in _KINDS.items() for character in characters}
+_TOKEN = re.compile(rf"{_ESCAPES}|\*+|_+|~+|.", re.DOTALL)
+"""The smallest piece of a text: an escape, a sequence of Markdown marks, or any one character."""
+_CHARACTER_GROUPS = {"␣+": " ", "‐‑‒–−": "-", "’‘ʼʻ`´′": "'", "“”„«»": '"', "~[]": "*", "\\": ""}
+"""Characters that are treated alike, and the character that stands for them in an outline."""
+_OUTLINES = {character: kind for characters, kind in _CHARACTER_GROUPS.items() for character in characters}
 
 _EAST_ASIAN = "\u1100-\u11ff\u3040-\u30ff\u3400-\u9fff\U00020000-\U000323af"
 """Korean, Japanese and Chinese, in which a full name needs no space."""
 _UNSPACED_LETTER = re.compile(f"[{_EAST_ASIAN}\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff]")
-"""No space shows where a name ends in these scripts, or in Thai, Lao, Burmese and Khmer."""
+"""A letter of a script in which no space shows where a name ends: East Asian, Thai, Lao, Burmese or Khmer."""
 _ENDS_SYLLABLE = "(?![\u11a8-\u11ff])"
-"""The outline has each Korean syllable in parts, and 민숙 is not 민수."""
+"""Prevents a match from ending inside a Korean syllable.
+
+The outline splits each syllable into its parts, so 민수 would otherwise match the start of 민숙.
+"""
 _MARKS = "*_\0"
-_BRACKETS = re.compile(r"\s+[(\[][^()\[\]]*[)\]]$")
-_STRING = re.compile(r'("text": ?)?("(?:[^"\\]|\\.)*+")')
-_CODE = re.compile(r"[a-z0-9_:.-]+")
+"""The formatting marks of an outline, and `RUN_SEPARATOR`."""
+_TRAILING_REMARK = re.compile(r"\s+[(\[][^()\[\]]*[)\]]$")
+"""A remark in brackets at the end of a name, as in “José Díaz (ICRC)”."""
+_JSON_STRING = re.compile(r'("text": ?)?("(?:[^"\\]|\\.)*+")')
+"""A JSON string (group 2). Group 1 is set if it is the value of the key "text", which makes it a run."""
+_IDENTIFIER = re.compile(r"[a-z0-9_:.-]+")
 
 Span = tuple[int, int]
 
 
-class Spellings:
-    """All the ways to write one person's names and addresses. The names of `others` stay."""
+class NameMatcher:
+    """Finds and replaces every spelling of one person's full names and email addresses.
+
+    `others` are the names of other people. A match that is part of one of these is left alone.
+    """
 
     def __init__(self, names: Iterable[str], addresses: Iterable[str], others: Iterable[str]) -> None:
-        known = {spelt for name in names for spelt in (name, _BRACKETS.sub("", name))}
-        full = {name for name in known if _is_full_name(name)}
-        full |= {" ".join(reversed(name.split(", "))) for name in full if name.count(", ") == 1}
-        self._addresses = {address for address in addresses if _list_words(address)} - full
-        self._words = [_list_words(spelt) for spelt in full | self._addresses]
-        self._own = [*map(_compile_name, full), *map(_compile_address, self._addresses)]
-        self._inverted = [_compile_name(inverted) for name in full for inverted in _invert_name(name)]
-        words = {word for name in full for word in _list_words(name)}
+        variants = {spelling for name in names for spelling in (name, _TRAILING_REMARK.sub("", name))}
+        full_names = {name for name in variants if _is_full_name(name)}
+        # “Diallo, Marc” is also written “Marc Diallo”.
+        full_names |= {" ".join(reversed(name.split(", "))) for name in full_names if name.count(", ") == 1}
+        self._addresses = {address for address in addresses if _list_words(address)} - full_names
+        self._words = [_list_words(spelling) for spelling in full_names | self._addresses]
+        self._own_patterns = [*map(_compile_name, full_names), *map(_compile_address, self._addresses)]
+        self._inverted_patterns = [
+            _compile_name(inverted) for name in full_names for inverted in _invert_name(name)
+        ]
+        words = {word for name in full_names for word in _list_words(name)}
         similar = [name for name in others if self._may_be_in(name) or words.intersection(_list_words(name))]
-        self._others = [_compile_name(name) for name in similar if self._may_be_in(name)]
-        self._namesakes = [_compile_name(name) for name in similar if _is_full_name(name)]
+        self._other_patterns = [_compile_name(name) for name in similar if self._may_be_in(name)]
+        """Other people's names that may contain this person's name."""
+        self._namesake_patterns = [_compile_name(name) for name in similar if _is_full_name(name)]
+        """Other people's full names that contain this person's name or share a word with it."""
 
     def is_in(self, text: str) -> bool:
         return self.replace(text, "") != text
 
     def replace(self, text: str, label: str) -> str:
-        """The text with `label` instead of each spelling. Markdown and JSON stay valid."""
+        """Returns the text with `label` in place of each spelling. Markdown and JSON stay valid."""
         if not self._may_be_in(text):
             return text
-        return self._replace_in_json(text, label) if _is_json(text) else self._replace_in_words(text, label)
+        return (
+            self._replace_in_json(text, label) if _is_json(text) else self._replace_in_plain_text(text, label)
+        )
 
     def _may_be_in(self, text: str) -> bool:
-        """A quick test, because every stored text is searched."""
-        letters = _outline(text).replace("*", "")
+        """Whether the text has all words of a name or address.
+
+        This filter is cheap, because every stored text is searched.
+        """
+        letters = _reduce_to_outline(text).replace("*", "")
         return any(all(word in letters for word in words) for words in self._words)
 
     def _replace_in_json(self, text: str, label: str) -> str:
-        """Changes only the strings that have the name. Codes such as "vote-opened" are nobody's name."""
-        strings = list(_STRING.finditer(text))
+        """Rewrites only the strings that contain the name.
+
+        Identifiers such as "vote-opened" are not names.
+        """
+        strings = list(_JSON_STRING.finditer(text))
         before: list[str] = [json.loads(string[2]) for string in strings]
         after = [
-            value if _CODE.fullmatch(value) and value not in self._addresses else self.replace(value, label)
+            value
+            if _IDENTIFIER.fullmatch(value) and value not in self._addresses
+            else self.replace(value, label)
             for value in before
         ]
-        runs = [at for at, string in enumerate(strings) if string[1] and SEAM not in after[at]]
-        joined = self._replace_in_words(SEAM.join(after[at] for at in runs), label)
-        for at, value in zip(runs, joined.split(SEAM), strict=False):
-            after[at] = value
-        for string, was, value in reversed(list(zip(strings, before, after, strict=True))):
-            if value != was:
-                written = json.dumps(value, ensure_ascii="\\ud" in string[2].lower())
-                text = f"{text[: string.start(2)]}{written}{text[string.end(2) :]}"
+        # A name may span several runs, so they are searched once more as one text.
+        run_indexes = [
+            index for index, string in enumerate(strings) if string[1] and RUN_SEPARATOR not in after[index]
+        ]
+        joined = self._replace_in_plain_text(RUN_SEPARATOR.join(after[index] for index in run_indexes), label)
+        for index, value in zip(run_indexes, joined.split(RUN_SEPARATOR), strict=False):
+            after[index] = value
+        for string, old_value, value in reversed(list(zip(strings, before, after, strict=True))):
+            if value != old_value:
+                encoded = json.dumps(value, ensure_ascii="\\ud" in string[2].lower())
+                text = f"{text[: string.start(2)]}{encoded}{text[string.end(2) :]}"
         return text
 
-    def _replace_in_words(self, text: str, label: str) -> str:
+    def _replace_in_plain_text(self, text: str, label: str) -> str:
         if not self._may_be_in(text):
             return text
-        outline = _read_outline(text)
+        outline = _build_outline(text)
         for start, end in reversed(list(self._find_spans(outline))):
-            first = outline.places[start][0]
-            last = outline.places[end - 1][1]
-            text = f"{text[:first]}{_write_label(label, outline.text[first:last])}{text[last:]}"
+            first = outline.spans[start][0]
+            last = outline.spans[end - 1][1]
+            text = f"{text[:first]}{_format_label(label, outline.text[first:last])}{text[last:]}"
         return text
 
     def _find_spans(self, outline: _Outline) -> Iterator[Span]:
-        """The places of the person's names in an outline, in order. Of two that overlap, the longer one."""
-        others = [span for pattern in self._others for span in outline.find_words(pattern)]
-        own = [span for pattern in self._own for span in outline.find_words(pattern)]
-        own += self._find_inverted(outline)
-        reached = 0
-        for start, end in sorted(own, key=lambda span: (span[0], -span[1])):
-            if start >= reached and not any(first <= start and end <= last for first, last in others):
-                reached = end
+        """Yields the spans of the person's names in an outline, in order and without overlaps.
+
+        Of two overlapping spans the earlier one wins, or the longer one if they start together.
+        """
+        other_spans = [span for pattern in self._other_patterns for span in outline.find_words(pattern)]
+        own_spans = [span for pattern in self._own_patterns for span in outline.find_words(pattern)]
+        own_spans += self._find_inverted(outline)
+        previous_end = 0
+        for start, end in sorted(own_spans, key=lambda span: (span[0], -span[1])):
+            if start >= previous_end and not any(
+                first <= start and end <= last for first, last in other_spans
+            ):
+                previous_end = end
                 yield start, end
 
     def _find_inverted(self, outline: _Outline) -> Iterator[Span]:
         """Finds “Diallo, Marc”, but not in a list of other people such as “Ana Diallo, Marc Roy”."""
-        for start, end in (span for pattern in self._inverted for span in outline.find_words(pattern)):
+        for start, end in (
+            span for pattern in self._inverted_patterns for span in outline.find_words(pattern)
+        ):
             if "," not in outline.characters[start:end] or outline.is_before_name(end):
                 continue
-            namesakes = (span for pattern in self._namesakes for span in outline.find_words(pattern))
+            namesakes = (span for pattern in self._namesake_patterns for span in outline.find_words(pattern))
             if not any(first < end and start < last for first, last in namesakes):
                 yield start, end
 
 
-class NameList:
-    """The full names of many people. The names of `others` stay, also if they contain one of these."""
+class NameListMatcher:
+    """Finds and replaces the full names of many people at once.
+
+    The names in `others` are left alone, even if they contain one of `names`. Each name is indexed by its
+    rarest word, so that a text is only compared with the few names that it may contain.
+    """
 
     def __init__(self, names: Iterable[str], others: Iterable[str]) -> None:
         self._words = {name: fold_name(name) for name in filter(_is_full_name, names)}
@@ -138,30 +185,32 @@ class NameList:
                 self._by_rarest_word[min(words, key=frequency.__getitem__)].append(name)
         self._others_by_word: dict[str, list[str]] = defaultdict(list)
         for other in others:
-            for word in self._finder.find(_outline(other)):
+            for word in self._finder.find(_reduce_to_outline(other)):
                 self._others_by_word[word].append(other)
-        self._spellings: dict[str, Spellings] = {}
+        self._matchers: dict[str, NameMatcher] = {}
 
     def find(self, text: str) -> list[str]:
-        return [name for name in self._list_likely(text) if self.spell(name).is_in(text)]
+        """Returns the names that occur in the text."""
+        return [name for name in self._list_likely(text) if self.get_matcher(name).is_in(text)]
 
     def replace(self, text: str, label: str) -> str:
         for name in self._list_likely(text):
-            text = self.spell(name).replace(text, label)
+            text = self.get_matcher(name).replace(text, label)
         return text
 
     def _list_likely(self, text: str) -> list[str]:
-        """The names whose words are all in the text, the longest first."""
-        found = self._finder.find(_outline(text).replace("*", "").replace(SEAM, ""))
+        """Returns the names whose words all occur in the text, the longest first."""
+        found = self._finder.find(_reduce_to_outline(text).replace("*", "").replace(RUN_SEPARATOR, ""))
         names = (name for word in found for name in self._by_rarest_word.get(word, ()))
         likely = (name for name in names if found.issuperset(self._words[name]))
         return sorted(likely, key=lambda name: (-len(name), name))
 
-    def spell(self, name: str) -> Spellings:
-        if name not in self._spellings:
+    def get_matcher(self, name: str) -> NameMatcher:
+        """Returns the cached matcher for one of the names."""
+        if name not in self._matchers:
             others = self._others_by_word.get(max(self._words[name], key=len), ())
-            self._spellings[name] = Spellings((name,), (), others)
-        return self._spellings[name]
+            self._matchers[name] = NameMatcher((name,), (), others)
+        return self._matchers[name]
 
 
 class _WordFinder:
@@ -170,38 +219,51 @@ class _WordFinder:
     def __init__(self, words: Iterable[str]) -> None:
         self._words = frozenset(words)
         self._lengths = {len(word) for word in self._words}
-        self._found: dict[str, frozenset[str]] = {}
+        self._cache: dict[str, frozenset[str]] = {}
 
     def find(self, outline: str) -> set[str]:
         return {word for piece in set(outline.split()) for word in self._find_in_piece(piece)}
 
     def _find_in_piece(self, piece: str) -> frozenset[str]:
-        if piece not in self._found:
-            parts = (piece[at : at + size] for size in self._lengths for at in range(len(piece) - size + 1))
-            self._found[piece] = self._words.intersection(parts)
-        return self._found[piece]
+        if piece not in self._cache:
+            parts = (
+                piece[start : start + size]
+                for size in self._lengths
+                for start in range(len(piece) - size + 1)
+            )
+            self._cache[piece] = self._words.intersection(parts)
+        return self._cache[piece]
 
 
 @dataclass(frozen=True, slots=True)
 class _Outline:
+    """The outline of a text, with the mapping back to the original."""
+
     text: str
+    """The original text."""
     characters: str
-    places: Sequence[Span]
-    """where each character is in the text"""
+    """The outline itself."""
+    spans: Sequence[Span]
+    """For each of `characters`, the span of `text` that it comes from."""
 
     def find_words(self, pattern: re.Pattern[str]) -> Iterator[Span]:
+        """Yields the spans in `characters` at which the pattern matches whole words."""
         for match in pattern.finditer(self.characters):
             start, end = match.span()
-            if not (self._goes_on(match, start, -1) or self._goes_on(match, end - 1, 1)):
+            if not (self._word_continues(match, start, -1) or self._word_continues(match, end - 1, 1)):
                 yield start, end
 
     def is_before_name(self, end: int) -> bool:
-        """Whether a word with a capital follows this place on the same line."""
-        after = self.places[end - 1][1]
+        """Whether a space and a capital letter follow the match that ends at `end`."""
+        after = self.spans[end - 1][1]
         return self.text.startswith((" ", "\u00a0"), after) and self.text[after + 1 : after + 2].isupper()
 
-    def _goes_on(self, match: re.Match[str], edge: int, step: int) -> bool:
-        """Whether a longer word or name goes on next to this edge: “Novak-Smith”, but not “Novak-led”."""
+    def _word_continues(self, match: re.Match[str], edge: int, step: int) -> bool:
+        """Whether a match is only part of a longer word or name: “Novak-Smith”, but not “Novak-led”.
+
+        `edge` is the index of the match's first character with a `step` of -1, or of its last with a `step`
+        of 1.
+        """
         neighbour = self._get_character(edge + step)
         if _is_spaced_letter(neighbour):
             return _is_spaced_letter(self.characters[edge])
@@ -210,28 +272,32 @@ class _Outline:
         initial = edge + 2 * step
         while step < 0 and self._get_character(initial - 1).isalpha():
             initial -= 1
+        # The word beyond the hyphen belongs to the name if it is capitalised, or if the match is itself a
+        # lower-case name with a space.
         return not self._is_lower(initial) or (self._is_lower(match.start()) and " " in match[0])
 
-    def _get_character(self, at: int) -> str:
-        return self.characters[at] if 0 <= at < len(self.characters) else " "
+    def _get_character(self, index: int) -> str:
+        return self.characters[index] if 0 <= index < len(self.characters) else " "
 
-    def _is_lower(self, at: int) -> bool:
-        return _ESCAPE.sub(_decode, self.text[slice(*self.places[at])]).islower()
+    def _is_lower(self, index: int) -> bool:
+        """Whether the character at this index of the outline is lower case in the original text."""
+        return _ESCAPE.sub(_decode_escape, self.text[slice(*self.spans[index])]).islower()
 
 
-def _read_outline(text: str) -> _Outline:
+def _build_outline(text: str) -> _Outline:
     pieces = []
-    places: list[Span] = []
-    for unit in _UNIT.finditer(text):
-        piece = _outline(unit[0])
+    spans: list[Span] = []
+    for unit in _TOKEN.finditer(text):
+        piece = _reduce_to_outline(unit[0])
         pieces.append(piece)
-        places += [unit.span()] * len(piece)
-        if places and unicodedata.combining(_ESCAPE.sub(_decode, unit[0])[:1] or " "):
-            places[-1] = (places[-1][0], unit.end())
-    return _Outline(text, "".join(pieces), places)
+        spans += [unit.span()] * len(piece)
+        # A combining accent belongs to the span of the letter before it.
+        if spans and unicodedata.combining(_ESCAPE.sub(_decode_escape, unit[0])[:1] or " "):
+            spans[-1] = (spans[-1][0], unit.end())
+    return _Outline(text, "".join(pieces), spans)
 
 
-class _Characters(dict[int, str]):
+class _OutlineTable(dict[int, str]):
     """The outline of each character, as a table for `str.translate`."""
 
     def __missing__(self, code: int) -> str:
@@ -245,29 +311,32 @@ class _Characters(dict[int, str]):
         return self[code]
 
 
-_CHARACTERS = _Characters()
+_OUTLINE_TABLE = _OutlineTable()
 
 
-def _outline(text: str) -> str:
-    return _ESCAPE.sub(_decode, text).translate(_CHARACTERS)
+def _reduce_to_outline(text: str) -> str:
+    return _ESCAPE.sub(_decode_escape, text).translate(_OUTLINE_TABLE)
 
 
-def _decode(escape: re.Match[str]) -> str:
-    """What an escape of JSON, HTML or an address stands for. A tag is a mark."""
-    written = escape[0]
-    if written.startswith("<"):
-        return " " if written.startswith("<br") else "*"
-    if written.startswith("%"):
-        return unquote(written)
-    if written.startswith("&"):
-        return html.unescape(html.unescape(written))
-    decoded: str = json.loads('"' + re.sub(r"\\+", r"\\", written) + '"')
+def _decode_escape(escape: re.Match[str]) -> str:
+    """Returns the character that a JSON, HTML or URL escape stands for.
+
+    A tag becomes a mark, and `<br>` a space.
+    """
+    escaped = escape[0]
+    if escaped.startswith("<"):
+        return " " if escaped.startswith("<br") else "*"
+    if escaped.startswith("%"):
+        return unquote(escaped)
+    if escaped.startswith("&"):
+        return html.unescape(html.unescape(escaped))
+    decoded: str = json.loads('"' + re.sub(r"\\+", r"\\", escaped) + '"')
     return decoded
 
 
 @lru_cache(maxsize=1024)
 def _is_letter(character: str) -> bool:
-    """Digits count too, and so do the vowel signs of Indian scripts."""
+    """Whether a character is part of a word. Digits count, and so do the vowel signs of Indian scripts."""
     return unicodedata.category(character)[0] in "LMN"
 
 
@@ -276,16 +345,22 @@ def _is_spaced_letter(character: str) -> bool:
 
 
 def _list_words(name: str) -> list[str]:
-    return "".join(c if _is_letter(c) else " " for c in _outline(name)).split()
+    return "".join(c if _is_letter(c) else " " for c in _reduce_to_outline(name)).split()
 
 
 def fold_name(name: str) -> tuple[str, ...]:
-    """The same for all names that a text does not tell apart, as “José Díaz (ICRC)” and “Diaz, Jose”."""
-    return tuple(sorted(_list_words(_BRACKETS.sub("", name))))
+    """Returns a key that is equal for names that a text cannot tell apart.
+
+    “José Díaz (ICRC)” and “Diaz, Jose” both give ("diaz", "jose").
+    """
+    return tuple(sorted(_list_words(_TRAILING_REMARK.sub("", name))))
 
 
 def _is_full_name(name: str) -> bool:
-    """A first name alone may mean anybody."""
+    """Whether a name has several words, or is an East Asian one of several characters.
+
+    Other names are not searched for, because a first name alone may mean anybody.
+    """
     parts = [part for part in name.split() if _list_words(part)]
     if len(parts) != 1:
         return bool(parts)
@@ -293,23 +368,26 @@ def _is_full_name(name: str) -> bool:
 
 
 def _invert_name(name: str) -> list[str]:
-    """The name with the family name first. That may begin at any word but the first."""
+    """Returns every form “family name, first name”. The family name may begin at any word but the first."""
     parts = name.split()
-    return [f"{' '.join(parts[at:])}, {' '.join(parts[:at])}" for at in range(1, len(parts))]
+    return [f"{' '.join(parts[index:])}, {' '.join(parts[:index])}" for index in range(1, len(parts))]
 
 
 def _compile_name(name: str) -> re.Pattern[str]:
-    """Marks may be anywhere in a name, and its punctuation may be missing."""
-    outline = _outline(name).strip()
-    letters = [at for at, character in enumerate(outline) if _is_letter(character)]
-    pattern = f"(?:{re.escape(outline[: letters[0]])})?{outline[letters[0]]}"
-    for before, at in pairwise(letters):
-        pattern += _write_gap(outline[before : at + 1]) + outline[at]
-    return re.compile(f"{pattern}{_ENDS_SYLLABLE}(?:{re.escape(outline[letters[-1] + 1 :])})?")
+    """Returns the pattern for a name in an outline. It allows marks anywhere, and missing punctuation."""
+    outline = _reduce_to_outline(name).strip()
+    letter_indexes = [index for index, character in enumerate(outline) if _is_letter(character)]
+    pattern = f"(?:{re.escape(outline[: letter_indexes[0]])})?{outline[letter_indexes[0]]}"
+    for previous, index in pairwise(letter_indexes):
+        pattern += _build_gap_pattern(outline[previous : index + 1]) + outline[index]
+    return re.compile(f"{pattern}{_ENDS_SYLLABLE}(?:{re.escape(outline[letter_indexes[-1] + 1 :])})?")
 
 
-def _write_gap(piece: str) -> str:
-    """The pattern for what may be between the first and the last character of this piece of a name."""
+def _build_gap_pattern(piece: str) -> str:
+    """Returns the pattern for what may separate two consecutive letters of a name.
+
+    `piece` consists of both letters and whatever is between them in the name.
+    """
     gap = piece[1:-1]
     if not gap and not _UNSPACED_LETTER.match(piece):
         return "[*\0]*+"
@@ -320,8 +398,8 @@ def _write_gap(piece: str) -> str:
 
 
 def _compile_address(address: str) -> re.Pattern[str]:
-    """An address must match exactly: jo.ana@example.org is not ana@example.org."""
-    return re.compile(rf"(?<![^\W_][._-]){re.escape(_outline(address))}(?![.][^\W_])")
+    """Returns a pattern for the whole address, so that ana@example.org does not match jo.ana@example.org."""
+    return re.compile(rf"(?<![^\W_][._-]){re.escape(_reduce_to_outline(address))}(?![.][^\W_])")
 
 
 def _is_json(text: str) -> bool:
@@ -331,20 +409,24 @@ def _is_json(text: str) -> bool:
         return False
 
 
-def _write_label(label: str, spelt: str) -> str:
-    """The label with the marks and breaks that were inside the name: “**Former** member”."""
-    if "@" in spelt:
-        return label + SEAM * spelt.count(SEAM)
-    kept: list[str] = []
-    for unit in _UNIT.findall(spelt):
-        outline = _outline(unit)
-        if unit in (SEAM, "|", "\t"):
-            kept.append(unit)
-        elif outline == " " and not (kept and _outline(kept[-1]) == " "):
-            kept.append(" " if unit.isspace() and unit != "\n" else unit)
+def _format_label(label: str, replaced_text: str) -> str:
+    """Returns the label with the marks and separators that were inside the replaced name.
+
+    This keeps the markup balanced: “**Ana** Reyes” becomes “**Former** member”.
+    """
+    if "@" in replaced_text:
+        return label + RUN_SEPARATOR * replaced_text.count(RUN_SEPARATOR)
+    separators: list[str] = []
+    for piece in _TOKEN.findall(replaced_text):
+        outline = _reduce_to_outline(piece)
+        if piece in (RUN_SEPARATOR, "|", "\t"):
+            separators.append(piece)
+        elif outline == " " and not (separators and _reduce_to_outline(separators[-1]) == " "):
+            separators.append(" " if piece.isspace() and piece != "\n" else piece)
         elif outline and not outline.strip("*_"):
-            kept = kept[:-1] if kept[-1:] == [unit] else [*kept, unit]
-    gap = "".join(kept)
-    if gap != "_" and " " not in _outline(gap):
-        gap += "-" if "-" in spelt and SEAM not in spelt else " "
+            # Two equal marks in a row cancel each other out.
+            separators = separators[:-1] if separators[-1:] == [piece] else [*separators, piece]
+    gap = "".join(separators)
+    if gap != "_" and " " not in _reduce_to_outline(gap):
+        gap += "-" if "-" in replaced_text and RUN_SEPARATOR not in replaced_text else " "
     return label.replace(" ", gap, 1) if " " in label else label + gap.strip(" -")

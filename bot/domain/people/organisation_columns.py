@@ -1,4 +1,13 @@
-"""Finds the meaning of the columns of a list. `called` has their possible names, folded."""
+"""Works out the meaning of each column of an imported list of organisations or people.
+
+A meaning is the field that a column holds, or "" if it is not imported. "name" is the organisation's name,
+"class" its category, and "person" a person's full name. `heading_meanings` maps each known heading,
+normalised by `fold_heading`, to its meaning. A `Row` is (line number, cells).
+
+`_propose_columns` keeps two lists with one item per column: `answers` has the meanings that the user chose,
+and `guesses` is refined in place by one helper after another. `find_columns` then applies the form's menus,
+in which the user picks a column for each field.
+"""
 
 from __future__ import annotations
 
@@ -8,65 +17,94 @@ from dataclasses import dataclass, replace
 from itertools import islice
 
 from bot.domain import tables
-from bot.domain.people.list_choices import COLUMN, FIELD, LEFT_OUT, join_cells, name_choice
-from bot.domain.people.list_lines import LONGEST_CELL, Words, find_kind, fold_role, read_cell
-from bot.domain.people.list_names import Texts, are_no_names, find_names, read_part_heading, repeats_name
-from bot.domain.people.mail import read_address, split_address
+from bot.domain.people.list_choices import (
+    COLUMN_CHOICE,
+    FIELD_CHOICE,
+    LEFT_OUT,
+    build_choice_name,
+    join_cells,
+)
+from bot.domain.people.list_lines import MAX_CELL_LENGTH, ListContext, find_kind, fold_role, read_cell
+from bot.domain.people.list_names import (
+    TextColumn,
+    find_name_columns,
+    is_unlikely_name_column,
+    read_name_part_heading,
+    repeats_name,
+)
+from bot.domain.people.mail import parse_email_address, split_name_and_email
 from bot.domain.refusal import phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Problem
 
 ORGANISATION_COLUMNS = ("name", "class", "parent", "votes", "delegate", "alternate", "mail", "language")
 NAME_PARTS = ("first-name", "person", "last-name")
+"""The meanings that make up a person's name, in the order in which they are joined."""
 PERSON_COLUMNS = ("person", "first-name", "last-name", "mail", "language", "group", "role")
 EMPLOYER = "employer"
-"""Headings such as “Company”. They mean `name`, and a column “Name” next to them is a person."""
-COLUMNS = (*dict.fromkeys((*ORGANISATION_COLUMNS, *PERSON_COLUMNS)), EMPLOYER)
+"""The provisional meaning of headings such as “Company”.
+
+It becomes "name", and a column “Name” in the same list then holds people.
+"""
+TRANSLATED_COLUMNS = (*dict.fromkeys((*ORGANISATION_COLUMNS, *PERSON_COLUMNS)), EMPLOYER)
 """The columns whose headings are translated."""
 
-_ORGANISATION = "organi"
-"""How the word begins in each language."""
-_LOOKED_AT = 50
-"""How many rows show what a column without a heading contains."""
+_ORGANISATION_PREFIX = "organi"
+"""How the word “organisation” begins in each language."""
+_SAMPLE_ROWS = 50
+"""How many rows are examined to guess what a column contains."""
 _RANKS = ("delegate", "alternate")
-_NO_NAME = frozenset({"acronym", "code", "funder", "id", "role", "url"})
+_NON_NAME_ATTRIBUTES = frozenset({"acronym", "code", "funder", "id", "role", "url"})
+"""Attributes which show that a tagged column holds no names, as in “#org+acronym”."""
 
 
 @dataclass(frozen=True, slots=True)
 class Column:
     number: int
-    """counts from 1"""
+    """Counts from 1."""
     heading: str
     sample: str
-    """its first cell that is not empty"""
+    """Its first non-empty cell."""
     meaning: str = ""
-    """empty if it is left out"""
+    """The field that it holds; empty if the column is not imported."""
     is_chosen: bool = False
+    """Whether the user chose its meaning."""
     is_inferred: bool = False
-    """True if it is read as the addresses or the names, although its heading is unknown"""
+    """Whether it is read as email addresses or names although its heading is unknown."""
 
     @property
     def label(self) -> str:
         return self.heading or str(self.number)
 
     @property
-    def choice(self) -> str:
-        """The name of the choice of its meaning. Two columns may have one heading."""
-        return name_choice(COLUMN, f"{self.number} {self.heading or self.sample}")
+    def choice_name(self) -> str:
+        """The name of the choice that sets its meaning.
 
-    def list_choices(self) -> tuple[str, ...]:
-        """The same, and those that name it only by its number or heading."""
-        return self.choice, name_choice(COLUMN, str(self.number)), name_choice(COLUMN, self.label)
+        It includes the number, because headings can repeat.
+        """
+        return build_choice_name(COLUMN_CHOICE, f"{self.number} {self.heading or self.sample}")
+
+    def list_choice_names(self) -> tuple[str, ...]:
+        """Returns `choice_name`, and the names that identify the column by its number or heading alone."""
+        return (
+            self.choice_name,
+            build_choice_name(COLUMN_CHOICE, str(self.number)),
+            build_choice_name(COLUMN_CHOICE, self.label),
+        )
 
 
 @dataclass(frozen=True, slots=True)
 class Table:
+    """The rows of a list, split at the header row."""
+
     above: Sequence[tables.Row]
+    """The rows before the header, such as a title."""
     header: tables.Row | None
     tags: Sequence[str]
+    """The cells of a row of Humanitarian Exchange Language tags, such as “#org+name”, if there is one."""
     body: Sequence[tables.Row]
     is_certain: bool = True
-    """False if the headings are unknown words"""
+    """False if the header row has no known headings and is only presumed to be one."""
 
     @property
     def first_line(self) -> int:
@@ -74,33 +112,38 @@ class Table:
 
     @property
     def layout(self) -> str:
-        """The headings, or otherwise the first line with several cells."""
-        full = (row for row in self.body if count_cells(row) > 1)
+        """A text that identifies the table's columns: the header, or otherwise the first row with several
+        cells.
+        """
+        full = (row for row in self.body if count_filled_cells(row) > 1)
         _, cells = self.header or next(full, self.body[0])
         return join_cells(cells)
 
 
-def count_cells(row: tables.Row) -> int:
+def count_filled_cells(row: tables.Row) -> int:
     return sum(1 for cell in row[1] if read_cell(cell))
 
 
-def name_field_choice(layout: str, meaning: str) -> str:
-    """The name of a field's menu. Its answer no longer applies if somebody edits the headings."""
-    return name_choice(FIELD, f"{meaning} {layout}")
+def build_field_choice_name(layout: str, meaning: str) -> str:
+    """Returns the name of the menu in which the user picks the column for a field.
+
+    It depends on `Table.layout`, so an answer stops applying when somebody edits the headings.
+    """
+    return build_choice_name(FIELD_CHOICE, f"{meaning} {layout}")
 
 
-def write_numbers(columns: Iterable[Column], meaning: str) -> str:
-    """The value of a field's menu: "2", "2+3" for two surnames, or `LEFT_OUT`."""
+def format_column_numbers(columns: Iterable[Column], meaning: str) -> str:
+    """Returns the columns of a field as its menu's value: "2", "2+3" for two surnames, or `LEFT_OUT`."""
     return "+".join(str(column.number) for column in columns if column.meaning == meaning) or LEFT_OUT
 
 
 def list_meanings(*, is_of_people: bool) -> tuple[str, ...]:
-    """What a column can mean in a community of people, or in one of organisations."""
+    """Returns the meanings that a column can have in a community of people, or in one of organisations."""
     return PERSON_COLUMNS if is_of_people else tuple(dict.fromkeys((*ORGANISATION_COLUMNS, *PERSON_COLUMNS)))
 
 
 def has_people(columns: Iterable[Column]) -> bool:
-    """Whether the lines are people. Addresses alone are people too."""
+    """Whether each line is a person rather than an organisation. A list of bare email addresses counts."""
     meanings = {column.meaning for column in columns}
     return not meanings.isdisjoint(NAME_PARTS) or ("mail" in meanings and "name" not in meanings)
 
@@ -109,64 +152,83 @@ def has_letters(cell: str) -> bool:
     return any(map(str.isalpha, cell))
 
 
-def find_columns(table: Table, called: Mapping[str, str], words: Words) -> tuple[Column, ...]:
-    """All columns up to the last heading, with their meanings. A changed menu wins over a heading."""
-    columns = _propose_columns(table, called, words)
-    answers = _read_menus(table, words)
-    changed = {field: value for field, value in answers.items() if value != write_numbers(columns, field)}
-    picked = {number: field for field, value in changed.items() for number in value.split("+")}
-    picked.pop(LEFT_OUT, None)
-    replaced = set(changed)
-    if "person" in picked.values():
-        replaced |= {"first-name", "last-name"}
-    elif {"first-name", "last-name"} <= set(picked.values()):
-        replaced.add("person")
+def find_columns(
+    table: Table, heading_meanings: Mapping[str, str], context: ListContext
+) -> tuple[Column, ...]:
+    """Returns all columns up to the last heading, with their meanings.
+
+    A menu that the user has changed overrides the headings.
+    """
+    columns = _propose_columns(table, heading_meanings, context)
+    answers = _read_menus(table, context)
+    changed = {
+        field: value for field, value in answers.items() if value != format_column_numbers(columns, field)
+    }
+    field_by_number = {number: field for field, value in changed.items() for number in value.split("+")}
+    field_by_number.pop(LEFT_OUT, None)
+    overridden_fields = set(changed)
+    if "person" in field_by_number.values():
+        overridden_fields |= {"first-name", "last-name"}
+    elif {"first-name", "last-name"} <= set(field_by_number.values()):
+        overridden_fields.add("person")
 
     def apply_menus(column: Column) -> Column:
-        field = picked.get(str(column.number), "")
-        if field or column.meaning in replaced:
+        field = field_by_number.get(str(column.number), "")
+        if field or column.meaning in overridden_fields:
             return replace(column, meaning=field, is_chosen=True, is_inferred=False)
         return column
 
     return tuple(map(apply_menus, columns))
 
 
-def _read_menus(table: Table, words: Words) -> dict[str, str]:
-    """The value of each field's menu that has one. If names and addresses share a column, it is the names."""
+def _read_menus(table: Table, context: ListContext) -> dict[str, str]:
+    """Returns the value of each menu that the user has answered, by field.
+
+    If the same column was picked for names and for email addresses, it is read as names.
+    """
     layout = table.layout
-    names = {one: name_field_choice(layout, one) for one in list_meanings(is_of_people=words.is_of_people)}
-    answers = {field: words.chosen[name] for field, name in names.items() if name in words.chosen}
+    choice_names = {
+        meaning: build_field_choice_name(layout, meaning)
+        for meaning in list_meanings(is_of_people=context.is_of_people)
+    }
+    answers = {
+        field: context.choices[name] for field, name in choice_names.items() if name in context.choices
+    }
     if "mail" in answers and answers["mail"] in (answers.get("person"), answers.get("delegate")):
         answers["mail"] = LEFT_OUT
     return answers
 
 
-def _propose_columns(table: Table, called: Mapping[str, str], words: Words) -> tuple[Column, ...]:
-    """The columns as their headings and the choices by column describe them."""
-    chosen, is_of_people = words.chosen, words.is_of_people
+def _propose_columns(
+    table: Table, heading_meanings: Mapping[str, str], context: ListContext
+) -> tuple[Column, ...]:
+    """Returns the columns with the meanings that follow from headings, content and choices by column."""
+    choices, is_of_people = context.choices, context.is_of_people
     columns = list(_list_columns(table))
     allowed = list_meanings(is_of_people=is_of_people)
-    answers = [next(filter(None, map(chosen.get, column.list_choices())), "") for column in columns]
+    answers = [next(filter(None, map(choices.get, column.list_choice_names())), "") for column in columns]
     answers = [answer if answer in (*allowed, LEFT_OUT) else "" for answer in answers]
-    guesses = _recognise(columns, table, called)
+    guesses = _guess_from_headings(columns, table, heading_meanings)
     guesses = [answer or guess for answer, guess in zip(answers, guesses, strict=True)]
-    if words.infers_names:
-        _infer_other_half(guesses, columns, answers)
-    _settle_repeated_names(guesses, columns, answers, table)
-    _settle_names(guesses, columns, answers, is_of_people=is_of_people)
+    if context.infers_names:
+        _infer_other_name_part(guesses, columns, answers)
+    _resolve_repeated_names(guesses, columns, answers, table)
+    _resolve_name_columns(guesses, columns, answers, is_of_people=is_of_people)
     _drop_empty_names(guesses, columns)
-    inferred = _find_addresses(guesses, answers, table)
+    email_index = _infer_email_column(guesses, answers, table)
     has_names = not {"name", *NAME_PARTS}.isdisjoint(guesses)
-    if inferred is not None and not has_names and has_named_addresses(table, inferred):
-        guesses[inferred] = "person"
-    elif inferred is not None:
+    if email_index is not None and not has_names and has_named_addresses(table, email_index):
+        guesses[email_index] = "person"
+    elif email_index is not None:
         guesses = ["" if guess == "mail" else guess for guess in guesses]
-        guesses[inferred] = "mail"
-        columns[inferred] = replace(columns[inferred], is_inferred=bool(table.header))
+        guesses[email_index] = "mail"
+        columns[email_index] = replace(columns[email_index], is_inferred=bool(table.header))
     if not table.header and {"name", *NAME_PARTS}.isdisjoint(guesses):
-        _read_bare_list(guesses, table, words)
-    if words.infers_names and {"name", *NAME_PARTS}.isdisjoint(guesses):
-        _infer_names(guesses, columns, table, words)
+        _guess_without_headings(guesses, table, context)
+    if context.infers_names and {"name", *NAME_PARTS}.isdisjoint(guesses):
+        _infer_names(guesses, columns, table, context)
+    # A guess gives way to a column that was chosen for the same field. A repeated guess is dropped, except
+    # for surnames and for `ORGANISATION_COLUMNS`, whose repetition is reported later.
     meanings: list[str] = []
     for answer, guess in zip(answers, guesses, strict=True):
         may_repeat = guess in ORGANISATION_COLUMNS or guess == "last-name"
@@ -179,6 +241,7 @@ def _propose_columns(table: Table, called: Mapping[str, str], words: Words) -> t
 
 
 def _list_columns(table: Table) -> Iterator[Column]:
+    """Returns the columns with their headings and samples, but without meanings."""
     if table.header:
         headings = [tables.clean_cell(cell) for cell in table.header[1]]
         while headings and not headings[-1]:
@@ -189,32 +252,42 @@ def _list_columns(table: Table) -> Iterator[Column]:
     for _, cells in table.body:
         if len(samples) == len(headings):
             break
-        filled = (at for at, cell in enumerate(cells[: len(headings)]) if at not in samples and cell.strip())
-        samples |= {at: tables.clean_cell(cells[at]) for at in filled}
-    return (Column(at + 1, heading, samples.get(at, "")) for at, heading in enumerate(headings))
+        filled = (
+            index
+            for index, cell in enumerate(cells[: len(headings)])
+            if index not in samples and cell.strip()
+        )
+        samples |= {index: tables.clean_cell(cells[index]) for index in filled}
+    return (Column(index + 1, heading, samples.get(index, "")) for index, heading in enumerate(headings))
 
 
-def _recognise(columns: Sequence[Column], table: Table, called: Mapping[str, str]) -> list[str]:
-    """What each heading or tag says.
+def _guess_from_headings(
+    columns: Sequence[Column], table: Table, heading_meanings: Mapping[str, str]
+) -> list[str]:
+    """Returns the meaning that each column's heading or tag suggests, or "".
 
-    Of “Category” and “Type”, one is the class. The French “Adresse” is a street if no cell has an @.
+    If several headings mean the class, such as “Category” and “Type”, only one is taken. The French “Adresse”
+    is a street address if no cell has an @.
     """
     names = [fold_heading(column.heading) for column in columns]
-    best = next((word for word, column in called.items() if column == "class" and word in names), "")
+    class_heading = next(
+        (word for word, column in heading_meanings.items() if column == "class" and word in names), ""
+    )
     guesses = []
-    for at, name in enumerate(names):
-        guess = called.get(name, "")
-        is_street = guess == "mail" and "mail" not in name and _lacks_addresses(table.body, at)
-        guesses.append("" if is_street or (guess == "class" and name != best) else guess)
-    for at, tag in enumerate(table.tags[: len(guesses)]):
-        if not guesses[at] and (guess := _read_tag(tag)) not in guesses:
-            guesses[at] = guess
+    for index, name in enumerate(names):
+        guess = heading_meanings.get(name, "")
+        is_street = guess == "mail" and "mail" not in name and _lacks_addresses(table.body, index)
+        guesses.append("" if is_street or (guess == "class" and name != class_heading) else guess)
+    for index, tag in enumerate(table.tags[: len(guesses)]):
+        if not guesses[index] and (guess := _read_tag(tag)) not in guesses:
+            guesses[index] = guess
     return guesses
 
 
 def _read_tag(tag: str) -> str:
+    """Returns the meaning of a tag such as “#contact+email”, or "" if it has none."""
     subject, *attributes = "".join(tag.split()).split("+")
-    if not _NO_NAME.isdisjoint(attributes):
+    if not _NON_NAME_ATTRIBUTES.isdisjoint(attributes):
         return ""
     if subject == "#org":
         return "class" if "type" in attributes else EMPLOYER
@@ -223,181 +296,219 @@ def _read_tag(tag: str) -> str:
     return "person" if subject == "#contact" and "name" in attributes else ""
 
 
-def _infer_other_half(guesses: list[str], columns: list[Column], answers: Sequence[str]) -> None:
+def _infer_other_name_part(guesses: list[str], columns: list[Column], answers: Sequence[str]) -> None:
     """Recognises “Vorname” next to “Name”, which then has only the last name."""
     if "name" not in guesses or any(answers) or not set(NAME_PARTS).isdisjoint(guesses):
         return
-    for at, column in enumerate(columns):
-        if not guesses[at] and (part := read_part_heading(column.heading)):
-            guesses[at] = part
-            columns[at] = replace(column, is_inferred=True)
+    for index, column in enumerate(columns):
+        if not guesses[index] and (part := read_name_part_heading(column.heading)):
+            guesses[index] = part
+            columns[index] = replace(column, is_inferred=True)
 
 
-def _settle_repeated_names(
+def _resolve_repeated_names(
     guesses: list[str], columns: Sequence[Column], answers: Sequence[str], table: Table
 ) -> None:
     """Recognises a column “Name” that repeats the person's name, as in exported contacts."""
-    parts = [at for at, guess in enumerate(guesses) if guess in NAME_PARTS]
+    parts = [index for index, guess in enumerate(guesses) if guess in NAME_PARTS]
     has_whole_name = "person" in guesses or {"first-name", "last-name"} <= set(guesses)
-    rows = table.body[:_LOOKED_AT]
-    names = [_read_at(row, *parts) for row in rows]
-    for at, column in enumerate(columns):
-        if guesses[at] != "name" or answers[at] or _ORGANISATION in fold_heading(column.heading):
+    rows = table.body[:_SAMPLE_ROWS]
+    names = [_read_cells(row, *parts) for row in rows]
+    for index, column in enumerate(columns):
+        if guesses[index] != "name" or answers[index] or _ORGANISATION_PREFIX in fold_heading(column.heading):
             continue
-        pairs = zip((_read_at(row, at) for row in rows), names, strict=True)
-        if _are_most([repeats_name(cell, name) for cell, name in pairs if cell and name]):
-            guesses[at] = "" if has_whole_name else "person"
+        pairs = zip((_read_cells(row, index) for row in rows), names, strict=True)
+        if _is_at_least_half([repeats_name(cell, name) for cell, name in pairs if cell and name]):
+            guesses[index] = "" if has_whole_name else "person"
 
 
-def _read_at(row: tables.Row, *places: int) -> str:
-    """The text of a row in these columns, no longer than a cell may be."""
+def _read_cells(row: tables.Row, *indexes: int) -> str:
+    """Returns the joined text of a row's cells at these indexes, cut to the maximum length of a cell."""
     _, cells = row
-    return " ".join(read_cell(cells[at]) for at in places if at < len(cells)).strip()[:LONGEST_CELL]
+    return " ".join(read_cell(cells[index]) for index in indexes if index < len(cells)).strip()[
+        :MAX_CELL_LENGTH
+    ]
 
 
-def _settle_names(
+def _resolve_name_columns(
     guesses: list[str], columns: Sequence[Column], answers: Sequence[str], *, is_of_people: bool
 ) -> None:
     """Decides whether “Name” is an organisation or a person, and whether the list is one of people."""
-    named = [at for at, guess in enumerate(guesses) if guess == "name"]
-    certain = [at for at in named if answers[at] or _ORGANISATION in fold_heading(columns[at].heading)]
-    plain = [at for at in named if at not in certain]
-    names_delegates = not is_of_people and any(rank in guesses for rank in _RANKS)
-    if EMPLOYER in guesses and not certain and not (plain and names_delegates):
-        certain = [guesses.index(EMPLOYER)]
-        guesses[certain[0]] = "name"
-    lacking = [part for part in ("first-name", "last-name") if part not in guesses]
-    has_person = "person" in guesses or not lacking
-    is_half_a_name = len(lacking) == 1 and not has_person
+    name_indexes = [index for index, guess in enumerate(guesses) if guess == "name"]
+    organisation_indexes = [
+        index
+        for index in name_indexes
+        if answers[index] or _ORGANISATION_PREFIX in fold_heading(columns[index].heading)
+    ]
+    ambiguous_indexes = [index for index in name_indexes if index not in organisation_indexes]
+    has_delegate_columns = not is_of_people and any(rank in guesses for rank in _RANKS)
+    if EMPLOYER in guesses and not organisation_indexes and not (ambiguous_indexes and has_delegate_columns):
+        organisation_indexes = [guesses.index(EMPLOYER)]
+        guesses[organisation_indexes[0]] = "name"
+    missing_parts = [part for part in ("first-name", "last-name") if part not in guesses]
+    has_person = "person" in guesses or not missing_parts
+    is_half_a_name = len(missing_parts) == 1 and not has_person
     has_only_roles = "role" in guesses and "class" not in guesses and not has_person
-    if certain or is_of_people or ((is_half_a_name or has_only_roles) and not names_delegates):
-        for at in plain:
-            guesses[at] = "" if has_person else lacking[0] if is_half_a_name else "person"
+    if (
+        organisation_indexes
+        or is_of_people
+        or ((is_half_a_name or has_only_roles) and not has_delegate_columns)
+    ):
+        for index in ambiguous_indexes:
+            # Here “Name” is not the organisation: it is redundant, the missing part of a name, or the whole
+            # name.
+            guesses[index] = "" if has_person else missing_parts[0] if is_half_a_name else "person"
     unwanted: tuple[str, ...] = ("first-name", "last-name") if "person" in guesses else ()
-    names_people = any(part in answers or (part in guesses and not names_delegates) for part in NAME_PARTS)
-    names_organisations = not is_of_people and ("name" in guesses or names_delegates)
-    if names_organisations and not names_people:
+    lists_people = any(
+        part in answers or (part in guesses and not has_delegate_columns) for part in NAME_PARTS
+    )
+    lists_organisations = not is_of_people and ("name" in guesses or has_delegate_columns)
+    if lists_organisations and not lists_people:
         unwanted = (*NAME_PARTS, "group", "role")
     guesses[:] = ["" if guess in unwanted else guess for guess in guesses]
 
 
-def fits_column(meaning: str, cell: str, words: Words) -> bool:
+def fits_column(meaning: str, cell: str, context: ListContext) -> bool:
     """Whether a cell holds what its column needs. Columns for names take any text."""
     match meaning:
         case "mail":
-            return bool(split_address(cell)[1])
+            return bool(split_name_and_email(cell)[1])
         case "class":
-            return find_kind(words.kinds, cell) is not None
+            return find_kind(context.kinds, cell) is not None
         case "role":
-            return fold_role(cell) in words.roles
+            return fold_role(cell) in context.roles
         case _:
             return True
 
 
 def _drop_empty_names(guesses: list[str], columns: Sequence[Column]) -> None:
-    """Leaves out empty columns for names if an unknown one may hold them, as “Your name” next to “Name”."""
-    if any(has_letters(column.sample) for at, column in enumerate(columns) if not guesses[at]):
-        for at, column in enumerate(columns):
-            if not column.sample and guesses[at] in ("name", *NAME_PARTS):
-                guesses[at] = ""
-
-
-def _list_cells(table: Table, at: int) -> Iterator[str]:
-    return filter(None, (read_cell(cells[at]) for _, cells in table.body if at < len(cells)))
-
-
-def _find_addresses(guesses: Sequence[str], answers: Sequence[str], table: Table) -> int | None:
-    """The leftmost unknown column with the most addresses; None if a heading or a choice names one.
-
-    A heading does not count above other words: Microsoft Forms writes “anonymous” under “Email”.
+    """Drops empty name columns if an unknown column may hold the names, such as “Your name” next to
+    “Name”.
     """
-    names = (at for at, guess in enumerate(guesses) if guess in ("person", "delegate"))
-    if any(has_named_addresses(table, at) for at in names):
+    if any(has_letters(column.sample) for index, column in enumerate(columns) if not guesses[index]):
+        for index, column in enumerate(columns):
+            if not column.sample and guesses[index] in ("name", *NAME_PARTS):
+                guesses[index] = ""
+
+
+def _list_cells(table: Table, index: int) -> Iterator[str]:
+    return filter(None, (read_cell(cells[index]) for _, cells in table.body if index < len(cells)))
+
+
+def _infer_email_column(guesses: Sequence[str], answers: Sequence[str], table: Table) -> int | None:
+    """Returns the index of the unknown column with the most email addresses, the leftmost in a tie.
+
+    Returns None if there is none, or if a heading, a choice or a column of names already provides the
+    addresses. A heading is ignored if its cells have text but no address: Microsoft Forms writes “anonymous”
+    under “Email”.
+    """
+    name_indexes = (index for index, guess in enumerate(guesses) if guess in ("person", "delegate"))
+    if any(has_named_addresses(table, index) for index in name_indexes):
         return None
-    for at in (at for at, guess in enumerate(guesses) if guess == "mail"):
-        has_other_words = any(_list_cells(table, at)) and _lacks_addresses(table.body, at)
-        if answers[at] or not has_other_words:
+    for index in (index for index, guess in enumerate(guesses) if guess == "mail"):
+        has_other_words = any(_list_cells(table, index)) and _lacks_addresses(table.body, index)
+        if answers[index] or not has_other_words:
             return None
     counts = Counter(
-        at
+        index
         for _, cells in table.body
-        for at, cell in enumerate(cells[: len(guesses)])
-        if "@" in cell and not guesses[at] and read_address(cell)
+        for index, cell in enumerate(cells[: len(guesses)])
+        if "@" in cell and not guesses[index] and parse_email_address(cell)
     )
     return max(sorted(counts), key=counts.__getitem__, default=None)
 
 
-def has_named_addresses(table: Table, at: int) -> bool:
-    """Whether a column has cells such as “Ana Reyes <ana@example.org>”."""
-    cells = islice(_list_cells(table, at), _LOOKED_AT)
-    return _are_most([cell.endswith((">", ")")) and all(split_address(cell)) for cell in cells])
-
-
-def _read_bare_list(guesses: list[str], table: Table, words: Words) -> None:
-    """Reads a list without headings, if only one column can hold the names. Files for 0.2.0 need this."""
-    texts: dict[int, list[str]] = {}
-    for at, guess in enumerate(guesses):
-        cells = [] if guess else list(islice(_list_cells(table, at), _LOOKED_AT))
-        if not words.is_of_people and _are_most([fits_column("class", cell, words) for cell in cells]):
-            guesses[at] = "" if "class" in guesses else "class"
-        elif _are_most([has_letters(cell) for cell in cells]):
-            texts[at] = cells
-    if len(texts) != 1:
-        return
-    at, cells = texts.popitem()
-    has_addresses = "mail" in guesses or "@" in cells[0]
-    may_be_groups = has_addresses and 2 * len(set(cells)) <= len(cells)
-    is_person = words.is_of_people or (has_addresses and "class" not in guesses)
-    is_doubted = words.infers_names and are_no_names(_read_texts(at, "", guesses, table), _find_mail(guesses))
-    if not (may_be_groups or is_doubted):
-        guesses[at] = "person" if is_person else "name"
-
-
-def _infer_names(guesses: list[str], columns: list[Column], table: Table, words: Words) -> None:
-    """Reads the names from the columns that evidently have them. Scripts for 0.2.0 need this."""
-    unread = (at for at, column in enumerate(columns) if not guesses[at] and column.sample)
-    texts = [_read_texts(at, columns[at].heading, guesses, table) for at in unread]
-    texts = [one for one in texts if _are_most([has_letters(cell) for cell, _ in one.rows])]
-    found = find_names(texts, _find_mail(guesses))
-    for at, meaning in found.items():
-        guesses[at] = meaning
-        columns[at] = replace(columns[at], is_inferred=bool(table.header))
-    if found:
-        _drop_offices(guesses, table, words)
-
-
-def _drop_offices(guesses: list[str], table: Table, words: Words) -> None:
-    """Leaves out a column “Role” with words such as “Treasurer”, as 0.2.0 did next to inferred names."""
-    for at in (at for at, guess in enumerate(guesses) if guess == "role"):
-        cells = islice(_list_cells(table, at), _LOOKED_AT)
-        meant = [words.chosen.get(name_choice("role", cell), cell) for cell in cells]
-        if not _are_most([fits_column("role", cell, words) for cell in meant]):
-            guesses[at] = ""
-
-
-def _find_mail(guesses: Sequence[str]) -> int | None:
-    return guesses.index("mail") if "mail" in guesses else None
-
-
-def _read_texts(at: int, heading: str, guesses: Sequence[str], table: Table) -> Texts:
-    """The first cells of a column, each with the address on its line."""
-    mail_at = guesses.index("mail") if "mail" in guesses else at
-    filled = islice((row for row in table.body if at < len(row[1]) and _read_at(row, at)), _LOOKED_AT)
-    return Texts(
-        at, heading, [(_read_at(row, at), split_address(_read_at(row, mail_at))[1]) for row in filled]
+def has_named_addresses(table: Table, index: int) -> bool:
+    """Whether at least half of a column's cells are like “Ana Reyes <ana@example.org>”."""
+    cells = islice(_list_cells(table, index), _SAMPLE_ROWS)
+    return _is_at_least_half(
+        [cell.endswith((">", ")")) and all(split_name_and_email(cell)) for cell in cells]
     )
 
 
-def _are_most(truths: Sequence[bool]) -> bool:
-    return bool(truths) and 2 * truths.count(True) >= len(truths)
+def _guess_without_headings(guesses: list[str], table: Table, context: ListContext) -> None:
+    """Guesses the columns of a list without headings, if only one of them can hold the names.
+
+    Files that were written for version 0.2.0 need this.
+    """
+    texts: dict[int, list[str]] = {}
+    for index, guess in enumerate(guesses):
+        cells = [] if guess else list(islice(_list_cells(table, index), _SAMPLE_ROWS))
+        if not context.is_of_people and _is_at_least_half(
+            [fits_column("class", cell, context) for cell in cells]
+        ):
+            guesses[index] = "" if "class" in guesses else "class"
+        elif _is_at_least_half([has_letters(cell) for cell in cells]):
+            texts[index] = cells
+    if len(texts) != 1:
+        return
+    index, cells = texts.popitem()
+    has_addresses = "mail" in guesses or "@" in cells[0]
+    may_be_groups = has_addresses and 2 * len(set(cells)) <= len(cells)
+    is_person = context.is_of_people or (has_addresses and "class" not in guesses)
+    is_doubted = context.infers_names and is_unlikely_name_column(
+        _sample_column(index, "", guesses, table), _find_email_index(guesses)
+    )
+    if not (may_be_groups or is_doubted):
+        guesses[index] = "person" if is_person else "name"
 
 
-def _lacks_addresses(body: Iterable[tables.Row], at: int) -> bool:
-    return not any("@" in cell for _, cells in body for cell in cells[at : at + 1])
+def _infer_names(guesses: list[str], columns: list[Column], table: Table, context: ListContext) -> None:
+    """Marks the unknown columns that clearly hold names. Scripts written for version 0.2.0 need this."""
+    unread = (index for index, column in enumerate(columns) if not guesses[index] and column.sample)
+    text_columns = [_sample_column(index, columns[index].heading, guesses, table) for index in unread]
+    text_columns = [
+        text_column
+        for text_column in text_columns
+        if _is_at_least_half([has_letters(cell) for cell, _ in text_column.rows])
+    ]
+    name_columns = find_name_columns(text_columns, _find_email_index(guesses))
+    for index, meaning in name_columns.items():
+        guesses[index] = meaning
+        columns[index] = replace(columns[index], is_inferred=bool(table.header))
+    if name_columns:
+        _drop_unknown_roles(guesses, table, context)
 
 
-def check_columns(table: Table, columns: Sequence[Column]) -> Iterator[Problem]:
-    """Finds two columns for one field."""
+def _drop_unknown_roles(guesses: list[str], table: Table, context: ListContext) -> None:
+    """Drops a column “Role” that mostly has unknown words such as “Treasurer”.
+
+    This keeps lists with inferred names compatible with version 0.2.0.
+    """
+    for index in (index for index, guess in enumerate(guesses) if guess == "role"):
+        cells = islice(_list_cells(table, index), _SAMPLE_ROWS)
+        corrected_cells = [context.choices.get(build_choice_name("role", cell), cell) for cell in cells]
+        if not _is_at_least_half([fits_column("role", cell, context) for cell in corrected_cells]):
+            guesses[index] = ""
+
+
+def _find_email_index(guesses: Sequence[str]) -> int | None:
+    return guesses.index("mail") if "mail" in guesses else None
+
+
+def _sample_column(index: int, heading: str, guesses: Sequence[str], table: Table) -> TextColumn:
+    """Returns the first non-empty cells of a column, each with the email address on its line."""
+    email_index = guesses.index("mail") if "mail" in guesses else index
+    filled = islice(
+        (row for row in table.body if index < len(row[1]) and _read_cells(row, index)), _SAMPLE_ROWS
+    )
+    return TextColumn(
+        index,
+        heading,
+        [(_read_cells(row, index), split_name_and_email(_read_cells(row, email_index))[1]) for row in filled],
+    )
+
+
+def _is_at_least_half(flags: Sequence[bool]) -> bool:
+    return bool(flags) and 2 * flags.count(True) >= len(flags)
+
+
+def _lacks_addresses(body: Iterable[tables.Row], index: int) -> bool:
+    return not any("@" in cell for _, cells in body for cell in cells[index : index + 1])
+
+
+def list_duplicate_columns(table: Table, columns: Sequence[Column]) -> Iterator[Problem]:
+    """Yields a problem for each column that shares its meaning with another. Surnames may do so."""
     meanings = [column.meaning for column in columns]
     for column in columns:
         word = quote_text(column.label)
@@ -411,4 +522,5 @@ def check_columns(table: Table, columns: Sequence[Column]) -> Iterator[Problem]:
 
 
 def fold_heading(cell: str) -> str:
+    """Normalises a heading for lookup: no case or accents, spaces for underscores, one kind of apostrophe."""
     return fold_text(tables.clean_cell(cell).replace("_", " ").replace("'", "’"))

@@ -1,4 +1,7 @@
-"""Organisations, their parents, and claims to work for one (RULES §2)."""
+"""Organisations, their parents, and claims to work for one (RULES §2).
+
+In a community of people, such as a club, each person's membership is also stored as an `Organisation`.
+"""
 
 from __future__ import annotations
 
@@ -9,31 +12,36 @@ from enum import StrEnum
 
 from bot.domain.people.people import check_name
 from bot.domain.refusal import Refusal
-from bot.domain.tables import FORMULA
+from bot.domain.tables import FORMULA_PREFIXES
 
 
-class Unlisted(StrEnum):
+class UnlistedReason(StrEnum):
     """Why an organisation is not a member of the community."""
 
     NAMED = "named"
-    """a newcomer has named it, and the secretariat has not added it"""
+    """A newcomer has named it as theirs, and the secretariat has not added it."""
     ENDED = "ended"
+    """Its membership has ended."""
 
 
 @dataclass(frozen=True, slots=True)
 class Organisation:
-    """A member of the community: an organisation, or one person. `votes` is for the plenary."""
+    """A member of the community: an organisation, or one person's membership."""
 
     id: int
     name: str
     kind: str
+    """The slug of its class (its category of member)."""
     votes: bool
+    """Whether it has a vote in the plenary."""
     parent_id: int | None = None
     constituency: str = ""
-    unlisted: Unlisted | None = None
+    """A constituency for elections to which it belongs, in addition to that of its class."""
+    unlisted: UnlistedReason | None = None
+    """Why it is not a member; None if it is one."""
     former_names: tuple[str, ...] = ()
     person_id: int | None = None
-    """the person whose own membership it is, in a community of people. It has their name"""
+    """In a community of people, the person whose membership this is. It then has their name."""
 
     @property
     def is_person(self) -> bool:
@@ -45,45 +53,53 @@ class Organisation:
         return self.unlisted is not None and not self.is_person
 
 
-HINTS_APART = " · "
-GUEST = "guest"
+HINT_SEPARATOR = " · "
+GUEST_HINT = "guest"
 
 
 @dataclass(frozen=True, slots=True)
 class Claim:
-    """An unconfirmed claim to work for an organisation. `hints` (tenant, mail domain) prove nothing."""
+    """A member's unconfirmed statement that they work for an organisation."""
 
     id: int
     member_id: int
     organisation_id: int
     made_at: datetime
     hints: str = ""
-    """the platform and, if known, the tenant, GUEST and the mail domain, joined by HINTS_APART"""
+    """Details of their account, which prove nothing.
+
+    They are the platform and, if known, the tenant, `GUEST_HINT` and the email domain, joined by
+    `HINT_SEPARATOR`.
+    """
 
 
 Organisations = Mapping[int, Organisation]
+"""Organisations by id."""
 
 
 def find_ancestors(organisation_id: int, organisations: Organisations) -> tuple[Organisation, ...]:
-    """The organisation and its parents, the topmost last."""
-    line = [organisations[organisation_id]]
-    while (parent := line[-1].parent_id) is not None and parent not in {o.id for o in line}:
-        line.append(organisations[parent])
-    return tuple(line)
+    """Returns the organisation itself and then its parents, the topmost last."""
+    chain = [organisations[organisation_id]]
+    while (parent := chain[-1].parent_id) is not None and parent not in {o.id for o in chain}:
+        chain.append(organisations[parent])
+    return tuple(chain)
 
 
 def find_subtree(organisation_id: int, organisations: Organisations) -> frozenset[int]:
-    """The organisation and all below it. People of any of them may act for it."""
+    """Returns the ids of the organisation and of all below it. People from any of them may act for it."""
     return frozenset(
-        o
-        for o in organisations
-        if any(above.id == organisation_id for above in find_ancestors(o, organisations))
+        candidate_id
+        for candidate_id in organisations
+        if any(ancestor.id == organisation_id for ancestor in find_ancestors(candidate_id, organisations))
     )
 
 
-def check_organisation_name(words: str) -> str:
-    """The same for an organisation, whose name also goes into spreadsheets."""
-    name = check_name(words)
-    if name.startswith(FORMULA):
+def check_organisation_name(text: str) -> str:
+    """Returns the cleaned name, or raises `Refusal` as `check_name` does.
+
+    It also refuses a name that begins like a formula, because these names are exported to spreadsheets.
+    """
+    name = check_name(text)
+    if name.startswith(FORMULA_PREFIXES):
         raise Refusal("This name cannot be used.", remedy="The name must start with a letter or a number.")
     return name

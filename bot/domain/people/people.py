@@ -1,4 +1,8 @@
-"""Members, their accounts and profiles, and whether two are the same person (RULES §2)."""
+"""Members, their accounts and profiles, and whether two are the same person (RULES §2).
+
+A `Member` is a person, and an `Identity` is one of their accounts on a platform. A member who was imported
+from a list may have no account yet. A tenant is a Slack workspace or a Teams tenant.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ _ADDRESS = re.compile(r"\S@[^\s@]+\.\w")
 
 @dataclass(frozen=True, slots=True)
 class IdentityKey:
-    """An account on a platform. `tenant` is the person's home, not that of the channel where they write."""
+    """Identifies an account. `tenant` is the account's home, which may differ from that of a channel."""
 
     platform: Platform
     tenant: str
@@ -35,33 +39,38 @@ class IdentityKey:
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """A person. `organisation_id` is None until a claim is confirmed."""
+    """A person. `organisation_id` is None until it is confirmed that they belong to an organisation."""
 
     id: int
     name: str
     language: str
     zone: str
+    """Their IANA time zone."""
     organisation_id: int | None = None
     mail: str = ""
     hours: Hours = DEFAULT_HOURS
     away_until: datetime | None = None
     community_roles: frozenset[str] = frozenset()
+    """Those of `OFFICES` that they hold."""
     snoozed_until: datetime | None = None
-    """no reminders until then"""
+    """Their reminders are paused until this time."""
     own: frozenset[str] = frozenset()
-    """which of name, mail, language and zone were set here, so that platforms do not change them"""
+    """Those of `PROFILE_FIELDS` that were set in Plenary. A platform's profile does not overwrite them."""
     wants_fewer: bool = False
-    """whether they have asked for fewer messages: no news that needs nothing from them"""
+    """Whether they asked for fewer messages, and so get none that need no action from them."""
     has_only_seat: bool = False
-    """whether they hold a seat, or stand in for one, without being confirmed for an organisation"""
+    """Whether they hold a seat, or are its alternate, without being confirmed for an organisation."""
     has_stopped_mail: bool = False
-    """whether they get no mail except the links and codes that they ask for"""
+    """Whether they get no email except the links and codes that they request."""
     wants_invitations: bool | None = None
-    """whether they want calendar invitations. If they have not said, they get them unless they use a chat"""
+    """Whether they want calendar invitations. With None, they get them unless they use a chat."""
 
     @property
     def has_name(self) -> bool:
-        """Whether they have a name. Without a chat, a mail address takes its place until they give one."""
+        """Whether `name` is a real name.
+
+        People without a chat have their email address there until they give one.
+        """
         return _ADDRESS.search(self.name) is None
 
     @property
@@ -74,49 +83,58 @@ class Member:
         return self.organisation_id is not None or bool(self.community_roles) or self.has_only_seat
 
     def find_absence_end(self, now: datetime) -> datetime | None:
-        """The end of their absence; None if they are not away. Until then their alternates vote."""
+        """Returns the end of their absence, or None if they are not away.
+
+        Until then their alternates vote.
+        """
         return self.away_until if self.away_until is not None and self.away_until > now else None
 
 
-class Unreachable(StrEnum):
-    """Why messages do not reach somebody. The first four are stored with an account, others worked out."""
+class UnreachableReason(StrEnum):
+    """Why messages do not reach somebody. The first four are stored with an account; the rest are derived."""
 
     CLOSED = "closed"
+    """The platform has closed their account."""
     BLOCKED = "blocked"
+    """They have removed or blocked the app."""
     BOUNCED = "bounced"
+    """Emails to them bounce."""
     REFUSED = "refused"
+    """The chat platform rejects messages to them."""
     CUT = "cut"
-    """their workspace accepts no messages from us at the moment"""
+    """Their workspace currently accepts no messages from Plenary."""
     UNMAILED = "unmailed"
-    """they get mail, and the mail server accepts none at the moment"""
+    """They get messages by email, and the email server currently accepts none."""
     STOPPED = "stopped"
-    """they have no chat, and have stopped all mails"""
+    """They have no chat account, and have stopped all emails."""
     INVITED = "invited"
-    """invited by mail, and they have not come yet"""
+    """They were invited by email, and have no account yet."""
     NEW = "new"
-    """not invited, and they have not come yet"""
+    """They have no account, and were not invited."""
     ADDRESSLESS = "addressless"
-    """no mail address is known"""
+    """No email address is known."""
 
 
-class Closure(StrEnum):
-    """What has become of a closed account."""
+class ClosureState(StrEnum):
+    """How an account that its platform has closed was dealt with."""
 
     ASKED = "asked"
-    """its sign-ins have ended, and the secretaries have to say whether its owner has left"""
+    """Its sessions have ended, and the secretaries have to say whether its owner has left."""
     GIVEN_UP = "given-up"
-    """its owner stays, and counts as somebody without this account"""
+    """Its owner stays in the community, and is treated as not having this account."""
 
 
 @dataclass(frozen=True, slots=True)
 class Identity:
+    """One account of a member."""
+
     id: int
     key: IdentityKey
     member_id: int
-    unreachable: Unreachable | None = None
+    unreachable: UnreachableReason | None = None
     contact: str = ""
-    """the messenger's note on how to open a private chat"""
-    closure: Closure | None = None
+    """Details that the platform's messenger needs to open a private chat."""
+    closure: ClosureState | None = None
 
     @property
     def is_in_chat(self) -> bool:
@@ -124,51 +142,57 @@ class Identity:
 
     @property
     def is_closed(self) -> bool:
-        return self.unreachable is Unreachable.CLOSED
+        return self.unreachable is UnreachableReason.CLOSED
 
     @property
     def is_given_up(self) -> bool:
-        return self.closure is Closure.GIVEN_UP
+        return self.closure is ClosureState.GIVEN_UP
 
 
-PROFILE = ("name", "mail", "language", "zone")
+PROFILE_FIELDS = ("name", "mail", "language", "zone")
 """Fields that come from a platform, and that the person or the secretariat can set."""
 
 
-LONGEST_NAME = 100
+MAX_NAME_LENGTH = 100
 """In code points."""
 
 
-def find_profile_changes(member: Member, before: Mapping[str, str], now: Mapping[str, str]) -> dict[str, str]:
-    """The fields to update from a platform. What somebody or another account has changed stays."""
+def find_profile_changes(
+    member: Member, old_profile: Mapping[str, str], new_profile: Mapping[str, str]
+) -> dict[str, str]:
+    """Returns the fields of a member to update after their profile on a platform has changed.
+
+    A field is left alone if somebody set it in Plenary, or if another account has changed it.
+    """
     return {
         field: value
-        for field, value in now.items()
-        if value and field not in member.own and getattr(member, field) == before[field] != value
+        for field, value in new_profile.items()
+        if value and field not in member.own and getattr(member, field) == old_profile[field] != value
     }
 
 
-def merge_profiles(gone: Member, kept: Member, *, listed: bool) -> dict[str, str]:
-    """The fields that `kept` takes from `gone` in a merge. `listed` says that `kept` had no account.
+def merge_profiles(duplicate: Member, survivor: Member, *, survivor_is_listed: bool) -> dict[str, str]:
+    """Returns the fields that `survivor` takes over from `duplicate` when two members are merged.
 
-    Fields that somebody set come first, then guesses from an account, then guesses from a list.
+    A value that somebody set has priority, then one from an account, then one from an imported list.
+    `survivor_is_listed` says that `survivor` had no account, and so has its values from a list.
     """
-    taken = {}
-    for field in PROFILE:
-        is_better = field not in kept.own and (field in gone.own or listed)
-        if getattr(gone, field) and (is_better or not getattr(kept, field)):
-            taken[field] = getattr(gone, field)
-    return taken
+    changes = {}
+    for field in PROFILE_FIELDS:
+        is_better = field not in survivor.own and (field in duplicate.own or survivor_is_listed)
+        if getattr(duplicate, field) and (is_better or not getattr(survivor, field)):
+            changes[field] = getattr(duplicate, field)
+    return changes
 
 
-def check_name(words: str) -> str:
-    """The name to store. Refuses one that cannot be shown."""
-    name = clean_text(words)
-    if not fold_text(name) or len(name) > LONGEST_NAME or not is_printable(name):
+def check_name(text: str) -> str:
+    """Returns the cleaned name. Raises `Refusal` if it is empty, too long or not printable."""
+    name = clean_text(text)
+    if not fold_text(name) or len(name) > MAX_NAME_LENGTH or not is_printable(name):
         raise Refusal(
             "This name cannot be used.",
             remedy=phrase(
-                "Enter the name on one line, using no more than {limit} characters.", limit=LONGEST_NAME
+                "Enter the name on one line, using no more than {limit} characters.", limit=MAX_NAME_LENGTH
             ),
         )
     return name
@@ -182,17 +206,19 @@ class Likeness(Enum):
     OTHER = "other"
 
 
-def compare_members(member: Member, listed: Member, *, has_account: bool, said_by: int | None) -> Likeness:
-    """Compares two members with the same mail address (RULES §2).
+def compare_members(
+    member: Member, listed: Member, *, has_account: bool, workspace_owner_id: int | None
+) -> Likeness:
+    """Decides whether `member` is the person `listed`, who has the same email address (RULES §2).
 
-    It identifies a listed person without an account. For everybody else it is only a hint, as it is if a
-    workspace of another organisation gives the address. `said_by` is the organisation that owns the
-    workspace, if any.
+    The address is enough to identify somebody who is on the member list and has no account. It is only a hint
+    if `listed` has an account (`has_account`), or if it comes from another organisation's workspace.
+    `workspace_owner_id` is the organisation that owns the workspace, if any.
     """
     if listed.organisation_id is None or member.organisation_id not in (None, listed.organisation_id):
         return Likeness.OTHER
-    foreign = said_by not in (None, listed.organisation_id)
-    return Likeness.DOUBTFUL if has_account or foreign else Likeness.SAME
+    is_foreign = workspace_owner_id not in (None, listed.organisation_id)
+    return Likeness.DOUBTFUL if has_account or is_foreign else Likeness.SAME
 
 
 def have_two_organisations(member: Member, other: Member) -> bool:
@@ -200,8 +226,10 @@ def have_two_organisations(member: Member, other: Member) -> bool:
     return len({member.organisation_id, other.organisation_id} - {None}) == 2
 
 
-def are_namesakes(one: Member, other: Member) -> bool:
-    """Whether two people of one organisation have the same name, and no different addresses."""
-    return fold_text(one.name) == fold_text(other.name) and (
-        not (one.mail and other.mail) or fold_text(one.mail) == fold_text(other.mail)
+def are_namesakes(member: Member, other: Member) -> bool:
+    """Whether two people of one organisation have the same name, and their email addresses do not
+    conflict.
+    """
+    return fold_text(member.name) == fold_text(other.name) and (
+        not (member.mail and other.mail) or fold_text(member.mail) == fold_text(other.mail)
     )

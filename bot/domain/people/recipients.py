@@ -1,6 +1,7 @@
-"""Reads recipients that were copied from a mail program: “Ana Reyes <ana@example.org>; tom@example.org”.
+"""Parses recipients copied from an email program: “Ana Reyes <ana@example.org>; tom@example.org”.
 
-`email.utils.getaddresses` does not fit, because it splits Outlook's “Reyes, Ana <…>” into two people.
+The import of a list accepts such text in place of CSV. `email.utils.getaddresses` is not suitable, because it
+splits Outlook's “Reyes, Ana <…>” into two people.
 """
 
 from __future__ import annotations
@@ -8,35 +9,36 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from bot.domain.people.mail import is_address, split_address
+from bot.domain.people.mail import is_email_address, split_name_and_email
 from bot.domain.tables import Row
 
-_FIELD = re.compile(r"\s*(?:to|b?cc|from|à|a|cci|de|para|cco)\s*:", re.IGNORECASE)
+_HEADER_LABEL = re.compile(r"\s*(?:to|b?cc|from|à|a|cci|de|para|cco)\s*:", re.IGNORECASE)
+"""A label such as “To:” or “Cc:”, in English, French or Spanish."""
 _PIECE = re.compile(r'((?:"[^"]*+"|[^;,>])++>*)\s*(,?)')
-"""The text up to the next separator or the end of an address, and the comma after it."""
+"""Matches the text up to the next separator or the end of an address, and the comma after it, if any."""
 _QUOTED_LINE = re.compile(r'"((?:[^"]|"")*+)"')
 """A spreadsheet puts a cell with several recipients in quotes."""
-_BRACKETED = re.compile(r"[<(][^<>()@]++@")
-_CELLS = re.compile(r"[^\s;,:]\t+\S")
+_BRACKETED_ADDRESS = re.compile(r"[<(][^<>()@]++@")
+_TAB_SEPARATED_CELLS = re.compile(r"[^\s;,:]\t+\S")
 
 
 def read_recipients(text: str) -> list[Row]:
-    """A row with a name and an address for each recipient. There are none if the text is a table."""
-    if "@" not in text or _CELLS.search(text):
+    """Returns (line number, [name, address]) for each recipient. It is empty if the text is a table."""
+    if "@" not in text or _TAB_SEPARATED_CELLS.search(text):
         return []
     lines = [(number, [*_split_line(line)]) for number, line in _unfold(text)]
-    rows = [(number, _read_recipient(words)) for number, recipients in lines for words in recipients]
-    are_bare = not any(name for _, (name, _) in rows)
-    is_from_mail = are_bare or _FIELD.match(text) or _BRACKETED.search(text)
+    rows = [(number, _read_recipient(recipient)) for number, recipients in lines for recipient in recipients]
+    has_only_addresses = not any(name for _, (name, _) in rows)
+    is_from_mail = has_only_addresses or _HEADER_LABEL.match(text) or _BRACKETED_ADDRESS.search(text)
     return rows if is_from_mail and not _is_table([recipients for _, recipients in lines]) else []
 
 
 def _unfold(text: str) -> Iterator[tuple[int, str]]:
-    """The numbered lines. A line continues the one above if the break is in the middle of a recipient."""
+    """Yields (line number, text), and joins lines that were wrapped in the middle of a recipient."""
     first, parts = 1, [""]
     for number, line in enumerate(re.split(r"\r\n|\r|\n", text.replace("```", "")), 1):
-        is_open = parts[-1].rstrip()[-1:] not in ">;," and not is_address(parts[-1].split()[-1])
-        if not (is_open and line.startswith((" ", "\t", "<"))):
+        is_unfinished = parts[-1].rstrip()[-1:] not in ">;," and not is_email_address(parts[-1].split()[-1])
+        if not (is_unfinished and line.startswith((" ", "\t", "<"))):
             yield first, " ".join(parts)
             first, parts = number, []
         parts.append(line)
@@ -44,38 +46,38 @@ def _unfold(text: str) -> Iterator[tuple[int, str]]:
 
 
 def _split_line(line: str) -> Iterator[str]:
-    """The recipients on a line. A comma only ends a recipient after an address."""
+    """Yields the recipients on a line. A comma only ends a recipient if it follows an address."""
     quoted = _QUOTED_LINE.fullmatch(line)
     line = quoted[1].replace('""', '"') if quoted else line
-    field = _FIELD.match(line)
-    held: list[str] = []
-    for piece, comma in _PIECE.findall(line, field.end() if field else 0):
+    label = _HEADER_LABEL.match(line)
+    name_parts: list[str] = []
+    for piece, comma in _PIECE.findall(line, label.end() if label else 0):
         words = piece.split()
-        if not held and all(map(is_address, words)):
+        if not name_parts and all(map(is_email_address, words)):
             yield from words
         elif comma and "@" not in piece:
-            held.append(piece.strip())
+            name_parts.append(piece.strip())
         else:
-            yield ", ".join((*held, piece.strip()))
-            held = []
-    if held:
-        yield ", ".join(held)
+            yield ", ".join((*name_parts, piece.strip()))
+            name_parts = []
+    if name_parts:
+        yield ", ".join(name_parts)
 
 
-def _read_recipient(words: str) -> list[str]:
-    """The name and the address. A wrong address stays as it is written, so that it is reported."""
-    name, address = split_address(words)
+def _read_recipient(text: str) -> list[str]:
+    """Returns [name, address]. An invalid address stays as it is written, so that it is reported later."""
+    name, address = split_name_and_email(text)
     if address:
         return [name, address]
-    return ["", words] if "@" in words else [words, ""]
+    return ["", text] if "@" in text else [text, ""]
 
 
 def _is_table(lines: Sequence[Sequence[str]]) -> bool:
     """Whether several lines have an address, and each of them has other cells too."""
 
     def has_cells(recipients: Sequence[str]) -> bool:
-        is_one = sum("@" in words for words in recipients) == 1
-        return is_one and (len(recipients) > 1 or recipients[0].count(",") > 1)
+        has_one_address = sum("@" in piece for piece in recipients) == 1
+        return has_one_address and (len(recipients) > 1 or recipients[0].count(",") > 1)
 
-    addressed = [recipients for recipients in lines if any("@" in words for words in recipients)]
+    addressed = [recipients for recipients in lines if any("@" in piece for piece in recipients)]
     return len(addressed) > 1 and all(map(has_cells, addressed))

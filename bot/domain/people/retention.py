@@ -7,48 +7,50 @@ from datetime import timedelta
 from enum import StrEnum
 
 
-class Kept(StrEnum):
-    """A kind of personal data. Those in `PERIODS` are keys of `keep` in the community's file."""
+class PersonalDataKind(StrEnum):
+    """A kind of personal data. Those in `DEFAULT_RETENTION` are keys under `keep` in the community file."""
 
     PEOPLE = "people"
-    """identity and addresses"""
+    """A person's identity and addresses."""
     ROLES = "roles"
-    """mandates and memberships"""
+    """Voting rights and memberships."""
     VOTES = "votes"
-    """ballots that they cast for their organisation"""
+    """Ballots that they cast for their organisation."""
     WORDS = "words"
-    """text in their own name: reasons, comments, statements"""
+    """Texts in their own name: reasons, comments and statements."""
     WORK = "work"
-    """work for groups and meetings"""
+    """Their work for groups and meetings."""
     MESSAGES = "messages"
-    """messages that they received"""
+    """Messages that they received."""
     WORDINGS = "wordings"
-    """earlier versions of edited text"""
+    """Earlier versions of edited texts."""
     ABSENCES = "absences"
     READS = "reads"
-    """exports of votes"""
+    """The log of who exported votes."""
 
 
 YEAR = timedelta(days=365)
-Periods = Mapping[Kept, timedelta]
-PERIODS: Periods = {
-    Kept.PEOPLE: 3 * YEAR,
-    Kept.WORDS: 5 * YEAR,
-    Kept.MESSAGES: YEAR,
-    Kept.WORDINGS: 3 * YEAR,
-    Kept.ABSENCES: 2 * YEAR,
-    Kept.READS: YEAR,
+RetentionPeriods = Mapping[PersonalDataKind, timedelta]
+DEFAULT_RETENTION: RetentionPeriods = {
+    PersonalDataKind.PEOPLE: 3 * YEAR,
+    PersonalDataKind.WORDS: 5 * YEAR,
+    PersonalDataKind.MESSAGES: YEAR,
+    PersonalDataKind.WORDINGS: 3 * YEAR,
+    PersonalDataKind.ABSENCES: 2 * YEAR,
+    PersonalDataKind.READS: YEAR,
 }
-"""How long each kind is kept if the community's file does not say it. Kinds that are not here belong to the
-record and stay, without the names of erased people."""
+"""How long each kind is kept unless the community file says otherwise.
 
-LEAST = timedelta(days=90)
+The other kinds belong to the community's permanent record. They stay, without the names of erased people.
+"""
+
+MIN_RETENTION = timedelta(days=90)
 """The shortest period allowed, because a vote can be open or challenged for weeks."""
 
-EVERYTHING = "community"
-"""The subject of an export of all votes. Others are "vote:12" or "meeting:3"."""
+FULL_EXPORT_SUBJECT = "community"
+"""The subject under which an export of all votes is logged. Others look like "vote:12" or "meeting:3"."""
 
-COOLING = timedelta(days=7)
+ERASURE_DELAY = timedelta(days=7)
 """Time between a request for erasure and the erasure."""
-WARNING = timedelta(weeks=4)
-"""The same for people who did not ask but have been inactive for too long."""
+INACTIVITY_NOTICE = timedelta(weeks=4)
+"""Time between the warning and the erasure, for people who have been inactive for too long."""

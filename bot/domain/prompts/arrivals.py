@@ -1,4 +1,4 @@
-"""How far a message has come, for one reader and for several."""
+"""The delivery status of a private message, for one reader and summed up for several."""
 
 from __future__ import annotations
 
@@ -8,44 +8,50 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum
 
-from bot.domain.people.people import Unreachable
+from bot.domain.people.people import UnreachableReason
 
 
-class Stage(Enum):
+class DeliveryStage(Enum):
     DELIVERED = "delivered"
     UNDER_WAY = "under way"
-    WAITS = "waits"
-    """until its reader's hours begin or their pause ends"""
+    """It is in the outbox and about to be sent."""
+    POSTPONED = "waits"
+    """It is held until the reader's working hours begin, or until their pause of reminders ends."""
     UNREACHED = "unreached"
+    """It failed, or the reader cannot be reached."""
 
 
 @dataclass(frozen=True, slots=True)
-class Arrival:
-    """How far a message has come. `at` is when it was sent, will be sent or failed."""
+class DeliveryStatus:
+    """The status of one reader's message. `at` is when it was sent, will be sent or failed."""
 
-    stage: Stage
+    stage: DeliveryStage
     at: datetime
-    why: Unreachable | None = None
-    """why its reader cannot be reached; None if only this message failed"""
+    reason: UnreachableReason | None = None
+    """Why the reader cannot be reached at all; None if only this message failed."""
 
 
 @dataclass(frozen=True, slots=True)
 class SendingProgress:
-    """How far messages to several people have come. Each person counts once."""
+    """How many of a message's readers are at each stage. Each person counts once."""
 
     people: int = 0
+    """The total number of readers."""
     sent: int = 0
     waiting: int = 0
-    """wait for their daytime"""
+    """Readers whose message is postponed, for example until their working hours."""
     unreached: int = 0
 
     @property
-    def under_way(self) -> bool:
+    def is_under_way(self) -> bool:
         return self.sent + self.waiting + self.unreached < self.people
 
 
-def count_arrivals(arrivals: Iterable[Arrival]) -> SendingProgress:
-    stages = Counter(arrival.stage for arrival in arrivals)
+def summarise_deliveries(statuses: Iterable[DeliveryStatus]) -> SendingProgress:
+    stages = Counter(status.stage for status in statuses)
     return SendingProgress(
-        stages.total(), stages[Stage.DELIVERED], stages[Stage.WAITS], stages[Stage.UNREACHED]
+        stages.total(),
+        stages[DeliveryStage.DELIVERED],
+        stages[DeliveryStage.POSTPONED],
+        stages[DeliveryStage.UNREACHED],
     )

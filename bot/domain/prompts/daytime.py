@@ -1,4 +1,7 @@
-"""The hours at which a reader wants messages, and the weekend in each time zone (RULES §3)."""
+"""Moves send times into a reader's working hours, and knows each time zone's weekend (RULES §3).
+
+Working hours are the `Hours` in which a member accepts messages, in their IANA time zone `zone`.
+"""
 
 from __future__ import annotations
 
@@ -25,67 +28,79 @@ _WEEKENDS = {
     }.items()
     for zone in zones.split()
 }
+"""The weekend days of the time zones in which they are not Saturday and Sunday."""
 MIDNIGHT = time(0)
-TIME_TO_ACT = timedelta(minutes=30)
-"""A prompt must leave at least this long before the deadline."""
-DAYS = 5
-"""Days to search: there may be a weekend, and a day on which the clocks skip the wanted hour."""
+MIN_TIME_TO_ACT = timedelta(minutes=30)
+"""A postponed prompt must still arrive this long before its deadline."""
+MAX_SEARCH_DAYS = 5
+"""Enough to get past a weekend, and past a day on which the clocks skip the wanted hour."""
 
 
 def find_weekend(zone: str) -> tuple[int, ...]:
-    """The days of the weekend where an IANA zone is used."""
+    """Returns the weekend days of a time zone, numbered as in `date.weekday`."""
     return _WEEKENDS.get(zone, (SATURDAY, SUNDAY))
 
 
-def is_decent(at: datetime, zone: str, hours: Hours) -> bool:
+def is_within_hours(at: datetime, zone: str, hours: Hours) -> bool:
     """Whether an instant is within the person's hours, which may cross midnight."""
-    here = at.astimezone(ZoneInfo(zone))
-    if not hours.weekends and here.weekday() in find_weekend(zone):
+    local_time = at.astimezone(ZoneInfo(zone))
+    if not hours.weekends and local_time.weekday() in find_weekend(zone):
         return False
     if hours.start <= hours.end:
-        return hours.start <= here.time() < hours.end
-    return here.time() >= hours.start or here.time() < hours.end
+        return hours.start <= local_time.time() < hours.end
+    return local_time.time() >= hours.start or local_time.time() < hours.end
 
 
-def find_latest_decent(at: datetime, zone: str, hours: Hours) -> datetime:
-    """The last suitable minute up to `at`. A prompt with a deadline moves earlier, never later."""
-    if is_decent(at, zone, hours):
+def find_latest_within_hours(at: datetime, zone: str, hours: Hours) -> datetime:
+    """Returns the last minute within the hours that is not after `at`; `at` itself if there is none.
+
+    A prompt with a deadline uses this, because it should move earlier rather than later.
+    """
+    if is_within_hours(at, zone, hours):
         return at
-    for day in range(0, -DAYS, -1):
-        ends = (wall - timedelta(minutes=1) for wall in _list_instants((hours.end, MIDNIGHT), at, zone, day))
-        if decent := [end for end in ends if end <= at and is_decent(end, zone, hours)]:
-            return max(decent)
+    for day in range(0, -MAX_SEARCH_DAYS, -1):
+        ends = (
+            boundary - timedelta(minutes=1)
+            for boundary in _list_instants((hours.end, MIDNIGHT), at, zone, day)
+        )
+        if candidates := [end for end in ends if end <= at and is_within_hours(end, zone, hours)]:
+            return max(candidates)
     return at
 
 
-def find_next_decent(at: datetime, zone: str, hours: Hours) -> datetime:
-    """The first suitable instant from `at` on."""
-    if is_decent(at, zone, hours):
+def find_next_within_hours(at: datetime, zone: str, hours: Hours) -> datetime:
+    """Returns the first instant within the hours that is not before `at`; `at` itself if there is none."""
+    if is_within_hours(at, zone, hours):
         return at
-    for day in range(DAYS):
+    for day in range(MAX_SEARCH_DAYS):
         starts = _list_instants((hours.start, MIDNIGHT), at, zone, day)
-        if decent := [start for start in starts if start >= at and is_decent(start, zone, hours)]:
-            return min(decent)
+        if candidates := [start for start in starts if start >= at and is_within_hours(start, zone, hours)]:
+            return min(candidates)
     return at
 
 
-def find_first_decent_of_day(at: datetime, zone: str, hours: Hours) -> datetime:
-    """The first suitable instant of the last day that has one up to `at`."""
-    latest = find_latest_decent(at, zone, hours)
+def find_start_of_working_day(at: datetime, zone: str, hours: Hours) -> datetime:
+    """Returns when the hours begin on the day of `at`, or on the last working day if they have not begun."""
+    latest = find_latest_within_hours(at, zone, hours)
     midnight = min(_list_instants((MIDNIGHT,), latest, zone, 0))
-    return min(find_next_decent(midnight, zone, hours), latest)
+    return min(find_next_within_hours(midnight, zone, hours), latest)
 
 
-def _list_instants(walls: tuple[time, ...], at: datetime, zone: str, day: int) -> Iterator[datetime]:
-    """The UTC instants of local times, `day` days after `at`. When clocks change, a time can have two."""
-    here = ZoneInfo(zone)
-    date = at.astimezone(here).date() + timedelta(days=day)
-    for wall, fold in itertools.product(walls, (0, 1)):
-        local = datetime.combine(date, wall.replace(fold=fold), tzinfo=here)
+def _list_instants(
+    local_times: tuple[time, ...], at: datetime, zone: str, day_offset: int
+) -> Iterator[datetime]:
+    """Yields the UTC instants of local times, `day_offset` days after `at`.
+
+    Each time is yielded twice, because it can occur twice when the clocks go back.
+    """
+    time_zone = ZoneInfo(zone)
+    date = at.astimezone(time_zone).date() + timedelta(days=day_offset)
+    for local_time, fold in itertools.product(local_times, (0, 1)):
+        local = datetime.combine(date, local_time.replace(fold=fold), tzinfo=time_zone)
         yield local.astimezone(UTC)
 
 
 def choose_send_time(now: datetime, prompt_deadline: datetime, zone: str, hours: Hours) -> datetime:
-    """When to send a due prompt: in its reader's next suitable hour, or now if that is too late."""
-    decent = find_next_decent(now, zone, hours)
-    return decent if decent <= prompt_deadline - TIME_TO_ACT else now
+    """Returns when to send a due prompt: as soon as the reader's hours allow, or now if that is too late."""
+    next_time = find_next_within_hours(now, zone, hours)
+    return next_time if next_time <= prompt_deadline - MIN_TIME_TO_ACT else now

@@ -1,4 +1,4 @@
-"""When the secretariat's tasks appear, and in which order."""
+"""When tasks appear on the desk, which is the secretariat's to-do list, and in which order."""
 
 from __future__ import annotations
 
@@ -6,18 +6,21 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from enum import Enum
 
-CLOSING_SOON = timedelta(days=3)
-"""An open vote with too few ballots needs the secretariat this long before its close."""
-NEAR = timedelta(weeks=2)
-"""This long before a meeting it is time to prepare it, even if the community sends no reminders."""
-AGENDA_CHECK = timedelta(weeks=1)
+LOW_TURNOUT_NOTICE = timedelta(days=3)
+"""How long before its deadline an open vote with too few ballots becomes a task."""
+MEETING_PREPARATION_PERIOD = timedelta(weeks=2)
+"""How long before a meeting its preparation becomes a task, even if the community sends no reminders."""
+AGENDA_CHECK_NOTICE = timedelta(weeks=1)
 """How long before the agenda closes the secretariat is asked to check it."""
 MANDATE_NOTICE = timedelta(weeks=6)
-"""How long before its end a mandate becomes a task. Until then, only its leads are reminded."""
+"""How long before its end a group's mandate becomes a task. Until then, only the leads are reminded."""
 
 
-class Need(Enum):
-    """Reasons for the secretariat to act. If two are equally urgent, the one listed first comes first."""
+class TaskKind(Enum):
+    """The reasons for the secretariat to act.
+
+    Of two equally urgent tasks, the one listed first comes first.
+    """
 
     PEOPLE = "the community has no members yet"
     LEADING = "a meeting is under way"
@@ -40,27 +43,32 @@ class Need(Enum):
     CALENDAR = "no meeting is planned"
 
 
-WITHIN: Mapping[Need, timedelta] = {
-    Need.PEOPLE: timedelta(0),
-    Need.LEADING: timedelta(0),
-    Need.ADMISSION: timedelta(days=1),
-    Need.CLOSED: timedelta(days=1),
-    Need.UNREACHED: timedelta(days=3),
-    Need.VERSIONS: timedelta(days=3),
-    Need.REPORTS: timedelta(days=7),
-    Need.MEETING: timedelta(days=7),
-    Need.RESULTS: timedelta(days=7),
-    Need.MINUTES: timedelta(days=7),
-    Need.ACTIONS: timedelta(days=14),
-    Need.TOOLS: timedelta(days=14),
+RESPONSE_TIMES: Mapping[TaskKind, timedelta] = {
+    TaskKind.PEOPLE: timedelta(0),
+    TaskKind.LEADING: timedelta(0),
+    TaskKind.ADMISSION: timedelta(days=1),
+    TaskKind.CLOSED: timedelta(days=1),
+    TaskKind.UNREACHED: timedelta(days=3),
+    TaskKind.VERSIONS: timedelta(days=3),
+    TaskKind.REPORTS: timedelta(days=7),
+    TaskKind.MEETING: timedelta(days=7),
+    TaskKind.RESULTS: timedelta(days=7),
+    TaskKind.MINUTES: timedelta(days=7),
+    TaskKind.ACTIONS: timedelta(days=14),
+    TaskKind.TOOLS: timedelta(days=14),
 }
-"""How soon to act if there is no deadline. Everything else can wait for `LONG`."""
-LONG = timedelta(days=28)
+"""How soon to act on a task that has no deadline. Other kinds get `DEFAULT_RESPONSE_TIME`."""
+DEFAULT_RESPONSE_TIME = timedelta(days=28)
 
 
-def rank_need(need: Need, until: datetime | None, now: datetime) -> tuple[datetime, int]:
-    """The key for sorting: when it will be too late. What is too late already does not come first."""
-    ends = until if until and until > now else now + WITHIN.get(need, LONG)
-    if need is Need.PROPOSALS:  # somebody waits for the answer
-        ends = min(ends, now + WITHIN[Need.ADMISSION])
-    return ends, list(Need).index(need)
+def rank_task(kind: TaskKind, deadline: datetime | None, now: datetime) -> tuple[datetime, int]:
+    """Returns a task's sort key: (the time by which to act, the position of its kind).
+
+    A task whose deadline has passed is treated as having none, so that it does not come first.
+    """
+    act_by = (
+        deadline if deadline and deadline > now else now + RESPONSE_TIMES.get(kind, DEFAULT_RESPONSE_TIME)
+    )
+    if kind is TaskKind.PROPOSALS:  # the proposer is waiting for an answer
+        act_by = min(act_by, now + RESPONSE_TIMES[TaskKind.ADMISSION])
+    return act_by, list(TaskKind).index(kind)

@@ -1,4 +1,12 @@
-"""Prompts, and the times at which a rule sends them to a reader (RULES §3)."""
+"""Defines `Prompt`, and calculates when a reminder rule sends prompts to a reader (RULES §3).
+
+A rule such as “4 weeks and 1 week before” is applied to a `Deadline` in three steps. `list_send_times` gives
+the times that are the same for everybody. `schedule_reader` moves them into one reader's working hours.
+`drop_covered` removes those that a recent message has made unnecessary.
+
+The subject is what a reminder is about, such as a vote or a meeting. A pause is a period for which a reader
+has snoozed their reminders.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +19,10 @@ from bot.domain.community import Milestone, PromptRule
 from bot.domain.keys import join_key
 from bot.domain.people.hours import Hours
 from bot.domain.prompts.daytime import (
-    TIME_TO_ACT,
-    find_first_decent_of_day,
-    find_latest_decent,
-    find_next_decent,
+    MIN_TIME_TO_ACT,
+    find_latest_within_hours,
+    find_next_within_hours,
+    find_start_of_working_day,
 )
 
 
@@ -23,35 +31,35 @@ class Prompt:
     """A row of the outbox: one notification for one member, who may have to act before `deadline`."""
 
     key: str
-    """unique: the subject, the rule and the reader"""
+    """Unique. It identifies the subject, the rule and the reader."""
     kind: str
-    """the `name` of a `Notification` class"""
+    """The `name` of a `Notification` class."""
     subject_id: int
     due_at: datetime
-    """when to send it"""
+    """When to send it."""
     deadline: datetime
     data: str = ""
-    """the notification's other fields. Only its class reads them"""
+    """The notification's other fields, serialised. Only its class reads them."""
     member_id: int | None = None
     sent_at: datetime | None = field(default=None, compare=False)
 
 
 BEGINNING_OF_TIME = datetime.min.replace(tzinfo=UTC)
 """An instant before all others. Use it if something has no start."""
-AHEAD = timedelta(days=6)
-"""The longest time by which a reminder may be moved forward."""
-LAST_DAY = timedelta(hours=24)
-"""The last day before a close. Alternates are asked too, and no pause delays reminders."""
-MOST_UNANSWERED = 2
+MAX_ADVANCE = timedelta(days=6)
+"""A reminder is never moved earlier than its nominal time by more than this."""
+FINAL_DAY_WINDOW = timedelta(hours=24)
+"""In this period before a deadline, alternates are asked too, and a pause does not delay reminders."""
+MAX_UNANSWERED_REMINDERS = 2
 """How many reminders may go unanswered before somebody else is asked too."""
-AFTER_PAUSE = "after a pause"
+AFTER_PAUSE_NAME = "after a pause"
 """The name of the send time at which a reader is asked again because their pause has ended."""
-LAST_NOTICE = timedelta(days=2)
-"""The last reminder of a report comes this long before its deadline, or later."""
-CLOSE = timedelta(days=3)
-"""A reminder that came out of turn stands for those that are planned within this time."""
-WORTH_WAITING = timedelta(days=5)
-"""Reminders that were held back are left out if the first of several others follows within this time."""
+LAST_REPORT_NOTICE = timedelta(days=2)
+"""The last reminder of a report comes at most this long before its deadline."""
+REMINDER_MERGE_WINDOW = timedelta(days=3)
+"""A reminder that was sent off schedule replaces those that are planned within this time after it."""
+HELD_REMINDER_WINDOW = timedelta(days=5)
+"""Reminders that were held back are dropped if several others remain and the next is within this time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,15 +68,20 @@ class Deadline:
 
     subject_id: int
     runs_from: datetime
-    """no reminder comes before this instant"""
+    """The start of the period. No reminder comes before it."""
     at: datetime
-    """the end, after which nobody is asked. Stored prompts carry it"""
+    """The end of the period, after which nobody is asked. Prompts store it as their `deadline`."""
     due_before: timedelta = timedelta(0)
-    """how long before the end the work is due, if late work is still accepted"""
+    """How long before `at` the work is due, if late work is still accepted."""
     held_until: datetime = BEGINNING_OF_TIME
-    """earlier reminders are merged into one at this time, or dropped if another follows soon"""
+    """Earlier reminders are held back and merged into one at this time, or dropped if another
+    follows soon.
+    """
     unchanged_since: datetime | None = None
-    """for work that can also be done later: when its subject last changed. `at` only sets the times"""
+    """When the subject last changed. It is set only for work that can also be done later.
+
+    `at` is then no real deadline, and only determines the times of the reminders.
+    """
 
     @property
     def due_at(self) -> datetime:
@@ -81,28 +94,32 @@ class SendTime:
     """One of the times of a rule, such as “1 week before”, for one deadline."""
 
     name: str
-    """identifies it within the rule"""
+    """Identifies it within the rule, such as "10080m" for one week before."""
     nominal_at: datetime
-    """as the rule gives it"""
+    """The time according to the rule."""
     at: datetime
-    """when the reminder goes out. `schedule_reader` moves it into a reader's working hours"""
+    """When the reminder goes out. `schedule_reader` moves it into a reader's working hours."""
     is_last: bool = False
-    """whether it is a reader's last one, which needs no distance from the one before"""
+    """Whether it is the reader's last reminder, which need not keep its distance from the one before."""
     is_notice: bool = False
-    """whether it invites to a meeting with the notice that the community has set. It is never held back"""
+    """Whether it is the invitation to a meeting, at the community's notice period. It is never held back."""
 
     @classmethod
     def nominal(cls, name: str, at: datetime) -> SendTime:
+        """Returns a send time that has not been moved."""
         return cls(name, at, at)
 
     @property
     def is_opening(self) -> bool:
-        """Whether it is the beginning. This message is a notice, and a pause does not stop it."""
+        """Whether it is at the start of the period.
+
+        That message is an announcement, so a pause does not stop it.
+        """
         return self.name == Milestone.OPENING
 
 
 def list_send_times(rule: PromptRule, deadline: Deadline) -> tuple[SendTime, ...]:
-    """The times at which a rule sends reminders about a deadline, in order."""
+    """Returns the times at which a rule sends reminders about a deadline, in order."""
     planned = sorted(_iterate_send_times(rule, deadline), key=lambda time: (time.at, not time.is_opening))
     if rule.is_notice and planned:
         return (replace(planned[0], is_notice=True), *_merge_held(planned[1:], deadline))
@@ -110,29 +127,32 @@ def list_send_times(rule: PromptRule, deadline: Deadline) -> tuple[SendTime, ...
 
 
 def _merge_held(planned: Sequence[SendTime], deadline: Deadline) -> tuple[SendTime, ...]:
-    held = [time for time in planned if time.at < deadline.held_until]
-    left = planned[len(held) :]
-    wait = WORTH_WAITING if len(left) > 1 else CLOSE
-    if not held or (left and left[0].at <= deadline.held_until + wait):
-        return tuple(left)
-    return (SendTime.nominal(held[-1].name, deadline.held_until), *left)
+    """Replaces the times before `deadline.held_until` with one at that time, or with none if another follows
+    soon.
+    """
+    held_times = [time for time in planned if time.at < deadline.held_until]
+    later_times = planned[len(held_times) :]
+    window = HELD_REMINDER_WINDOW if len(later_times) > 1 else REMINDER_MERGE_WINDOW
+    if not held_times or (later_times and later_times[0].at <= deadline.held_until + window):
+        return tuple(later_times)
+    return (SendTime.nominal(held_times[-1].name, deadline.held_until), *later_times)
 
 
 def _iterate_send_times(rule: PromptRule, deadline: Deadline) -> Iterator[SendTime]:
     for milestone in rule.at:
         length = deadline.at - deadline.runs_from
-        into = length / 2 if milestone is Milestone.HALF_WAY else timedelta(0)
-        yield SendTime.nominal(milestone.value, deadline.runs_from + into)
+        offset = length / 2 if milestone is Milestone.HALF_WAY else timedelta(0)
+        yield SendTime.nominal(milestone.value, deadline.runs_from + offset)
     for before in rule.before:
         if deadline.due_at - before >= deadline.runs_from:
             yield SendTime.nominal(f"{before // timedelta(minutes=1)}m", deadline.due_at - before)
 
 
-def build_key(rule: PromptRule, time: SendTime, deadline: Deadline) -> str:
-    """The beginning of the keys of its prompts. It is the same each time it is calculated."""
+def build_prompt_key_prefix(rule: PromptRule, time: SendTime, deadline: Deadline) -> str:
+    """Returns the part of a prompt's key that all readers share. Planning again gives the same result."""
     instants = (f"{at:%Y-%m-%dT%H:%M}" for at in sorted({deadline.due_at, deadline.at}))
     key = join_key(rule.slug, time.name, deadline.subject_id, *instants)
-    return join_key(key, time.nominal_at) if time.name == AFTER_PAUSE else key
+    return join_key(key, time.nominal_at) if time.name == AFTER_PAUSE_NAME else key
 
 
 def schedule_reader(
@@ -140,66 +160,78 @@ def schedule_reader(
     deadline: Deadline,
     zone: str,
     hours: Hours | None,
-    apart: timedelta,
+    min_gap: timedelta,
     since: datetime,
 ) -> tuple[SendTime, ...]:
-    """When one reader gets reminders, from `since` on. All but the last keep a distance of `apart`.
+    """Returns the times at which one reader gets reminders, from `since` on.
 
-    Without `hours`, any time of the day suits.
+    Each is moved into the reader's `hours`; with None, any time of day will do. A time less than `min_gap`
+    after the previous one is dropped. The last one only needs a gap of a minute.
     """
-    moved = [replace(one, at=find_decent(one, deadline, zone, hours)) if hours else one for one in times]
-    moved.sort(key=lambda time: (time.at, time.nominal_at))
-    kept: list[SendTime] = []
-    for time in moved:
-        is_last = time is moved[-1]
-        gap = timedelta(minutes=1) if is_last else apart
-        if time.at >= since and not (kept and time.at - kept[-1].at < gap):
-            kept.append(replace(time, is_last=is_last))
-    return tuple(kept)
+    moved_times = [
+        replace(send_time, at=move_into_hours(send_time, deadline, zone, hours)) if hours else send_time
+        for send_time in times
+    ]
+    moved_times.sort(key=lambda time: (time.at, time.nominal_at))
+    scheduled: list[SendTime] = []
+    for time in moved_times:
+        is_last = time is moved_times[-1]
+        gap = timedelta(minutes=1) if is_last else min_gap
+        if time.at >= since and not (scheduled and time.at - scheduled[-1].at < gap):
+            scheduled.append(replace(time, is_last=is_last))
+    return tuple(scheduled)
 
 
-def drop_covered(times: Sequence[SendTime], sent: Sequence[datetime]) -> tuple[SendTime, ...]:
-    """The reminders that a reader still needs, after the messages that were `sent` about the same deadline.
+def drop_covered(times: Sequence[SendTime], sent_times: Sequence[datetime]) -> tuple[SendTime, ...]:
+    """Returns the reminders that a reader still needs, given when they got messages about this deadline.
 
     A late or extra message replaces a reminder that would follow it closely. One that came on time does not.
+    `sent_times` is oldest first.
     """
     needed = []
-    for place, time in enumerate(times):
-        margin = CLOSE / 2 if time.is_last else CLOSE
-        if place:
-            margin = min(margin, (time.at - times[place - 1].at) / 2)
-        if not sent or sent[-1] < time.at - margin:
+    for index, time in enumerate(times):
+        margin = REMINDER_MERGE_WINDOW / 2 if time.is_last else REMINDER_MERGE_WINDOW
+        if index:
+            margin = min(margin, (time.at - times[index - 1].at) / 2)
+        if not sent_times or sent_times[-1] < time.at - margin:
             needed.append(time)
     return tuple(needed)
 
 
-def may_remind(rule: PromptRule, deadline: Deadline, time: SendTime, ignored: Collection[datetime]) -> bool:
-    """Whether a reminder still comes after the reader has ignored the messages that were sent at these times.
+def may_remind(
+    rule: PromptRule, deadline: Deadline, time: SendTime, ignored_times: Collection[datetime]
+) -> bool:
+    """Whether to send a reminder although the reader has ignored the messages sent at `ignored_times`.
 
-    The last one before a real deadline always comes.
+    The last reminder before a real deadline is always sent.
     """
     if rule.stops_after is None or (time.is_last and deadline.unchanged_since is None):
         return True
-    return len(set(ignored)) < rule.stops_after
+    return len(set(ignored_times)) < rule.stops_after
 
 
 @lru_cache(maxsize=10_000)
-def find_decent(time: SendTime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
-    """The nearest time in the reader's working hours, earlier if possible. Unchanged if none is left.
+def move_into_hours(time: SendTime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
+    """Returns a time within the reader's working hours for a reminder, earlier than planned if possible.
 
-    A notice comes when those hours begin, so that it keeps its day after an outage.
+    If no such time is left before the deadline, the planned one stays. The notice of a meeting goes out when
+    the hours begin, so that it still arrives on its day after an outage.
     """
     at = time.at
     if time.is_notice:
-        return find_first_decent_of_day(at, zone, hours)
-    earlier = find_latest_decent(at, zone, hours)
+        return find_start_of_working_day(at, zone, hours)
+    earlier = find_latest_within_hours(at, zone, hours)
     earliest = max(deadline.runs_from, deadline.held_until)
     if earlier >= earliest:
         return earlier
-    later = find_next_decent(earliest, zone, hours)
-    return later if later <= deadline.at - TIME_TO_ACT else at
+    later = find_next_within_hours(earliest, zone, hours)
+    return later if later <= deadline.at - MIN_TIME_TO_ACT else at
 
 
-def find_wanted_time(snoozed_until: datetime | None, prompt_deadline: datetime, now: datetime) -> datetime:
-    """When a reader wants reminders: after their pause, and at the latest a day before the deadline."""
-    return max(now, min(snoozed_until, prompt_deadline - LAST_DAY)) if snoozed_until else now
+def find_time_after_pause(
+    snoozed_until: datetime | None, prompt_deadline: datetime, now: datetime
+) -> datetime:
+    """Returns when a reader may be reminded: now, or after their pause, which ends a day before the deadline
+    at the latest.
+    """
+    return max(now, min(snoozed_until, prompt_deadline - FINAL_DAY_WINDOW)) if snoozed_until else now

@@ -9,18 +9,17 @@ from enum import StrEnum
 
 from bot.domain.people.people import Member
 
-USUAL, LONGEST_LIFE = timedelta(days=90), timedelta(days=365)
-"""How long a token is valid by default, and at most."""
-SOON, SHOWN = timedelta(days=14), timedelta(days=30)
-"""How long before and after its end the secretariat is reminded of it."""
-LONGEST_NAME = 60
+DEFAULT_TOKEN_LIFETIME, MAX_TOKEN_LIFETIME = timedelta(days=90), timedelta(days=365)
+EXPIRY_NOTICE, EXPIRED_DISPLAY_PERIOD = timedelta(days=14), timedelta(days=30)
+"""How long before and after a token expires the secretariat is reminded of it."""
+MAX_TOKEN_NAME_LENGTH = 60
 """In code points."""
-POSTING = "posting"
-"""The word for a token that reads what members read, and also posts."""
+POSTING_SCOPE = "posting"
+"""The keyword for a token that has the scope `MEMBERS` and can also post."""
 POSTING_COMMANDS = ("update", "announce", "poll")
-POSTING_DAY = timedelta(hours=24)
-"""How long a post counts towards the limit, and how long its idempotency key is kept."""
-MOST_POSTS = 20
+POSTING_WINDOW = timedelta(hours=24)
+"""How long a post counts towards `MAX_POSTS_PER_DAY`, and how long its idempotency key is kept."""
+MAX_POSTS_PER_DAY = 20
 
 
 class TokenScope(StrEnum):
@@ -38,32 +37,32 @@ class Token:
     name: str
     sees: TokenScope
     member_id: int
-    """who is responsible for it"""
+    """The member who is responsible for it."""
     made_at: datetime
     ends_at: datetime
     used_at: datetime | None = None
-    """first use on the last day it was used"""
+    """The first use on the most recent day on which it was used."""
     can_post: bool = False
 
-    def posts_for(self, member: Member) -> bool:
+    def can_post_for(self, member: Member) -> bool:
         """Whether it may post in this member's name: they own it, and are still a secretary."""
         return self.can_post and self.member_id == member.id and "secretary" in member.community_roles
 
-    def needs_successor(self, now: datetime) -> bool:
-        """Whether its user needs a new one, because it ends soon or has ended."""
-        return self.ends_at <= now + SOON
+    def needs_replacement(self, now: datetime) -> bool:
+        """Whether it has expired or will expire soon."""
+        return self.ends_at <= now + EXPIRY_NOTICE
 
 
 @dataclass(frozen=True, slots=True)
 class TokenUse:
-    """Says that a request comes from a token."""
+    """Marks a request as made with a token, and has what is needed to recognise a retry."""
 
     token_id: int
     name: str
     key: str
-    """the hash of the request's idempotency key"""
+    """The hash of the request's idempotency key."""
     digest: str
-    """the hash of its route and body"""
+    """The hash of the request's route and body."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +72,7 @@ class TokenPost:
     key: str
     digest: str
     subject: str
-    """the key of what it has posted, such as `update:12`"""
+    """The key of what was posted, such as `update:12`."""
     at: datetime
 
 
@@ -89,11 +88,14 @@ class DailyLimitReached(Exception):
     def __init__(self, wait: float) -> None:
         super().__init__("too many posts")
         self.wait = wait
-        """seconds until the token can post again"""
+        """Seconds until the token can post again."""
 
 
 def find_replay(recent: Sequence[TokenPost], use: TokenUse) -> TokenPost | None:
-    """Returns the post that this request has already made, if it is a retry."""
+    """Returns the post that this request has already made, or None if it is not a retry.
+
+    Raises `KeyReused` if a different request had the same idempotency key.
+    """
     earlier = next((post for post in recent if post.key == use.key), None)
     if earlier and earlier.digest != use.digest:
         raise KeyReused
@@ -101,6 +103,9 @@ def find_replay(recent: Sequence[TokenPost], use: TokenUse) -> TokenPost | None:
 
 
 def check_daily_limit(recent: Sequence[TokenPost], now: datetime) -> None:
-    """`recent` is oldest first."""
-    if len(recent) >= MOST_POSTS:
-        raise DailyLimitReached((recent[0].at + POSTING_DAY - now).total_seconds())
+    """Raises `DailyLimitReached` if the token may not post now.
+
+    `recent` has its posts within `POSTING_WINDOW`, oldest first.
+    """
+    if len(recent) >= MAX_POSTS_PER_DAY:
+        raise DailyLimitReached((recent[0].at + POSTING_WINDOW - now).total_seconds())

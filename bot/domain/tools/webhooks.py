@@ -1,4 +1,8 @@
-"""Webhooks: which news they get, where it may go, when to try again, and how it is signed."""
+"""The rules for webhooks: their events, the allowed URLs, retries and signatures.
+
+A webhook is told about entries of the record, which is the community's numbered log of events. It may only
+point at a host that the operator allows. `allowed_hosts` has these as "HOST:PORT", or as "HOST" for port 443.
+"""
 
 from __future__ import annotations
 
@@ -11,15 +15,17 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from ipaddress import IPv4Address, IPv6Address, IPv6Network, ip_address
 
-SECRET = "whsec_"  # noqa: S105 - what secrets begin with
+SECRET_PREFIX = "whsec_"  # noqa: S105 - only a prefix
 SECRET_BYTES = 32
 
-FIRST_PAUSE, LONGEST_PAUSE = timedelta(seconds=5), timedelta(hours=4)
-GIVES_UP = timedelta(days=2)
-"""After failing for this long, nothing is sent until somebody asks for it."""
+FIRST_RETRY_DELAY, MAX_RETRY_DELAY = timedelta(seconds=5), timedelta(hours=4)
+GIVE_UP_AFTER = timedelta(days=2)
+"""After failing for this long, a webhook is paused until somebody resumes it."""
 
 
-class News(StrEnum):
+class WebhookTopic(StrEnum):
+    """A group of events to which a webhook can subscribe."""
+
     OPENED = "opened"
     CLOSED = "closed"
     ENDORSED = "endorsed"
@@ -29,60 +35,73 @@ class News(StrEnum):
     CALLS = "calls"
 
 
-TRIED = "webhook-tried"
-"""The record's entry for a test, which only the tested webhook gets."""
-KINDS: Mapping[str, News | None] = {
-    "vote-opened": News.OPENED,
-    "vote-closed": News.CLOSED,
-    "vote-certified": News.ENDORSED,
-    "note-published": News.PUBLISHED,
-    **dict.fromkeys(("call-planned", "call-changed", "call-cancelled"), News.CALLS),
-    **dict.fromkeys(("update-posted", "update-edited", "update-withdrawn", "update-hidden"), News.UPDATES),
-    **dict.fromkeys(("report-sent", "report-edited", "report-withdrawn", "report-hidden"), News.REPORTS),
-    TRIED: None,
+WEBHOOK_TEST_EVENT = "webhook-tried"
+"""The kind of record entry that tests a webhook. Only the tested webhook gets it."""
+TOPIC_BY_EVENT: Mapping[str, WebhookTopic | None] = {
+    "vote-opened": WebhookTopic.OPENED,
+    "vote-closed": WebhookTopic.CLOSED,
+    "vote-certified": WebhookTopic.ENDORSED,
+    "note-published": WebhookTopic.PUBLISHED,
+    **dict.fromkeys(("call-planned", "call-changed", "call-cancelled"), WebhookTopic.CALLS),
+    **dict.fromkeys(
+        ("update-posted", "update-edited", "update-withdrawn", "update-hidden"), WebhookTopic.UPDATES
+    ),
+    **dict.fromkeys(
+        ("report-sent", "report-edited", "report-withdrawn", "report-hidden"), WebhookTopic.REPORTS
+    ),
+    WEBHOOK_TEST_EVENT: None,
 }
+"""The kinds of record entries that are sent to webhooks, each with its topic."""
 
 
-class Trouble(StrEnum):
-    """Why a webhook gets nothing. An HTTP status is stored as a number instead."""
+class WebhookFailure(StrEnum):
+    """Why a webhook cannot be called.
+
+    If its server answers with an error, the HTTP status is stored instead.
+    """
 
     MALFORMED = "malformed"
     INSECURE = "insecure"
+    """The URL uses plain HTTP, and its host is not local."""
     UNLISTED = "unlisted"
-    """the operator does not allow this host"""
+    """The operator does not allow this host."""
     INSIDE = "inside"
-    """its name leads to a network that the operator does not allow"""
+    """The host name resolves to a network that the operator does not allow."""
     UNKNOWN = "unknown"
-    """its name cannot be resolved"""
+    """The host name cannot be resolved."""
     UNREACHABLE = "unreachable"
     CERTIFICATE = "certificate"
     SILENT = "silent"
+    """The server did not respond in time."""
     LOCKED = "locked"
-    """its secret cannot be decrypted"""
+    """The webhook's secret cannot be decrypted."""
     LEFT = "left"
-    """the person who is responsible for it has left the community"""
+    """The member who is responsible for the webhook has left the community."""
 
 
 @dataclass(frozen=True, slots=True)
 class Webhook:
-    """An address that gets news, one after the other."""
+    """A URL (`address`) that receives the events of some topics (`news`), one at a time."""
 
     id: int
     address: str
-    news: tuple[News, ...]
+    news: tuple[WebhookTopic, ...]
     secret: str = field(repr=False)
-    """encrypted"""
+    """The encrypted secret with which calls are signed."""
     member_id: int
+    """The member who is responsible for it."""
     made_at: datetime
     next_at: datetime | None
-    """not before this time; None while it is paused"""
+    """The earliest time of the next call; None while the webhook is paused."""
     trouble: str = ""
+    """Why calls fail, as a `WebhookFailure` or an HTTP status; empty if they succeed."""
     trouble_since: datetime | None = None
     heard_at: datetime | None = None
+    """When a call last succeeded."""
 
     @property
     def host(self) -> str:
-        """Its name in messages."""
+        """The host and port of its URL, which serve as its name in messages."""
         return self.address.split("/")[2]
 
     @property
@@ -90,66 +109,80 @@ class Webhook:
         return self.next_at is None
 
 
-def schedule_retry(attempts: int, since: datetime, now: datetime, asked: timedelta) -> datetime | None:
-    """When to try again after `attempts` since `since`, or later if the server `asked`; None to give up."""
-    if now - since >= GIVES_UP:
+def schedule_retry(
+    attempts: int, failing_since: datetime, now: datetime, retry_after: timedelta
+) -> datetime | None:
+    """Returns when to try again, with exponential backoff, or None to give up.
+
+    `retry_after` is the delay that the server asked for. It is respected up to `MAX_RETRY_DELAY`.
+    """
+    if now - failing_since >= GIVE_UP_AFTER:
         return None
-    pause: timedelta = min(FIRST_PAUSE * 4 ** min(attempts - 1, 10), LONGEST_PAUSE)
-    return now + min(max(pause, asked), LONGEST_PAUSE)
+    delay: timedelta = min(FIRST_RETRY_DELAY * 4 ** min(attempts - 1, 10), MAX_RETRY_DELAY)
+    return now + min(max(delay, retry_after), MAX_RETRY_DELAY)
 
 
-def sign_message(secret: str, message: str, at: int, body: bytes) -> str:
-    """The signature of one attempt, as defined by “Standard Webhooks” 1.0."""
-    signed = f"{message}.{at}.".encode() + body
-    return "v1," + b64encode(hmac.digest(b64decode(secret.removeprefix(SECRET)), signed, "sha256")).decode()
+def sign_message(secret: str, message_id: str, timestamp: int, body: bytes) -> str:
+    """Returns the signature of one attempt, as defined by “Standard Webhooks” 1.0."""
+    signed = f"{message_id}.{timestamp}.".encode() + body
+    return (
+        "v1,"
+        + b64encode(hmac.digest(b64decode(secret.removeprefix(SECRET_PREFIX)), signed, "sha256")).decode()
+    )
 
 
-LONGEST = 500
-HTTPS = 443
-# Strict, so that every parser finds the same host in an address.
-_ADDRESS = re.compile(r"(https?)://([a-z0-9.-]+|\[[0-9a-f:.]+\])(?::([1-9][0-9]{0,4}))?(?:/[^\s\\#]*)?")
+MAX_URL_LENGTH = 500
+HTTPS_PORT = 443
+# Strict, so that every parser finds the same host in a URL. The groups are scheme, host and port.
+_URL = re.compile(r"(https?)://([a-z0-9.-]+|\[[0-9a-f:.]+\])(?::([1-9][0-9]{0,4}))?(?:/[^\s\\#]*)?")
 _NAT64 = IPv6Network("64:ff9b::/96")
 
 
-Number = IPv4Address | IPv6Address
+IPAddress = IPv4Address | IPv6Address
 
 
 @dataclass(frozen=True, slots=True)
 class Destination:
     host: str
     port: int
-    secure: bool
+    is_https: bool
 
 
-def parse_address(address: str) -> Destination | None:
-    """Reads an address. None if it is not valid."""
-    match = _ADDRESS.fullmatch(address) if len(address) <= LONGEST and address.isascii() else None
+def parse_webhook_url(url: str) -> Destination | None:
+    """Returns the host, port and scheme of a URL, or None if it is not valid."""
+    match = _URL.fullmatch(url) if len(url) <= MAX_URL_LENGTH and url.isascii() else None
     if match is None:
         return None
-    secure = match[1] == "https"
-    port = int(match[3]) if match[3] else HTTPS if secure else 80
-    return Destination(match[2].strip("[]"), port, secure) if port < 2**16 else None
+    is_https = match[1] == "https"
+    port = int(match[3]) if match[3] else HTTPS_PORT if is_https else 80
+    return Destination(match[2].strip("[]"), port, is_https) if port < 2**16 else None
 
 
-def find_objection(address: str, hosts: Collection[str]) -> Trouble | None:
-    """Why nothing may be sent to an address; None if it is allowed. In `hosts`, HOST means port 443."""
-    place = parse_address(address)
-    if place is None:
-        return Trouble.MALFORMED
-    if not place.secure and not _is_local(place.host):
-        return Trouble.INSECURE
-    named = f"[{place.host}]" if ":" in place.host else place.host
-    listed = f"{named}:{place.port}" in hosts or (place.port == HTTPS and named in hosts)
-    return None if listed else Trouble.UNLISTED
+def find_url_problem(url: str, allowed_hosts: Collection[str]) -> WebhookFailure | None:
+    """Returns the reason why a URL must not be called, or None if it is allowed."""
+    destination = parse_webhook_url(url)
+    if destination is None:
+        return WebhookFailure.MALFORMED
+    if not destination.is_https and not _is_local(destination.host):
+        return WebhookFailure.INSECURE
+    host = f"[{destination.host}]" if ":" in destination.host else destination.host
+    is_listed = f"{host}:{destination.port}" in allowed_hosts or (
+        destination.port == HTTPS_PORT and host in allowed_hosts
+    )
+    return None if is_listed else WebhookFailure.UNLISTED
 
 
-def can_connect(host: str, number: str, hosts: Collection[str]) -> bool:
-    """Whether we may connect to an IP address of an allowed host: a public one, or one in `hosts`."""
-    target = _unwrap_number(ip_address(number))
+def can_connect(host: str, ip: str, allowed_hosts: Collection[str]) -> bool:
+    """Whether Plenary may connect to `ip`, to which the allowed `host` resolves.
+
+    The address must be public, or itself be in `allowed_hosts`. A loopback address is accepted only if the
+    host is "localhost" or that very address.
+    """
+    target = _unwrap_ipv4(ip_address(ip))
     if host == "localhost" or target.is_loopback:
         return target.is_loopback and host in ("localhost", str(target))
-    named = {re.sub(r":\d+$", "", allowed).strip("[]") for allowed in hosts}
-    return str(target) in named or (target.is_global and not target.is_multicast)
+    hosts_without_port = {re.sub(r":\d+$", "", allowed).strip("[]") for allowed in allowed_hosts}
+    return str(target) in hosts_without_port or (target.is_global and not target.is_multicast)
 
 
 def _is_local(host: str) -> bool:
@@ -159,10 +192,10 @@ def _is_local(host: str) -> bool:
         return False
 
 
-def _unwrap_number(number: Number) -> Number:
-    """The IPv4 address inside an IPv6 address, if there is one."""
-    if isinstance(number, IPv4Address):
-        return number
-    if number in _NAT64:
-        return IPv4Address(int(number) & 0xFFFFFFFF)
-    return number.ipv4_mapped or number.sixtofour or (number.teredo[1] if number.teredo else number)
+def _unwrap_ipv4(ip: IPAddress) -> IPAddress:
+    """Returns the IPv4 address that is embedded in an IPv6 address, or otherwise the address unchanged."""
+    if isinstance(ip, IPv4Address):
+        return ip
+    if ip in _NAT64:
+        return IPv4Address(int(ip) & 0xFFFFFFFF)
+    return ip.ipv4_mapped or ip.sixtofour or (ip.teredo[1] if ip.teredo else ip)

@@ -1,4 +1,9 @@
-"""What happens to an arriving ballot, and which of a unit's ballots counts."""
+"""Decides what happens to an incoming ballot, and which of a unit's ballots counts.
+
+A unit has one vote: it is an organisation, a seat or a person. Both its delegate and its alternate can cast a
+ballot, and the delegate's counts. Chat platforms can deliver a button press twice or out of order, so a
+ballot is compared with the earlier ones of the same account before it replaces them.
+"""
 
 from __future__ import annotations
 
@@ -17,62 +22,68 @@ RESEND_WINDOW = timedelta(minutes=2)
 
 class CastOutcome(StrEnum):
     COUNTED = "counted"
-    """it is the unit's ballot now"""
+    """The ballot is now the one that counts for the unit."""
     RESERVE = "reserve"
-    """from an alternate, kept in reserve"""
-    AGAIN = "again"
-    """the platform delivered the same press twice"""
-    OLDER = "older"
-    """the same account has pressed again since"""
+    """The ballot is an alternate's. It is kept, and counts if the delegate does not vote."""
+    DUPLICATE = "again"
+    """The platform delivered the same press twice."""
+    OUTDATED = "older"
+    """The same account has made a later press, which arrived first."""
     RESENT = "resent"
-    """looks like a resend of a superseded ballot"""
+    """The press looks like a resend of a superseded ballot."""
 
 
 @dataclass(frozen=True, slots=True)
 class Press:
-    """An arriving ballot with what is needed to decide about it."""
+    """An incoming ballot, with the facts that are needed to decide its outcome."""
 
     ballot: Ballot
     platform: Platform
-    last_click: datetime | None
-    """when this account last pressed in this vote"""
+    last_click_at: datetime | None
+    """When this account last pressed a button in this vote."""
     current: Ballot | None
+    """The stored ballot that this one would replace."""
     superseded: tuple[Ballot, ...] = ()
-    """earlier ballots of this account, newest first; only read if they can matter"""
-    came_before: bool = False
-    """whether this request was already carried out; for typed ballots and forms, which have no click time"""
+    """This account's earlier ballots, newest first. They are loaded only if `needs_superseded` is true."""
+    is_repeated_request: bool = False
+    """Whether this request was already carried out. Typed ballots and forms need it, having no click time."""
 
 
 def needs_superseded(press: Press) -> bool:
-    clicked = press.ballot.clicked_at
-    if clicked is None or press.current is None:
+    """Whether the outcome can depend on `Press.superseded`, so that the caller has to load those ballots."""
+    clicked_at = press.ballot.clicked_at
+    if clicked_at is None or press.current is None:
         return False
-    ahead = clicked > press.ballot.cast_at  # then the arrival time counts, which differs for each delivery
-    newest = press.last_click is None or clicked > press.last_click
-    return press.platform is Platform.TEAMS or ahead or not newest
+    # If the click time is in the future, the arrival time counts, which differs for each delivery.
+    is_clock_ahead = clicked_at > press.ballot.cast_at
+    is_newest = press.last_click_at is None or clicked_at > press.last_click_at
+    return press.platform is Platform.TEAMS or is_clock_ahead or not is_newest
 
 
 def decide_outcome(press: Press) -> CastOutcome:
-    """One account's presses are ordered by click time. All other ballots are ordered by commit."""
+    """Returns whether the ballot is accepted, or why it is ignored.
+
+    One account's presses are ordered by click time. All other ballots are ordered by commit.
+    """
     ballot = press.ballot
-    if press.came_before:
-        return CastOutcome.AGAIN
+    if press.is_repeated_request:
+        return CastOutcome.DUPLICATE
     if ballot.pressed_at is not None:
-        if press.last_click is not None and ballot.pressed_at < press.last_click:
-            return CastOutcome.OLDER
-        if _is_known(press):
-            return CastOutcome.AGAIN
+        if press.last_click_at is not None and ballot.pressed_at < press.last_click_at:
+            return CastOutcome.OUTDATED
+        if _is_duplicate(press):
+            return CastOutcome.DUPLICATE
         if _is_resend(press):
             return CastOutcome.RESENT
     return decide_by_rank(ballot)
 
 
 def decide_by_rank(ballot: Ballot) -> CastOutcome:
-    """The outcome for a ballot that is accepted."""
+    """Returns the outcome for an accepted ballot, which depends on whether a delegate cast it."""
     return CastOutcome.COUNTED if ballot.rank is Rank.DELEGATE else CastOutcome.RESERVE
 
 
-def _is_known(press: Press) -> bool:
+def _is_duplicate(press: Press) -> bool:
     """Whether a press with the same time and choice was already carried out."""
     earlier = (press.current, *press.superseded)
     return any(
@@ -82,7 +93,10 @@ def _is_known(press: Press) -> bool:
 
 
 def _is_resend(press: Press) -> bool:
-    """Whether this looks like a resend. Teams changes its id and time, so only the choice shows it."""
+    """Whether Teams seems to have sent an earlier press again.
+
+    A resend has a new id and time, so only its choice reveals it.
+    """
     if press.platform is not Platform.TEAMS or press.current is None:
         return False
     if press.current.choice == press.ballot.choice:
@@ -94,8 +108,9 @@ def _is_resend(press: Press) -> bool:
 
 
 def select_counting_ballots(ballots: Iterable[Ballot]) -> Mapping[str, Ballot]:
-    """The ballot that counts for each unit: the delegate's, or the alternate's if there is no other."""
+    """Returns the ballot that counts for each unit: the delegate's, or else the alternate's."""
     by_unit: dict[str, Ballot] = {}
+    # Delegates come last, so that their ballots overwrite those of the alternates.
     for ballot in sorted(ballots, key=lambda b: b.rank is Rank.DELEGATE):
         by_unit[ballot.unit] = ballot
     return by_unit

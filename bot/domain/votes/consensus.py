@@ -1,4 +1,11 @@
-"""A consensus call: its objections, and how they stop its clock."""
+"""The state of a consensus call: a vote without ballots, which is agreed unless a voter objects.
+
+An objection stops the call's clock, and fails the call unless it is withdrawn in time. If the call is about
+minutes, a secretary can answer an objection with corrections. The objector is then asked whether these settle
+it, and if they stay silent, the objection lapses: it counts as withdrawn (RULES §4).
+
+`replay_call` derives all this from the steps in the vote's history. A step's `unit` identifies the voter.
+"""
 
 from __future__ import annotations
 
@@ -10,18 +17,21 @@ from enum import Enum, auto
 from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Result
 
-SETTLING = timedelta(days=7)
-"""Time to withdraw an objection or draft a motion; after that the call is not agreed."""
-LEFT = timedelta(hours=48)
-"""Minimum time left after the last objection is withdrawn, and after an outage."""
-ANSWERING = timedelta(days=5)
-"""Time for an objector to react to corrections, from the delivery of the question."""
+OBJECTION_PERIOD = timedelta(days=7)
+"""The time to withdraw an objection or draft a motion. After that, the call is not agreed."""
+MIN_TIME_LEFT = timedelta(hours=48)
+"""How long a call stays open at least, after the last objection is withdrawn or after an outage."""
+REACTION_PERIOD = timedelta(days=5)
+"""The time for an objector to react to corrections, counted from the delivery of the question."""
 OUTAGE_REASON = "Plenary was out of service at the deadline."
-"""The reason of the extension that Plenary makes by itself. Cards say it in the reader's language."""
+"""The stored reason for the extension that Plenary makes by itself.
+
+Cards show it in the reader's language.
+"""
 
 
 class Reaction(Enum):
-    """What became of an objection after the corrections that should settle it."""
+    """What became of an objection after the corrections that were meant to settle it."""
 
     KEPT = auto()
     WITHDRAWN = auto()
@@ -34,28 +44,32 @@ class AnsweredObjection:
 
     objection: Step
     step: Step
-    """the secretary's step"""
+    """The step in which the secretary answered it."""
     step_number: int
-    """its place in the history of the vote, from 1"""
+    """The position of `step` in the vote's history, from 1."""
     holds_until: datetime
-    """the call does not fail before this time"""
+    """The call does not fail before this time."""
     delivered_at: datetime | None = None
-    """when the question reached somebody who may withdraw the objection"""
+    """When the question whether it is settled reached a person who may withdraw the objection."""
     reaction: Reaction | None = None
 
     @property
     def lapses_at(self) -> datetime | None:
-        """When silence settles it. The silence of somebody who was never asked does not count."""
-        return self.delivered_at + ANSWERING if self.delivered_at and self.reaction is None else None
+        """When the objection lapses if nobody reacts.
 
-    def follow(self, step: Step) -> AnsweredObjection:
-        """Its state after a later step about the same unit."""
+        None after a reaction, and until the question is delivered: the silence of a person who was never
+        asked does not count.
+        """
+        return self.delivered_at + REACTION_PERIOD if self.delivered_at and self.reaction is None else None
+
+    def apply_step(self, step: Step) -> AnsweredObjection:
+        """Returns its state after a later step that concerns the same unit."""
         if self.reaction is not None:
             return self
         if step.kind is StepKind.ASKED and self.delivered_at is None:
-            return replace(self, delivered_at=step.at, holds_until=step.at + ANSWERING)
+            return replace(self, delivered_at=step.at, holds_until=step.at + REACTION_PERIOD)
         if step.kind is StepKind.KEPT:  # the secretariat needs time to put the minutes to a vote
-            return replace(self, reaction=Reaction.KEPT, holds_until=step.at + LEFT)
+            return replace(self, reaction=Reaction.KEPT, holds_until=step.at + MIN_TIME_LEFT)
         if step.kind is StepKind.WITHDREW:
             return replace(self, reaction=Reaction.LAPSED if is_lapse(step) else Reaction.WITHDRAWN)
         return self
@@ -64,25 +78,28 @@ class AnsweredObjection:
 @dataclass(frozen=True, slots=True)
 class ConsensusCall:
     closes_at: datetime
-    """when the call closes if nobody objects"""
+    """When the call closes if nobody objects."""
     objections: tuple[Step, ...] = ()
-    """current objections, oldest first"""
+    """The current objections, oldest first."""
     stopped_at: datetime | None = None
+    """When an objection stopped the clock, or None while the clock runs."""
     returned_at: datetime | None = None
-    """when Plenary came back after it had missed the deadline"""
+    """When Plenary came back from an outage in which it missed the deadline."""
     answers: tuple[AnsweredObjection, ...] = ()
-    """all objections that corrections have answered, including those that have ended"""
+    """All objections that corrections have answered, including those that have ended."""
 
     @property
     def ends_at(self) -> datetime:
-        """When the call ends by itself; an objection replaces the close by its own deadline."""
+        """When the call ends by itself. While there are objections, their deadline replaces `closes_at`."""
         if not self.objections:
             return self.closes_at
-        deadline = max([self.objections[0].at + SETTLING, *(answer.holds_until for answer in self.answers)])
-        return max(deadline, self.returned_at + LEFT) if self.returned_at else deadline
+        deadline = max(
+            [self.objections[0].at + OBJECTION_PERIOD, *(answer.holds_until for answer in self.answers)]
+        )
+        return max(deadline, self.returned_at + MIN_TIME_LEFT) if self.returned_at else deadline
 
     @property
-    def awaited(self) -> tuple[AnsweredObjection, ...]:
+    def awaiting_reaction(self) -> tuple[AnsweredObjection, ...]:
         """The answered objections whose authors have not reacted yet."""
         return tuple(answer for answer in self.answers if answer.reaction is None)
 
@@ -100,13 +117,13 @@ class ConsensusCall:
 
     @property
     def answers_due_at(self) -> datetime | None:
-        """When the last objection lapses; None if one will not."""
+        """When the last objection lapses, or None if there is one that will not lapse, or none that will."""
         deadlines = [answer.lapses_at for answer in self.answers if answer.lapses_at]
         return max(deadlines) if deadlines and not self.blocking else None
 
     @property
     def lapsed(self) -> tuple[Step, ...]:
-        """The objections that silence has settled."""
+        """The objections that have lapsed because nobody reacted."""
         return tuple(answer.objection for answer in self.answers if answer.reaction is Reaction.LAPSED)
 
     @property
@@ -114,24 +131,25 @@ class ConsensusCall:
         """The result if the call ended now."""
         return Result.NOT_AGREED if self.objections else Result.AGREED
 
-    def close_if_resumed(self, now: datetime) -> datetime:
-        """The new close if the last objection is withdrawn now."""
-        left = self.closes_at - (self.stopped_at or now)
-        return now + max(left, LEFT)
+    def deadline_if_resumed(self, now: datetime) -> datetime:
+        """Returns the new deadline if the last objection is withdrawn now."""
+        time_left = self.closes_at - (self.stopped_at or now)
+        return now + max(time_left, MIN_TIME_LEFT)
 
 
 def list_objections(steps: Iterable[Step]) -> tuple[Step, ...]:
-    """The current objections to a consensus call, oldest first; at most one per unit."""
-    standing: dict[str, Step] = {}
+    """Returns the current objections to a consensus call, oldest first and at most one per unit."""
+    by_unit: dict[str, Step] = {}
     for step in steps:
         if step.kind is StepKind.OBJECTED:
-            standing.setdefault(step.unit, step)
+            by_unit.setdefault(step.unit, step)
         elif step.kind is StepKind.WITHDREW:
-            standing.pop(step.unit, None)
-    return tuple(standing.values())
+            by_unit.pop(step.unit, None)
+    return tuple(by_unit.values())
 
 
 def is_lapse(step: Step) -> bool:
+    """Whether the step withdrew an objection automatically, because the objector stayed silent."""
     return step.kind is StepKind.WITHDREW and step.member_id is None
 
 
@@ -142,23 +160,26 @@ def _list_answers(steps: Sequence[Step]) -> tuple[AnsweredObjection, ...]:
         if step.kind is StepKind.OBJECTED:
             objections[step.unit] = step
         elif step.kind is StepKind.ANSWERED:
-            answers.append(AnsweredObjection(objections[step.unit], step, number, step.at + SETTLING))
+            answers.append(AnsweredObjection(objections[step.unit], step, number, step.at + OBJECTION_PERIOD))
         else:
-            answers = [one.follow(step) if one.objection.unit == step.unit else one for one in answers]
+            answers = [
+                answer.apply_step(step) if answer.objection.unit == step.unit else answer
+                for answer in answers
+            ]
     return tuple(answers)
 
 
-def follows_outage(step: Step) -> bool:
+def is_outage_extension(step: Step) -> bool:
     return step.kind is StepKind.EXTENDED and step.member_id is None and step.reason == OUTAGE_REASON
 
 
 def replay_call(closes_at: datetime, steps: Sequence[Step]) -> ConsensusCall:
-    """The state of a call after these steps, oldest first."""
+    """Returns the state of a call after these steps, which are oldest first."""
     stopped_at: datetime | None = None
     for number, step in enumerate(steps, 1):
         if not list_objections(steps[:number]):
             stopped_at = None
         elif stopped_at is None:
             stopped_at = step.at
-    returned_at = next((step.at for step in steps if follows_outage(step)), None)
+    returned_at = next((step.at for step in steps if is_outage_extension(step)), None)
     return ConsensusCall(closes_at, list_objections(steps), stopped_at, returned_at, _list_answers(steps))

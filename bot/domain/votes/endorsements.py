@@ -1,4 +1,8 @@
-"""Endorsement of outputs and mandates. Only a certified plenary vote changes it."""
+"""Works out from the votes whether a group's output or mandate is endorsed.
+
+An endorsement is the whole community's approval of one version. Only a plenary vote whose result is certified
+(made final) can give or withdraw it.
+"""
 
 from __future__ import annotations
 
@@ -20,27 +24,27 @@ class SubjectKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class EndorsementSubject:
     """One version of an output or of a group's mandate, such as "output:3:2" or "mandate:training:1"."""
 
     kind: SubjectKind
     key: str
-    """the output's number or the group's slug"""
+    """The output's id or the group's slug."""
     version: int
 
     @classmethod
-    def parse(cls, text: str) -> Subject:
-        """Reads the subject of a rule. Raises ValueError for any other text."""
+    def parse(cls, text: str) -> EndorsementSubject:
+        """Parses the text in `Rule.subject`. Raises ValueError for any other text."""
         kind, key, version = text.split(":")
         return cls(SubjectKind(kind), key, int(version))
 
     @classmethod
-    def of_output(cls, output: Output, version: int = 0) -> Subject:
-        """A version of an output, by default the latest."""
+    def of_output(cls, output: Output, version: int = 0) -> EndorsementSubject:
+        """Returns the subject for a version of an output. Version 0 means the latest."""
         return cls(SubjectKind.OUTPUT, str(output.id), version or output.latest.number)
 
     @classmethod
-    def of_mandate(cls, group: Group, version: int) -> Subject:
+    def of_mandate(cls, group: Group, version: int) -> EndorsementSubject:
         return cls(SubjectKind.MANDATE, group.slug, version)
 
     @property
@@ -55,6 +59,7 @@ class Subject:
 class EndorsementState(StrEnum):
     NONE = "none"
     SOUGHT = "sought"
+    """A vote to endorse it is open, or its result is not certified yet."""
     ENDORSED = "endorsed"
     DECLINED = "declined"
     WITHDRAWN = "withdrawn"
@@ -67,20 +72,22 @@ class Endorsement:
 
     state: EndorsementState = EndorsementState.NONE
     vote: Vote | None = None
-    contested: Vote | None = None
-    """an open vote that may renew or end an endorsement, which is valid until then"""
+    pending_vote: Vote | None = None
+    """An undecided vote that may renew or withdraw the endorsement, which stays valid until then."""
 
     @property
     def is_endorsed(self) -> bool:
         return self.state is EndorsementState.ENDORSED
 
 
-def determine_endorsement(subject: Subject, votes: Iterable[Vote], now: datetime, zone: str) -> Endorsement:
-    """The current endorsement of a version; `zone` is the community's time zone."""
-    version = str(subject)
-    counted = [v for v in votes if v.rule.subject == version and _can_endorse(v)]
+def determine_endorsement(
+    subject: EndorsementSubject, votes: Iterable[Vote], now: datetime, zone: str
+) -> Endorsement:
+    """Returns the current endorsement of a version. `zone` is the community's time zone."""
+    subject_text = str(subject)
+    relevant_votes = [v for v in votes if v.rule.subject == subject_text and _can_endorse(v)]
     endorsement = Endorsement()
-    for vote in sorted(counted, key=lambda v: (v.opened_at or v.drafted_at, v.id)):
+    for vote in sorted(relevant_votes, key=lambda v: (v.opened_at or v.drafted_at, v.id)):
         endorsement = _apply_vote(endorsement, vote, now, zone)
     return endorsement
 
@@ -98,18 +105,19 @@ def gives_endorsement(vote: Vote) -> bool:
 
 
 def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> Endorsement:
+    """Returns the endorsement after one more vote about it."""
     is_endorsed, withdraws = before.is_endorsed, vote.rule.withdraws
-    if is_under_way(vote):
+    if is_undecided(vote):
         if is_endorsed:
-            return replace(before, contested=vote)
+            return replace(before, pending_vote=vote)
         return before if withdraws else Endorsement(EndorsementState.SOUGHT, vote)
     if vote.state is not VoteState.CERTIFIED:
         return before
     match vote.result:
         case Result.PASSED if not withdraws:
-            last = vote.rule.last_day
-            over = last is not None and now >= find_end_of_day(last, zone)
-            return Endorsement(EndorsementState.EXPIRED if over else EndorsementState.ENDORSED, vote)
+            last_day = vote.rule.last_day
+            has_expired = last_day is not None and now >= find_end_of_day(last_day, zone)
+            return Endorsement(EndorsementState.EXPIRED if has_expired else EndorsementState.ENDORSED, vote)
         case Result.PASSED if is_endorsed:
             return Endorsement(EndorsementState.WITHDRAWN, vote)
         case Result.NOT_PASSED if not (withdraws or is_endorsed):
@@ -118,7 +126,7 @@ def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> En
             return before
 
 
-def is_under_way(vote: Vote) -> bool:
+def is_undecided(vote: Vote) -> bool:
     """Whether the vote has opened and may still be certified as passed or not passed."""
     outcomes = (Result.PASSED, Result.NOT_PASSED, Result.TIED)
     return vote.state in LIVE_STATES or (vote.state is VoteState.CLOSED and vote.result in outcomes)

@@ -1,4 +1,9 @@
-"""The life of a vote: who did what and why, and what follows from it."""
+"""The history of a vote as a list of steps, and whether its result is final.
+
+After a vote closes, its result may still need a tie to be broken, by the chair or by a random draw (a “lot”).
+If its rule requires it, the result can then be challenged for a while, and is certified, which makes it final
+(RULES §4). A unit is a voter: an organisation, a seat or a person.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +17,11 @@ from bot.domain.refusal import phrase
 from bot.domain.text_limits import check_length
 from bot.domain.votes.votes import Result, Vote, VoteState
 
-LONGEST_REASON = 1000
-"""For a step such as a veto, an objection or an extension. The reason for a ballot is in remarks.py."""
+MAX_STEP_REASON_LENGTH = 1000
+"""For a step such as a veto, an objection or an extension.
+
+The limit for a ballot's reason is in `remarks.py`.
+"""
 
 
 class StepKind(StrEnum):
@@ -22,20 +30,20 @@ class StepKind(StrEnum):
     OPENED = "opened"
     RECUSED = "recused"
     RECORDED = "recorded"
-    """the secretary recorded a unit's ballot; the reason refers to the written instruction"""
+    """A secretary recorded a unit's ballot. The reason refers to the written instruction."""
     VETOED = "vetoed"
-    """a unit voted against, which is a veto under this rule"""
+    """A unit voted against, which is a veto under this vote's rule."""
     OBJECTED = "objected"
     WITHDREW = "withdrew"
-    """without a member, the objection has lapsed"""
+    """An objection was withdrawn. If the step has no member, the objection has lapsed."""
     ANSWERED = "answered"
-    """a secretary has said that her corrections to the minutes answer the unit's objection"""
+    """A secretary stated that corrections to the minutes answer the unit's objection."""
     ASKED = "asked"
-    """the question whether they settle it was delivered"""
+    """The objector received the question whether those corrections settle the objection."""
     KEPT = "kept"
-    """the unit still objects after those corrections"""
+    """The unit still objects after those corrections."""
     MOVED = "moved"
-    """a motion was drafted after an objection to a consensus call; the reason is its number"""
+    """A motion was drafted after an objection to a consensus call. The reason is the motion's number."""
     SUSPENDED = "suspended"
     RESUMED = "resumed"
     EXTENDED = "extended"
@@ -44,12 +52,17 @@ class StepKind(StrEnum):
     TIE_BROKEN = "tie-broken"
     LOT_DRAWN = "lot-drawn"
     STRUCK = "struck"
-    """candidates were struck from the ballots before the winners were announced; `unit` lists their keys"""
+    """Candidates were struck from the ballots before the winners were announced.
+
+    `unit` has their keys, separated by commas.
+    """
     RECOUNTED = "recounted"
-    """the same after the announcement"""
+    """Like `STRUCK`, but after the winners were announced."""
     CHALLENGED = "challenged"
     UPHELD = "upheld"
+    """A challenge succeeded, so the vote is void."""
     DISMISSED = "dismissed"
+    """A challenge failed."""
     CERTIFIED = "certified"
     VOIDED = "voided"
     RUN_AGAIN = "run-again"
@@ -57,7 +70,10 @@ class StepKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One step. `member_id` is None if it happened automatically, `unit` is empty if it concerns no unit."""
+    """An event in a vote's history.
+
+    `member_id` is None if it happened automatically, and `unit` is empty if it concerns no unit.
+    """
 
     kind: StepKind
     at: datetime
@@ -66,17 +82,21 @@ class Step:
     reason: str = ""
 
 
-def check_reason(words: str) -> str:
-    """The reason as it will be stored. Refuses one that is too long."""
+def check_reason(text: str) -> str:
+    """Returns the reason as it will be stored. Refuses one that is too long."""
     too_long = phrase("Your reason is too long ({length} characters). The limit is {limit}.")
     return check_length(
-        words, LONGEST_REASON, too_long, phrase("Shorten the text, and link to a document for the details.")
+        text,
+        MAX_STEP_REASON_LENGTH,
+        too_long,
+        phrase("Shorten the text, and link to a document for the details."),
     )
 
 
-RULINGS = (StepKind.UPHELD, StepKind.DISMISSED)
-VOIDING = (StepKind.VOIDED, StepKind.UPHELD)
-"""Steps that make a vote void. If the key of sealed ballots was lost, no member did it."""
+RULING_STEPS = (StepKind.UPHELD, StepKind.DISMISSED)
+"""The steps that decide the open challenges."""
+VOIDING_STEPS = (StepKind.VOIDED, StepKind.UPHELD)
+"""The steps that make a vote void. The step has no member if the key of the encrypted ballots was lost."""
 
 
 def find_last_step(steps: Sequence[Step], kinds: Container[StepKind]) -> Step | None:
@@ -88,9 +108,9 @@ class Withdrawals:
     """The keys of the candidates who were struck from the ballots of a vote."""
 
     before: tuple[str, ...] = ()
-    """before the winners were announced"""
+    """Those who were struck before the winners were announced."""
     after: tuple[tuple[str, ...], ...] = ()
-    """for each recount since then"""
+    """Those who were struck later, with one tuple for each recount."""
 
     @property
     def keys(self) -> tuple[str, ...]:
@@ -104,7 +124,10 @@ def read_withdrawals(steps: Sequence[Step]) -> Withdrawals:
 
 
 def list_vetoes(steps: Iterable[Step], against: Mapping[str, int]) -> dict[str, str]:
-    """The reasons of current vetoes by unit. `against` has the unit and member of each ballot against."""
+    """Returns the reasons of the current vetoes, by unit.
+
+    `against` maps each unit whose current ballot is a no to the member who cast it.
+    """
     return {
         step.unit: step.reason
         for step in steps
@@ -113,25 +136,26 @@ def list_vetoes(steps: Iterable[Step], against: Mapping[str, int]) -> dict[str, 
 
 
 def list_open_challenges(steps: Iterable[Step]) -> tuple[Step, ...]:
-    """The challenges without a decision, oldest first."""
-    waiting: list[Step] = []
+    """Returns the challenges that have no ruling yet, oldest first."""
+    pending: list[Step] = []
     for step in steps:
         if step.kind is StepKind.CHALLENGED:
-            waiting.append(step)
-        elif step.kind in RULINGS:
-            waiting.clear()
-    return tuple(waiting)
+            pending.append(step)
+        elif step.kind in RULING_STEPS:
+            pending.clear()
+    return tuple(pending)
 
 
-CHAIR_DECIDES = timedelta(hours=72)
-"""Time for a chair to break a tie or to enter a number for a lot."""
+CHAIR_DECISION_PERIOD = timedelta(hours=72)
+"""The time for a chair to break a tie, or to enter the number for a random draw."""
 
-_SETTLING = (StepKind.CLOSED, StepKind.TIE_BROKEN, StepKind.LOT_DRAWN)
+_SETTLING_STEPS = (StepKind.CLOSED, StepKind.TIE_BROKEN, StepKind.LOT_DRAWN)
+"""The steps that determine a result. The time for challenges starts with the last of them."""
 
 
-def awaits_lot(vote: Vote) -> bool:
-    """Whether the vote is closed and its result depends on a lot that is still to be drawn."""
-    return vote.state is VoteState.CLOSED and vote.result is Result.TIED and vote.rule.kind.draws_lots
+def awaits_random_draw(vote: Vote) -> bool:
+    """Whether the vote is closed and its result depends on a random draw that is still to be made."""
+    return vote.state is VoteState.CLOSED and vote.result is Result.TIED and vote.rule.kind.may_need_draw
 
 
 def awaits_chair(vote: Vote) -> bool:
@@ -140,21 +164,23 @@ def awaits_chair(vote: Vote) -> bool:
 
 
 def find_chair_deadline(vote: Vote) -> datetime | None:
-    """The deadline for the chair's tie-break or number; None if neither is needed."""
-    if vote.closed_at is None or not (awaits_lot(vote) or awaits_chair(vote)):
+    """Returns by when the chair must break the tie or enter the draw's number, or None if neither
+    is needed.
+    """
+    if vote.closed_at is None or not (awaits_random_draw(vote) or awaits_chair(vote)):
         return None
-    return vote.closed_at + CHAIR_DECIDES
+    return vote.closed_at + CHAIR_DECISION_PERIOD
 
 
-WITHOUT_RESULT = frozenset({Result.NO_QUORUM, Result.VOID})
+INCONCLUSIVE_RESULTS = frozenset({Result.NO_QUORUM, Result.VOID})
 """Results that decide nothing: no quorum, or too few ballots to keep them secret."""
 
 
 def is_final(vote: Vote) -> bool:
     """Whether the result can no longer change."""
     if vote.state is VoteState.CLOSED:
-        waits = awaits_lot(vote) or awaits_chair(vote)
-        return not waits and (not vote.rule.certified or vote.result in WITHOUT_RESULT)
+        is_tie_pending = awaits_random_draw(vote) or awaits_chair(vote)
+        return not is_tie_pending and (not vote.rule.certified or vote.result in INCONCLUSIVE_RESULTS)
     return vote.state in (VoteState.CERTIFIED, VoteState.VOID)
 
 
@@ -164,35 +190,39 @@ def may_run_again(vote: Vote, *, is_rerun: bool) -> bool:
         return False
     if vote.state is VoteState.VOID:
         return True
-    return vote.state is VoteState.CLOSED and vote.result in WITHOUT_RESULT and not is_rerun
+    return vote.state is VoteState.CLOSED and vote.result in INCONCLUSIVE_RESULTS and not is_rerun
 
 
 def find_challenge_deadline(vote: Vote, steps: Iterable[Step]) -> datetime | None:
-    """The deadline for challenges, counted from the settled result; None without one, or once it is final."""
+    """Returns until when the result can be challenged, or None if there is none yet or it is
+    already final.
+    """
     if vote.state is not VoteState.CLOSED or find_chair_deadline(vote) or is_final(vote):
         return None
-    settled = [step.at for step in steps if step.kind in _SETTLING]
-    return max(settled) + vote.rule.challenge if settled else None
+    settled_times = [step.at for step in steps if step.kind in _SETTLING_STEPS]
+    return max(settled_times) + vote.rule.challenge if settled_times else None
 
 
-class Certificate(StrEnum):
+class CertificationState(StrEnum):
     """Whether a result can be certified, or why not."""
 
     READY = "ready"
     NOT_NEEDED = "not-needed"
-    """the rule needs none, there is no result, or it is already certified"""
+    """The rule requires no certification, there is no result, or it is already certified."""
     UNSETTLED = "unsettled"
-    """waits for a chair or a lot"""
+    """The chair's tie-break or a random draw is pending."""
     CHALLENGED = "challenged"
+    """A challenge has no ruling yet."""
     CHALLENGEABLE = "challengeable"
+    """The time for challenges has not ended."""
 
 
-def determine_certificate(vote: Vote, steps: Sequence[Step], now: datetime) -> Certificate:
+def determine_certification_state(vote: Vote, steps: Sequence[Step], now: datetime) -> CertificationState:
     if vote.state is not VoteState.CLOSED or is_final(vote):
-        return Certificate.NOT_NEEDED
-    until = find_challenge_deadline(vote, steps)
-    if until is None:
-        return Certificate.UNSETTLED
+        return CertificationState.NOT_NEEDED
+    deadline = find_challenge_deadline(vote, steps)
+    if deadline is None:
+        return CertificationState.UNSETTLED
     if list_open_challenges(steps):
-        return Certificate.CHALLENGED
-    return Certificate.READY if now >= until else Certificate.CHALLENGEABLE
+        return CertificationState.CHALLENGED
+    return CertificationState.READY if now >= deadline else CertificationState.CHALLENGEABLE

@@ -1,4 +1,7 @@
-"""The quorum of a vote: how many units it needs, and how many are missing."""
+"""Calculates quorums: how many units must take part in a vote, and how many are missing.
+
+A unit has one vote: it is an organisation, a seat or a person. A vote's roll is the list of its units.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,11 @@ from bot.domain.votes.votes import Unit
 
 
 class Participation(Protocol):
-    """Numbers of units that took part in a vote of any kind."""
+    """How many units took part in a vote of any kind.
+
+    `eligible` could vote, `cast` cast any ballot, `decided` did so without abstaining, and `present` were at
+    the meeting.
+    """
 
     @property
     def eligible(self) -> int: ...
@@ -27,13 +34,13 @@ class Participation(Protocol):
 class Gathering:
     """How many voters are at a meeting now, and how many are needed for a decision."""
 
-    here: int
+    present: int
     eligible: int
     needed: int
 
     @property
     def missing(self) -> int:
-        return max(0, self.needed - self.here)
+        return max(0, self.needed - self.present)
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,47 +49,49 @@ class MeetingQuorum:
 
     quorum: Quorum
     non_voters: frozenset[int]
-    """the ids of the organisations that do not count"""
+    """The ids of the organisations that do not count."""
 
 
 def count_needed(quorum: Quorum, eligible: int) -> int:
-    """How many units make the quorum; 0 if there is none."""
+    """Returns how many units make the quorum, or 0 if no quorum is required."""
     if quorum.of is QuorumOf.NONE:
         return 0
     return quorum.share.count_needed(eligible) if quorum.share else quorum.number
 
 
-def _count_taking_part(quorum: Quorum, units: Participation) -> int:
+def _count_participants(quorum: Quorum, participation: Participation) -> int:
     match quorum.of:
         case QuorumOf.DECIDED:
-            return units.decided
+            return participation.decided
         case QuorumOf.PRESENT:
-            return units.present
+            return participation.present
         case _:
-            return units.cast
+            return participation.cast
 
 
-def count_missing(quorum: Quorum, units: Participation) -> int:
-    """How many more units would have had to take part."""
-    return max(0, count_needed(quorum, units.eligible) - _count_taking_part(quorum, units))
+def count_missing(quorum: Quorum, participation: Participation) -> int:
+    """Returns how many more units would have had to take part."""
+    return max(0, count_needed(quorum, participation.eligible) - _count_participants(quorum, participation))
 
 
-def is_quorum_met(quorum: Quorum, units: Participation) -> bool:
-    return count_missing(quorum, units) == 0
+def is_quorum_met(quorum: Quorum, participation: Participation) -> bool:
+    return count_missing(quorum, participation) == 0
 
 
 def count_ballots_to_quorum(quorum: Quorum, eligible: int, cast: int) -> int:
-    """How many ballots an open vote still needs; 0 if the quorum can only be known at the close."""
+    """Returns how many ballots an open vote still needs, or 0 if that can only be known when it closes."""
     if quorum.of not in (QuorumOf.CAST, QuorumOf.NUMBER):
         return 0
     return max(0, count_needed(quorum, eligible) - cast)
 
 
-Past = tuple[frozenset[str], frozenset[str]]
-"""For a closed vote: units on its roll, and units that voted."""
+PastTurnout = tuple[frozenset[str], frozenset[str]]
+"""For a closed vote, the ids of the units on its roll, and of those that voted."""
 
 
-def list_usual_voters(units: Iterable[Unit], past: Sequence[Past]) -> list[Unit]:
-    """The units that voted in more than half of the past votes in which they could vote."""
-    could = {unit: [unit.id in voted for roll, voted in past if unit.id in roll] for unit in units}
-    return [unit for unit, voted in could.items() if sum(voted) * 2 > len(voted)]
+def list_regular_voters(units: Iterable[Unit], past_votes: Sequence[PastTurnout]) -> list[Unit]:
+    """Returns the units that voted in more than half of the past votes in which they could vote."""
+    turnout_by_unit = {
+        unit: [unit.id in voted for roll, voted in past_votes if unit.id in roll] for unit in units
+    }
+    return [unit for unit, voted in turnout_by_unit.items() if sum(voted) * 2 > len(voted)]

@@ -1,6 +1,6 @@
-"""Comments on a vote, reasons for a ballot, and questions about unclear wording.
+"""Remarks: comments on a vote, reasons for a ballot, and questions about a vote's unclear wording.
 
-A reply is a comment on an update.
+A reply to a group's update is stored as a remark too: a comment with an `update_id` in place of a `vote_id`.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.domain.text_limits import check_text
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import LIVE_STATES, UNOPENED_STATES, Ballot, Vote
@@ -27,7 +27,7 @@ class RemarkKind(StrEnum):
     UNCLEAR = "unclear"
 
 
-LONGEST: Mapping[RemarkKind, int] = {
+MAX_REMARK_LENGTH: Mapping[RemarkKind, int] = {
     RemarkKind.REASON: 500,
     RemarkKind.COMMENT: 1500,
     RemarkKind.UNCLEAR: 500,
@@ -35,8 +35,8 @@ LONGEST: Mapping[RemarkKind, int] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
-    """A message in a conversation in which somebody wrote a remark."""
+class RemarkOrigin:
+    """The chat message in which a remark was written."""
 
     conversation_id: int
     message: str
@@ -57,7 +57,7 @@ class Remark:
 
     id: int
     vote_id: int | None
-    """None for a reply"""
+    """None for a reply to an update."""
     kind: RemarkKind
     member_id: int
     organisation_id: int | None
@@ -66,15 +66,16 @@ class Remark:
     edited_at: datetime | None = None
     withdrawn_at: datetime | None = None
     hidden: str = ""
+    """The reason why it was hidden, or ""."""
     given: ReasonBallot | None = None
-    """only for a reason"""
-    place: Place | None = None
+    """For a reason, the ballot that it explains."""
+    place: RemarkOrigin | None = None
     update_id: int | None = None
-    """only for a reply"""
+    """Set only for a reply."""
     is_markdown: bool = True
-    """False for the plain text of earlier versions"""
+    """False for the plain text that earlier releases stored."""
     is_deleted: bool = False
-    """whether it is withdrawn only because its chat message was deleted, which its author can undo"""
+    """Whether it is withdrawn only because its chat message was deleted, which its author can undo."""
 
     @property
     def subject(self) -> str:
@@ -83,40 +84,45 @@ class Remark:
 
     @property
     def markdown(self) -> str:
-        return self.text if self.is_markdown else quote_plain(self.text)
+        return self.text if self.is_markdown else escape_plain_text(self.text)
 
     @property
-    def stands(self) -> bool:
-        """Whether it is visible to everybody."""
+    def is_visible(self) -> bool:
         return self.withdrawn_at is None and not self.hidden
 
 
 def takes_reasons(rule: Rule) -> bool:
-    """Whether ballots may have a reason. A reason would reveal a secret choice; objections have their own."""
+    """Whether ballots may have a reason.
+
+    In a secret vote a reason would reveal the choice, and in a consensus call objections have their own.
+    """
     return rule.secrecy is Secrecy.OPEN and rule.kind is not Kind.CONSENSUS
 
 
-def is_discussed(vote: Vote) -> bool:
+def accepts_comments(vote: Vote) -> bool:
     """Whether new comments are possible. Existing ones stay readable."""
     return vote.state in (*UNOPENED_STATES, *LIVE_STATES)
 
 
 def find_right_to_hide(group_id: int | None) -> tuple[Action, Target]:
-    """Those who run a group can hide the replies in it. Only the secretariat hides remarks about a vote."""
+    """Returns the permission that is needed to hide a remark. `group_id` is None for a remark on a vote.
+
+    Those who run a group can hide the replies in it. Only the secretariat can hide remarks on a vote.
+    """
     return (Action.RUN_GROUP if group_id else Action.ADMINISTER), Target(group_id=group_id)
 
 
-def check_remark(words: str, kind: RemarkKind) -> str:
-    """The text of a remark as it will be stored. Refuses an empty text or one that is too long."""
-    return check_text(words, LONGEST[kind])
+def check_remark(text: str, kind: RemarkKind) -> str:
+    """Returns a remark's text as it will be stored. Refuses one that is empty or too long."""
+    return check_text(text, MAX_REMARK_LENGTH[kind])
 
 
 def select_counting_reasons(remarks: Iterable[Remark], ballots: Mapping[str, Ballot]) -> list[Remark]:
-    """The visible reasons that belong to a ballot that counts."""
+    """Returns the visible reasons whose ballot counts. `ballots` has the ballot that counts for each unit."""
     return [
         remark
         for remark in remarks
-        if remark.stands
+        if remark.is_visible
         and remark.given
         and (ballot := ballots.get(remark.given.unit))
         and ballot.rank is remark.given.rank

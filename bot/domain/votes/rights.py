@@ -1,4 +1,4 @@
-"""The right that somebody needs to draft or open a vote, by the body that votes."""
+"""The permission (`Action`) that is needed to draft or open a vote, for each body that can vote."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from collections.abc import Mapping
 from bot.domain.policy import Action
 from bot.domain.profiles import Body
 
-MAY_DRAFT: Mapping[Body, Action] = {
+DRAFT_ACTION_BY_BODY: Mapping[Body, Action] = {
     Body.GROUP: Action.DRAFT_GROUP_VOTE,
     Body.PLENARY: Action.DRAFT_PLENARY_MOTION,
     Body.SEATS: Action.DRAFT_BODY_VOTE,
     Body.PERSONS: Action.DRAFT_GROUP_VOTE,
 }
 
-MAY_OPEN: Mapping[Body, Action] = {
+OPEN_ACTION_BY_BODY: Mapping[Body, Action] = {
     Body.GROUP: Action.OPEN_GROUP_VOTE,
     Body.PLENARY: Action.OPEN_PLENARY_VOTE,
     Body.SEATS: Action.OPEN_BODY_VOTE,
@@ -22,6 +22,6 @@ MAY_OPEN: Mapping[Body, Action] = {
 }
 """If you may open a vote, you may also extend it, close it early, cancel it and run it again."""
 
-DRAFTING = tuple(dict.fromkeys(MAY_DRAFT.values()))
-OPENING = tuple(dict.fromkeys(MAY_OPEN.values()))
-"""The actions that commands declare."""
+DRAFT_VOTE_ACTIONS = tuple(dict.fromkeys(DRAFT_ACTION_BY_BODY.values()))
+OPEN_VOTE_ACTIONS = tuple(dict.fromkeys(OPEN_ACTION_BY_BODY.values()))
+"""The actions of all bodies, without duplicates, for commands to declare."""

@@ -1,4 +1,10 @@
-"""The rule of a vote: everything except ballots that a result depends on, frozen at the opening."""
+"""The rule of a vote: everything except the ballots that its result depends on.
+
+A rule copies the settings of a `Profile` from the community file, and adds the question, the options and the
+voters. It is frozen when the vote opens. Members can verify that by its `code`, a hash of its JSON, so the
+JSON of an existing rule must never change. A person's name can still be erased, because a `Veil` is hashed in
+its place.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +28,8 @@ class Option:
     names: Names
 
 
-QUESTION = "question"
+QUESTION_KEY = "question"
+"""The question's key in the JSON, and in `Veil.over`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,9 +37,10 @@ class Veil:
     """A salted digest that is hashed instead of a person's name, so that the name can be erased later."""
 
     over: str
-    """key of the option that contains the name, or `QUESTION`"""
+    """The key of the option that contains the name, or `QUESTION_KEY`."""
     digest: str
     salt: str
+    """Empty once the name is erased."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,37 +49,49 @@ class Rule:
     options: tuple[Option, ...]
     kind: Kind
     body: str
+    """Who votes: the value of a `Body`."""
     quorum: Quorum
     threshold: Threshold
     secrecy: Secrecy
     profile: str
+    """The slug of the profile that it was drafted from."""
     tie_break: bool
+    """Whether the chair decides a tie."""
     endorses: bool
     units: tuple[str, ...] = ()
+    """The ids of the voters on its roll, such as "o12" for an organisation. Empty until the vote opens."""
     seats: int = 1
+    """How many options win."""
     straw: bool = False
+    """Whether it is a straw poll, which decides nothing."""
     challenge: timedelta = timedelta(0)
+    """How long the result can be challenged."""
     certified: bool = False
+    """Whether the result is final only once the secretariat has certified it."""
     early_close: bool = False
+    """Whether the vote can be closed early when everybody has voted."""
     recorded: bool = False
+    """Whether the secretariat can enter ballots for organisations."""
     recusal: bool = True
+    """Whether voters can recuse themselves because of a conflict of interest."""
     subject: str = ""
-    """the version to endorse ("output:3:2", "mandate:training:1")"""
+    """The version to endorse, such as "output:3:2" or "mandate:training:1"."""
     withdraws: bool = False
-    """whether the vote ends an endorsement instead of giving one"""
+    """Whether the vote ends an endorsement instead of giving one."""
     expires: str = ""
-    """last day of the endorsement, as an ISO date"""
+    """The last day of the endorsement as an ISO date, or ""."""
     cap: int = 0
-    """maximum number of elected seats per organisation; 0 means no limit"""
+    """The maximum number of elected seats per organisation, or 0 for no limit."""
     veils: tuple[Veil, ...] = ()
     people: bool = False
-    """whether the members on its roll are people, and not organisations"""
+    """Whether the community's members are people, as in a club, and not organisations."""
     roll: Roll = Roll.SIGNED_UP
+    """Which members may vote, if it is a vote of the plenary."""
     closes_when_all_voted: bool = False
     room_minutes: int = 0
-    """after how many minutes a club's meeting can end the vote; 0 if it cannot"""
+    """After how many minutes a club's meeting can end the vote, or 0 if it cannot."""
     entered_in_room: bool = False
-    """whether a secretary can enter the ballots of present members while a club's meeting runs"""
+    """Whether a secretary can enter the ballots of present members while a club's meeting runs."""
 
     @property
     def last_day(self) -> date | None:
@@ -79,49 +99,62 @@ class Rule:
         return date.fromisoformat(self.expires) if self.expires else None
 
     def canonical(self) -> str:
-        """The rule as canonical JSON for the log and the hash, with digests instead of veiled names."""
-        fields, veiled = self._json_fields(), {veil.over: veil.digest for veil in self.veils}
+        """Returns the rule as canonical JSON for the log and the hash, with digests in place of
+        veiled names.
+        """
+        fields, digests = self._json_fields(), {veil.over: veil.digest for veil in self.veils}
         fields.pop("veils", None)
-        fields[QUESTION] = veiled.get(QUESTION, fields[QUESTION])
+        fields[QUESTION_KEY] = digests.get(QUESTION_KEY, fields[QUESTION_KEY])
         for option in fields["options"]:
-            option["names"] = veiled.get(option["key"], option["names"])
+            option["names"] = digests.get(option["key"], option["names"])
         return canonical_json(fields)
 
     def to_json(self) -> str:
-        """The rule as JSON with all names, as it is stored."""
+        """Returns the rule as JSON with all names, as it is stored."""
         return canonical_json(self._json_fields())
 
     def _json_fields(self) -> dict[str, Any]:
-        """The fields to serialise. Newer fields are left out at their default, to keep older codes valid."""
-        unsaid = {name for name, usual in _LATER.items() if getattr(self, name) == usual}
-        return {name: _convert_value(getattr(self, name)) for name in self.__slots__ if name not in unsaid}
+        """Returns the fields to serialise.
+
+        Optional fields are left out if they have their default, so that the codes of older rules stay valid.
+        """
+        omitted = {name for name, default in _OPTIONAL_FIELDS.items() if getattr(self, name) == default}
+        return {name: _to_json_value(getattr(self, name)) for name in self.__slots__ if name not in omitted}
 
     def with_veils(self, salts: Mapping[str, str]) -> Rule:
-        """Adds a veil to the question or the options that have a salt in `salts`."""
+        """Returns the rule with a veil for each key in `salts`: an option's key, or `QUESTION_KEY`."""
         veils = (
-            Veil(o, hash_salted(salt, canonical_json(self.names_under(o))), salt) for o, salt in salts.items()
+            Veil(key, hash_salted(salt, canonical_json(self.names_under(key))), salt)
+            for key, salt in salts.items()
         )
         return replace(self, veils=tuple(veils))
 
-    def names_under(self, over: str) -> Names:
-        """The names that a veil hides or could hide."""
-        names = {QUESTION: self.question, **{option.key: option.names for option in self.options}}
-        return names[over]
+    def names_under(self, key: str) -> Names:
+        """Returns the texts that a veil with this key covers: those of an option, or of the question."""
+        names = {QUESTION_KEY: self.question, **{option.key: option.names for option in self.options}}
+        return names[key]
 
-    def without_name(self, over: str, instead: Names) -> Rule:
-        """Replaces a veiled name and deletes its salt. The rule's code stays the same."""
-        veils = (replace(veil, salt="") if veil.over == over else veil for veil in self.veils)
-        options = (replace(o, names=instead) if o.key == over else o for o in self.options)
-        question = instead if over == QUESTION else self.question
+    def without_name(self, key: str, replacement: Names) -> Rule:
+        """Returns the rule with a veiled text replaced and its salt deleted.
+
+        The rule's code stays the same.
+        """
+        veils = (replace(veil, salt="") if veil.over == key else veil for veil in self.veils)
+        options = (replace(o, names=replacement) if o.key == key else o for o in self.options)
+        question = replacement if key == QUESTION_KEY else self.question
         return replace(self, question=question, options=tuple(options), veils=tuple(veils))
 
     def for_new_draft(self) -> Rule:
-        """The rule for a new draft, without the parts that are added at its opening."""
+        """Returns the rule without the parts that are added when a vote opens."""
         return replace(self, units=(), veils=(), room_minutes=0, entered_in_room=False)
 
     @property
     def shows_tally(self) -> bool:
-        """Only open straw polls do. Otherwise a growing tally of few ballots would reveal who chose what."""
+        """Whether the counts are shown while the vote is open.
+
+        Only non-secret straw polls show them. Otherwise a growing tally of few ballots would reveal who chose
+        what.
+        """
         return self.straw and self.secrecy is Secrecy.OPEN
 
     @property
@@ -130,34 +163,44 @@ class Rule:
         return self.people or self.body == Body.PERSONS
 
     def searchable_text(self, *, people: bool) -> str:
-        """Question and options in all languages, for searching; names of people only with `people`."""
-        told = () if people or self.kind in (Kind.MOTION, Kind.CONSENSUS) else self.options
-        names = (*self.question, *(name for option in told for name in option.names))
+        """Returns the question and the options in all languages, for the search index.
+
+        The options are left out for a motion or a consensus call, and if `people` says that they are people's
+        names.
+        """
+        options = () if people or self.kind in (Kind.MOTION, Kind.CONSENSUS) else self.options
+        names = (*self.question, *(name for option in options for name in option.names))
         return "\n".join(text for _, text in names)
 
     @property
     def is_choice_of_two(self) -> bool:
-        """Whether a club ranks two options for one place, so that the first choice says everything."""
-        return bool(self.people) and self.kind.draws_lots and len(self.options) == 2 and self.seats == 1
+        """Whether a club ranks two options for one seat, so that the first choice determines the whole
+        ranking.
+        """
+        return bool(self.people) and self.kind.may_need_draw and len(self.options) == 2 and self.seats == 1
 
     def option(self, key: str) -> Option:
-        """The option with this key. Raises LookupError if there is none."""
+        """Returns the option with this key. Raises LookupError if there is none."""
         for option in self.options:
             if option.key == key:
                 return option
         raise LookupError(f"no option {key}")
 
     def code(self) -> str:
-        """A short code from the rule's hash, shown with the ballot and with the result."""
+        """Returns a short code from the rule's hash, which is shown with the ballot and with the result."""
         digest = hash_text(self.canonical()).upper()
         return f"{digest[:4]}-{digest[4:8]}-{digest[8:12]}"
 
 
-_LATER = {f.name: f.default for f in fields(Rule) if f.default is not MISSING and f.name != "units"}
+_OPTIONAL_FIELDS = {f.name: f.default for f in fields(Rule) if f.default is not MISSING and f.name != "units"}
+"""The fields that a stored rule may lack, with their defaults."""
 
 
 def draft_rule(profile: Profile, question: Names, options: tuple[Option, ...], seats: int = 0) -> Rule:
-    """The rule for a question under a profile, without a roll. `seats` overrides the profile's number."""
+    """Returns the rule for a question under a profile, without voters.
+
+    `seats` overrides the profile's, unless 0.
+    """
     return Rule(
         question,
         options,
@@ -183,7 +226,10 @@ def draft_rule(profile: Profile, question: Names, options: tuple[Option, ...], s
 
 
 def follow_profile(rule: Rule, profile: Profile) -> Rule:
-    """The rule of a draft whose profile has got another roll or close since. It then also ends that way."""
+    """Updates a draft's rule if its profile's `roll` or `closes_when_all_voted` has changed since.
+
+    The vote then also takes the profile's settings for certification and challenges.
+    """
     if (rule.roll, rule.closes_when_all_voted) == (profile.roll, profile.closes_when_all_voted):
         return rule
     return replace(
@@ -196,35 +242,36 @@ def follow_profile(rule: Rule, profile: Profile) -> Rule:
 
 
 def takes_entered_ballots(rule: Rule, profile: Profile) -> bool:
-    """`Rule.entered_in_room` for a vote that opens now."""
+    """Returns the value of `Rule.entered_in_room` for a vote that opens now."""
     is_club_vote = rule.people and rule.body == Body.PLENARY and rule.kind is not Kind.CONSENSUS
     return profile.entered_in_room and is_club_vote and rule.secrecy is Secrecy.OPEN and not rule.recorded
 
 
-def _convert_value(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
+def _to_json_value(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
     match value:
         case Option() | Quorum() | Threshold() | Share() | Veil():
-            return {name: _convert_value(getattr(value, name)) for name in value.__slots__}
+            return {name: _to_json_value(getattr(value, name)) for name in value.__slots__}
         case timedelta():
             return value // timedelta(seconds=1)
         case Fraction():
             return f"{value.numerator}/{value.denominator}"
         case tuple() | list():
-            return [_convert_value(item) for item in value]
+            return [_to_json_value(item) for item in value]
         case _:
             return value
 
 
 def read_rule(stored: str) -> Rule:
+    """Parses the JSON that `Rule.to_json` has written."""
     data = json.loads(stored)
     threshold = data["threshold"]
-    later = {name: data[name] for name in _LATER if name in data}
-    if "challenge" in later:
-        later["challenge"] = timedelta(seconds=later["challenge"])
-    if "roll" in later:
-        later["roll"] = Roll(later["roll"])
-    if "veils" in later:
-        later["veils"] = tuple(Veil(**veil) for veil in later["veils"])
+    optional = {name: data[name] for name in _OPTIONAL_FIELDS if name in data}
+    if "challenge" in optional:
+        optional["challenge"] = timedelta(seconds=optional["challenge"])
+    if "roll" in optional:
+        optional["roll"] = Roll(optional["roll"])
+    if "veils" in optional:
+        optional["veils"] = tuple(Veil(**veil) for veil in optional["veils"])
     return Rule(
         question=read_names(data["question"]),
         options=tuple(Option(o["key"], read_names(o["names"])) for o in data["options"]),
@@ -244,12 +291,12 @@ def read_rule(stored: str) -> Rule:
         tie_break=data["tie_break"],
         endorses=data["endorses"],
         units=tuple(data["units"]),
-        **later,
+        **optional,
     )
 
 
 def write_quorum(quorum: Quorum) -> dict[str, Any]:
-    return dict(_convert_value(quorum))
+    return dict(_to_json_value(quorum))
 
 
 def read_quorum(data: dict[str, Any]) -> Quorum:

@@ -1,4 +1,8 @@
-"""Profiles that differ only in what the vote form asks anyway: whether a vote is secret or has options."""
+"""Finds the variants of a vote profile, so that the vote form does not have to list them.
+
+A profile is a named set of voting rules. Its variants differ from it only in what the form asks anyway:
+whether the vote is secret, and whether it has options.
+"""
 
 from __future__ import annotations
 
@@ -9,29 +13,37 @@ from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.votes.drafts import choose_profile, is_secret, takes_options
 
 
-def choose_variant(named: Profile, possible: Sequence[Profile], *, options: bool, secret: bool) -> Profile:
-    """The named profile, or its variant if it lacks the options or the secrecy that the form asks for."""
-    options = options or takes_options(named)
-    secret = secret or is_secret(named)
-    if (options, secret) == (takes_options(named), is_secret(named)):
-        return named
-    family = (one for one in possible if _drop_answers(one) == _drop_answers(named))
-    return choose_profile(family, options=options, secret=secret) or named
+def choose_variant(
+    profile: Profile, profiles: Sequence[Profile], *, has_options: bool, wants_secrecy: bool
+) -> Profile:
+    """Returns `profile`, or a variant of it if it lacks the options or the secrecy that the form asks for."""
+    has_options = has_options or takes_options(profile)
+    wants_secrecy = wants_secrecy or is_secret(profile)
+    if (has_options, wants_secrecy) == (takes_options(profile), is_secret(profile)):
+        return profile
+    variants = (other for other in profiles if _normalise_profile(other) == _normalise_profile(profile))
+    return choose_profile(variants, has_options=has_options, wants_secrecy=wants_secrecy) or profile
 
 
-def drop_variants(profiles: Sequence[Profile], kept: str) -> list[Profile]:
-    """Leaves out the profiles that the form reaches from another one, except the one called `kept`."""
-    reached = {
+def drop_variants(profiles: Sequence[Profile], kept_name: str) -> list[Profile]:
+    """Returns the profiles without those that are a variant of another, except the one called `kept_name`."""
+    variant_slugs = {
         variant.slug
-        for plain in profiles
+        for base in profiles
         for options, secret in ((True, False), (False, True), (True, True))
-        if (variant := choose_variant(plain, profiles, options=options, secret=secret)) is not plain
+        if (variant := choose_variant(base, profiles, has_options=options, wants_secrecy=secret)) is not base
     }
-    return [one for one in profiles if one.slug not in reached or one.is_called(kept)]
+    return [
+        profile for profile in profiles if profile.slug not in variant_slugs or profile.has_name(kept_name)
+    ]
 
 
-def _drop_answers(profile: Profile) -> Profile:
-    """Also drops what follows from them: only an open ballot is entered, only yes or no has a tie break."""
+def _normalise_profile(profile: Profile) -> Profile:
+    """Resets the settings in which variants may differ, so that variants compare equal.
+
+    That includes what follows from secrecy and options: only a non-secret ballot can be entered in the room,
+    and only a yes-or-no vote has a tie-break.
+    """
     kind = Kind.MOTION if profile.kind is Kind.PLURALITY else profile.kind
     return replace(
         profile, slug="", names=(), kind=kind, secrecy=Secrecy.OPEN, entered_in_room=False, tie_break=False

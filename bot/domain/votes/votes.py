@@ -1,4 +1,9 @@
-"""A vote, the units on its roll, and their ballots."""
+"""Votes, their states and results, the units that vote in them, and ballots (RULES §4).
+
+A unit has one vote: it is an organisation, a seat or a person. A vote's roll is the list of its units. A
+unit's delegate and alternate can each cast a ballot, and its `Rank` says which of them did. The record is the
+verifiable log in which ballots are entered.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +16,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind, Profile, Secrecy
 from bot.domain.votes.rule import Rule
 
-OPEN_AT_LEAST = timedelta(hours=72)
-"""Minimum time before a vote may close early."""
+MIN_TIME_BEFORE_EARLY_CLOSE = timedelta(hours=72)
 
 
 class VoteState(StrEnum):
@@ -20,9 +24,10 @@ class VoteState(StrEnum):
     SCHEDULED = "scheduled"
     OPEN = "open"
     SUSPENDED = "suspended"
-    """was open when a backup was made that has been restored; ballots may be missing"""
+    """The vote was open in a backup that has been restored, so ballots may be missing."""
     CLOSED = "closed"
     CERTIFIED = "certified"
+    """The secretariat, or Plenary on its behalf, has made the result final."""
     VOID = "void"
 
 
@@ -42,27 +47,28 @@ class Result(StrEnum):
     NO_QUORUM = "no-quorum"
     TIED = "tied"
     DECIDED = "decided"
-    """options have won"""
+    """One or more options have won."""
     AGREED = "agreed"
+    """A consensus call ended without an objection."""
     NOT_AGREED = "not-agreed"
     PUT_TO_VOTE = "put-to-vote"
-    """a consensus call with an objection, followed by a motion"""
+    """A consensus call had an objection, and was followed by a motion."""
     POLLED = "polled"
-    """a straw poll; nothing is decided"""
+    """A straw poll has ended, which decides nothing."""
     VOID = "void"
-    """a secret vote with too few ballots to show a result"""
+    """A secret vote had too few ballots to show a result."""
 
 
 @dataclass(frozen=True, slots=True)
 class Unit:
-    """A voting unit on a roll. `id` never changes: "o12" is an organisation, "s3" a seat."""
+    """A voter on a roll. `id` never changes: "o12" is an organisation, "s3" a seat and "m7" a person."""
 
     id: str
     name: str
 
 
-OUTAGE = timedelta(minutes=5)
-"""If a vote is counted later than this after its close, there was an outage."""
+OUTAGE_THRESHOLD = timedelta(minutes=5)
+"""If a vote is counted more than this after its deadline, there was an outage."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,26 +78,33 @@ class Vote:
     id: int
     group_id: int
     mover_id: int
+    """The member who proposed it."""
     state: VoteState
     rule: Rule
     code: str
+    """The verification code of its rule."""
     drafted_at: datetime
     opens_at: datetime | None
+    """When it is scheduled to open, if it is."""
     closes_at: datetime
+    """The deadline."""
     opened_at: datetime | None = None
     closed_at: datetime | None = None
     meeting_id: int | None = None
     result: Result | None = None
     root: str = ""
-    """size and root hash of the record at the opening, as shown to members"""
+    """The size and root hash of the record at the opening, as "size:hash". Members are shown it."""
     stamp: str = ""
-    """a code on its ballots next to its number; empty for votes that opened before ballots had one"""
+    """A random code on its buttons and forms, to distinguish it from an earlier vote with the same number.
+
+    Empty for votes that opened before there were stamps.
+    """
     chose_close: bool | None = None
-    """whether the mover chose the close; None for drafts of 0.1.0, which did not store it"""
+    """Whether the mover chose the deadline. None for drafts of release 0.1.0, which did not store this."""
     item_id: int | None = None
-    """the item of the agenda during which it opened; None if it has an item of its own"""
+    """The agenda item during which it opened. None if it has an item of its own."""
     has_erased_name: bool = False
-    """whether an erasure has changed its question or options"""
+    """Whether an erasure has changed its question or options."""
 
     @property
     def ended_at(self) -> datetime:
@@ -103,7 +116,7 @@ class Vote:
     @property
     def was_counted_late(self) -> bool:
         """Whether an outage delayed the count and may have kept members from voting."""
-        return self.closed_at is not None and self.closed_at - self.ended_at > OUTAGE
+        return self.closed_at is not None and self.closed_at - self.ended_at > OUTAGE_THRESHOLD
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,11 +127,14 @@ class Ballot:
     rank: Rank
     choice: str
     identity_id: int
+    """The account from which it was cast."""
     member_id: int
     cast_at: datetime
+    """When it arrived."""
     clicked_at: datetime | None = None
+    """When the button was pressed, according to the platform. None for typed ballots and forms."""
     nonce: str = ""
-    """identifies its entry in the record, for the receipt; empty for the oldest ballots"""
+    """Identifies its entry in the record, for the receipt. Empty for the oldest ballots."""
 
     @property
     def pressed_at(self) -> datetime | None:
@@ -128,42 +144,50 @@ class Ballot:
     @property
     def is_recorded(self) -> bool:
         """Whether a secretary recorded it, from a letter or in the room. It is then nobody's own vote."""
-        return self.member_id == NOBODY
+        return self.member_id == NO_VOTER_ID
 
 
-NOBODY = 0
-"""Member and account of a ballot that the secretary recorded."""
+NO_VOTER_ID = 0
+"""The `member_id` and `identity_id` of a ballot that a secretary recorded."""
 
 
-def may_close_after(profile: Profile, opens_at: datetime, closes_at: datetime) -> bool:
+def is_open_long_enough(profile: Profile, opens_at: datetime, closes_at: datetime) -> bool:
     """Whether the vote is open at least as long as the profile requires."""
     return closes_at - opens_at >= profile.shortest
 
 
-FULL_FROM, OUTCOME_FROM = 5, 3
-"""Minimum number of ballots to show a secret result in full, and to show only its outcome."""
+MIN_BALLOTS_FOR_FULL_RESULT, MIN_BALLOTS_FOR_OUTCOME = 5, 3
+"""How many ballots a secret vote needs to show its result in full, and to show only its outcome."""
 
 
 class Disclosure(StrEnum):
+    """How much of a result is shown: all numbers, only the outcome such as “passed”, or nothing."""
+
     FULL = "full"
     OUTCOME = "outcome"
     NOTHING = "nothing"
 
 
-def determine_disclosure(secrecy: Secrecy, cast: int) -> Disclosure:
-    """How much of a result with `cast` ballots may be shown."""
-    if secrecy is Secrecy.OPEN or cast >= FULL_FROM:
+def determine_disclosure(secrecy: Secrecy, ballot_count: int) -> Disclosure:
+    """Returns how much of a result may be shown, so that a few ballots do not reveal secret choices."""
+    if secrecy is Secrecy.OPEN or ballot_count >= MIN_BALLOTS_FOR_FULL_RESULT:
         return Disclosure.FULL
-    return Disclosure.OUTCOME if cast >= OUTCOME_FROM else Disclosure.NOTHING
+    return Disclosure.OUTCOME if ballot_count >= MIN_BALLOTS_FOR_OUTCOME else Disclosure.NOTHING
 
 
-def may_close_early(vote: Vote, delegated: Collection[str], voted: Collection[str], now: datetime) -> bool:
-    """Whether a vote may close early: all `delegated` units, which have a delegate, must have `voted`."""
-    if not vote.rule.early_close or vote.opened_at is None or now < vote.opened_at + OPEN_AT_LEAST:
+def may_close_early(
+    vote: Vote, units_with_delegate: Collection[str], voted_units: Collection[str], now: datetime
+) -> bool:
+    """Whether a vote may close early. Every unit that has a delegate must have voted."""
+    if (
+        not vote.rule.early_close
+        or vote.opened_at is None
+        or now < vote.opened_at + MIN_TIME_BEFORE_EARLY_CLOSE
+    ):
         return False
-    return bool(delegated) and set(delegated) <= set(voted)
+    return bool(units_with_delegate) and set(units_with_delegate) <= set(voted_units)
 
 
 def can_be_resumed(vote: Vote, now: datetime) -> bool:
-    """Whether people would have time to cast their lost ballots again."""
+    """Whether a suspended vote still has time for people to cast their lost ballots again."""
     return now < vote.closes_at

@@ -12,7 +12,7 @@ from bot.domain.elections.candidates import (
     find_seconding_units,
     list_unfilled_seats,
 )
-from bot.domain.elections.elections import NOMINATING_FOR, Election, ElectionState, is_nominating
+from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, Election, ElectionState, is_nominating
 from bot.domain.expecting import expect
 from bot.domain.policy import Action
 from bot.domain.votes.votes import VoteState
@@ -54,7 +54,7 @@ def _lead_with(
 def _list_urgent_readers(tx: Transaction, election_id: int) -> Collection[int]:
     """An election that is held now, or whose item has come, cannot wait for the morning."""
     election = expect(tx.elections.get(election_id))
-    is_now = election.office and election.closes_at <= election.called_at + NOMINATING_FOR
+    is_now = election.office and election.closes_at <= election.called_at + IMMEDIATE_NOMINATION_PERIOD
     has_come = election.item_id and election.closes_at <= tx.now
     return set(list_people_in(tx, facts.find_voting_group(tx, election).id)) if is_now or has_come else ()
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from bot.domain.elections.seats import ENDING, list_due_seats
+from bot.domain.elections.seats import TERM_END_MARGIN, list_due_seats
 from bot.domain.expecting import expect
 from bot.domain.people.delegations import Seat
-from bot.domain.prompts.desk import Need
+from bot.domain.prompts.desk import TaskKind
 from bot.elections.cards.seats import (
     build_call_buttons,
     build_vacancy_buttons,
@@ -29,12 +29,12 @@ def list_seat_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         if held := [seat for seat in due if seat.holder_id is not None]:
             until = min(expect(seat.until) for seat in held)
             buttons = build_call_buttons(tx, due, l10n.words("Call an election"))
-            yield Task(Need.ROLES, name_ending_terms(tx, held, l10n), about, until, buttons)
+            yield Task(TaskKind.ROLES, name_ending_terms(tx, held, l10n), about, until, buttons)
         elif any(seat.slug in vacated for seat in due):
             title = l10n.words("Vacant: {seat}", seat=summarise_seats(tx, [seat.slug for seat in due], l10n))
-            yield Task(Need.ROLES, title, about, buttons=build_vacancy_buttons(tx, due[0], due, l10n))
+            yield Task(TaskKind.ROLES, title, about, buttons=build_vacancy_buttons(tx, due[0], due, l10n))
 
 
 def _list_recently_vacated(tx: Transaction, seats: Sequence[Seat]) -> set[str]:
     terms = (term for group_id in {seat.group_id for seat in seats} for term in tx.seats.terms(group_id))
-    return {term.seat for term in terms if term.ended_at and tx.now < term.ended_at + ENDING}
+    return {term.seat for term in terms if term.ended_at and tx.now < term.ended_at + TERM_END_MARGIN}

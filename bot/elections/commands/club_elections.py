@@ -11,15 +11,15 @@ from bot.commands.forms import build_form, open_other_form
 from bot.commands.referrals import refer_to_secretariat
 from bot.commands.registry import Router
 from bot.domain.elections.candidates import Consent
-from bot.domain.elections.elections import NOMINATING_FOR, ElectionState
-from bot.domain.elections.seats import MOST_HOLDERS
+from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, ElectionState
+from bot.domain.elections.seats import MAX_OFFICE_HOLDERS
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import find_latest_end
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.profiles import Secrecy
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
 from bot.elections.calling import add_item, find_needed_meeting, read_profile, start_election
 from bot.elections.cards.candidates import render_sheet
@@ -48,7 +48,7 @@ def _list_times(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    if not ctx.tx.community.is_of_people:
+    if not ctx.tx.community.is_club:
         return open_other_form(ctx, "call-election", {"seats": values.get("office", "")})
     meeting = None if find_current_meeting(ctx.tx) else ctx.tx.meetings.next()
     profile = next((one for one in ctx.tx.community.profiles if one.election), None)
@@ -81,19 +81,19 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_form,
 )
 def elect(ctx: Context) -> Reply:
-    if not ctx.tx.community.is_of_people:
+    if not ctx.tx.community.is_club:
         raise Refusal("This feature is not available in this community.").offer(
             "Call an election", "call-election"
         )
     profile = read_profile(ctx)
     people = _read_people(ctx)
     meeting = _read_meeting(ctx)
-    with name_parameter("office"):
+    with blame_parameter("office"):
         entries = provide_seats(ctx.tx, _read_office(ctx), people)
     office = name_office(entries[0], ctx.tx.community.languages[0])
     group = next(group for group in ctx.tx.groups.all() if group.slug == entries[0].body)
     item = add_item(ctx, meeting, office) if meeting else None
-    closes_at = find_latest_end(meeting) if meeting else ctx.now + NOMINATING_FOR
+    closes_at = find_latest_end(meeting) if meeting else ctx.now + IMMEDIATE_NOMINATION_PERIOD
     meeting = meeting or find_current_meeting(ctx.tx) or find_needed_meeting(ctx, profile, closes_at)
     seats = [entry.slug for entry in entries]
     return start_election(ctx, group, seats, profile, closes_at, meeting, office=office, item=item)
@@ -107,15 +107,15 @@ def _read_office(ctx: Context) -> str:
     return f"{name[:1].upper()}{name[1:]}"
 
 
-@name_parameter("people")
+@blame_parameter("people")
 def _read_people(ctx: Context) -> int:
     people = ctx.number("people") if ctx.text("people") else 1
-    if not 1 <= people <= MOST_HOLDERS:
-        raise Refusal("The number of people to elect must be between 1 and {most}.", most=MOST_HOLDERS)
+    if not 1 <= people <= MAX_OFFICE_HOLDERS:
+        raise Refusal("The number of people to elect must be between 1 and {most}.", most=MAX_OFFICE_HOLDERS)
     return people
 
 
-@name_parameter("when")
+@blame_parameter("when")
 def _read_meeting(ctx: Context) -> Meeting | None:
     """The meeting on whose agenda the election is; None if it is held now."""
     if ctx.find_choice("item step", (NOW,), ctx.text("when")):

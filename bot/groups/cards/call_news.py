@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.domain.calendar_events import Event
-from bot.domain.groups.call_series import Pattern, Series
+from bot.domain.groups.call_series import Series, SeriesPattern
 from bot.domain.groups.calls import Call
 from bot.domain.spelling import hash_text
 from bot.facts.calls import is_for_everybody
@@ -151,7 +151,7 @@ def list_call_facts(call: Call) -> Facts:
 
 def list_series_facts(series: Series) -> Facts:
     ended = series.ended_at.isoformat() if series.ended_at else ""
-    return {**_list_shared_facts(series), "pattern": series.pattern.write(), "ended": ended}
+    return {**_list_shared_facts(series), "pattern": series.pattern.to_text(), "ended": ended}
 
 
 def describe_changes(outdated: Facts, subject: Call | Series, l10n: Localizer) -> list[Text]:
@@ -212,8 +212,8 @@ def _render_end(tx: Transaction, series: Series, outdated: Facts, l10n: Localize
     cancelled = [call for call in tx.calls.list_rest(series.id) if call.cancelled_at == series.ended_at]
     new = _find_replacement(tx, cancelled[0]) if cancelled else None
     again = tx.calls.get_series(new.series_id) if new else None
-    heard = outdated.get("pattern", series.pattern.write())
-    if again and again.pattern.write() == heard and again.starts_at <= cancelled[0].starts_at:
+    heard = outdated.get("pattern", series.pattern.to_text())
+    if again and again.pattern.to_text() == heard and again.starts_at <= cancelled[0].starts_at:
         return None
     earlier = _describe_earlier_times(heard, series, l10n)
     replacement = _describe_replacement(tx, new, l10n)
@@ -230,7 +230,7 @@ def _describe_first_at_place(tx: Transaction, series: Series, l10n: Localizer) -
 
 
 def _describe_earlier_times(written: str, series: Series, l10n: Localizer) -> Text | None:
-    was = call_series.name_pattern(Pattern.read(written), l10n) if written else ""
+    was = call_series.name_pattern(SeriesPattern.from_text(written), l10n) if written else ""
     if was in ("", call_series.name_pattern(series.pattern, l10n)):
         return None
     return l10n.text("Previously: {times}", Style.MUTED, times=was)

@@ -7,10 +7,10 @@ from dataclasses import replace
 from datetime import date
 from itertools import dropwhile
 
-from bot.domain.groups.call_series import Pattern, Series
+from bot.domain.groups.call_series import Series, SeriesPattern
 from bot.domain.groups.calls import Call
 from bot.domain.people.people import Member
-from bot.domain.rhythms import LAST, Rhythm, find_place
+from bot.domain.rhythms import LAST_IN_MONTH, Rhythm, compute_weekday_ordinal
 from bot.groups.cards import call_names, calls
 from bot.groups.cards.call_names import write_title
 from bot.phrases import Localizer, gettext_noop
@@ -27,7 +27,7 @@ _MONTHLY = {
     2: gettext_noop("on the second {weekday} of every month"),
     3: gettext_noop("on the third {weekday} of every month"),
     4: gettext_noop("on the fourth {weekday} of every month"),
-    LAST: gettext_noop("on the last {weekday} of every month"),
+    LAST_IN_MONTH: gettext_noop("on the last {weekday} of every month"),
 }
 _WITHOUT_DAY = {
     Rhythm.WEEKLY: gettext_noop("Every week"),
@@ -41,7 +41,7 @@ _WITHOUT_DAY = {
 def name_days(rhythm: Rhythm, day: date, l10n: Localizer) -> str:
     weekday = l10n.vocabulary.weekdays[day.weekday()]
     if rhythm.is_monthly:
-        place = find_place(day, rhythm)
+        place = compute_weekday_ordinal(day, rhythm)
         return l10n.words(_MONTHLY[place], weekday=weekday)
     return l10n.words(_WEEKLY[rhythm], weekday=weekday)
 
@@ -57,7 +57,7 @@ def label_rhythm(rhythm: Rhythm, first: date | None, l10n: Localizer) -> str:
     return l10n.words(_WITHOUT_DAY[rhythm])
 
 
-def name_pattern(pattern: Pattern, l10n: Localizer) -> str:
+def name_pattern(pattern: SeriesPattern, l10n: Localizer) -> str:
     """“every other Thursday, 16:00 (Rome time)”."""
     days = name_days(pattern.rhythm, pattern.example.date(), l10n)
     return f"{days}, {l10n.hour(pattern.example, pattern.zone)}"

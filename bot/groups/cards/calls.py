@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 from bot.domain.calendar_events import Event
 from bot.domain.groups.call_series import Series
-from bot.domain.groups.calls import ANNOUNCED, EARLY, Call
+from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
@@ -62,7 +62,7 @@ def announce_start(
     hour = l10n.hour(start, zone)
     if call.starts_at <= sent_at:
         return write_title(tx, call, call_names.BEGAN, l10n, hour=hour)
-    if call.starts_at - EARLY <= sent_at:
+    if call.starts_at - EARLY_JOIN_WINDOW <= sent_at:
         return write_title(tx, call, call_names.BEGINS, l10n, hour=hour)
     day = l10n.weekday(start.date())
     return write_title(tx, call, call_names.NEXT, l10n, day=day, hour=hour)
@@ -235,7 +235,7 @@ def render_start_notice(tx: Transaction, call: Call, key: str, l10n: Localizer) 
     """What the channel's message with this key says now."""
     if key != build_start_key(call):
         return l10n.card(write_title(tx, call, call_names.MOVED, l10n))
-    return render_start(tx, call, None, call.starts_at - ANNOUNCED, l10n)
+    return render_start(tx, call, None, call.starts_at - START_NOTICE_WINDOW, l10n)
 
 
 def say_fate(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> Spans:

@@ -7,12 +7,12 @@ from datetime import datetime
 
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import JOINABLE, Group, Role, can_be_joined
+from bot.domain.groups.groups import JOINABLE_KINDS, Group, Role, can_be_joined
 from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.facts.channels import find_channel_link
 from bot.facts.groups import find_lead, list_group_voters, list_held_roles
 from bot.facts.people import list_confirmers, mention
@@ -44,7 +44,7 @@ def find_purpose(tx: Transaction, group: Group, l10n: Localizer) -> str:
 
 def list_open_groups(tx: Transaction, own: Collection[int]) -> list[Group]:
     """The groups that can be joined, and those of their kind that the reader is in."""
-    return [g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE and g.id in own)]
+    return [g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE_KINDS and g.id in own)]
 
 
 def build_group_button(group: Group, own: Collection[int], l10n: Localizer) -> Button:
@@ -61,7 +61,7 @@ def render_choice(
         posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, with_news=True)}
         groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
     for group in groups[:MOST_GROUPS]:
-        purpose = l10n.prose(quote_plain(find_purpose(tx, group, l10n))).excerpt(LONGEST_PURPOSE)
+        purpose = l10n.prose(escape_plain_text(find_purpose(tx, group, l10n))).excerpt(LONGEST_PURPOSE)
         about = l10n.words("you are a member") if group.id in own else purpose
         yield l10n.paragraph(Strong(group.title_in(l10n.language)), *((" · ", about) if about else ()))
         yield Actions((build_group_button(group, own, l10n),))

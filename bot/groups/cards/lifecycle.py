@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping
 from datetime import datetime
 from typing import ClassVar
 
-from bot.domain.groups.groups import ENDED_STATES, WINDING_UP, Group, GroupState
-from bot.domain.groups.lifecycle import GroupLife, RestReason
-from bot.domain.groups.mandates import sort_deliverables
+from bot.domain.groups.groups import ENDED_STATES, WINDING_UP_STATES, Group, GroupState
+from bot.domain.groups.lifecycle import DormancyReason, GroupLife
+from bot.domain.groups.mandates import classify_deliverables
 from bot.domain.policy import Action
 from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
 from bot.groups.notices import GroupNotice
@@ -45,17 +45,17 @@ def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Ite
     if life.mandate is None:
         return
     charter = life.mandate.charter
-    if life.is_over(tx.now):
+    if life.has_mandate_ended(tx.now):
         yield l10n.say("The group’s mandate ended on {day}.", day=charter.end)
         if life.dormant_at:
             yield l10n.say(
                 "Unless the mandate is renewed, the group will become dormant on {at}.", at=life.dormant_at
             )
-    elif life.is_to_be_renewed(tx.now):
+    elif life.needs_renewal(tx.now):
         yield l10n.say("The group’s mandate ends on {day} and is due for renewal.", day=charter.end)
-    if since := life.unreviewed_since(tx.now):
+    if since := life.review_due_since(tx.now):
         yield l10n.say("The mandate was due for review on {at}.", at=since)
-    if late := len(sort_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
+    if late := len(classify_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
         yield l10n.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
     units = tx.memberships.count_represented(life.group.id)
     if units < charter.minimum_units:
@@ -103,7 +103,7 @@ def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Elemen
 
 
 def _explain_state(tx: Transaction, group: Group, l10n: Localizer) -> Spans:
-    if group.state not in WINDING_UP:
+    if group.state not in WINDING_UP_STATES:
         return l10n.say(_MEANS[group.state])
     waiting = ", ".join(str(vote.id) for vote in tx.votes.open_in(group.id))
     return l10n.say(
@@ -163,12 +163,12 @@ class GroupRestProposed(GroupNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        proposed = find_group_life(tx, group).rest_proposal(tx.now)
+        proposed = find_group_life(tx, group).find_dormancy_proposal(tx.now)
         if proposed is None:
             return None
         why = (
             l10n.text("There have been no updates, votes or meetings for six months.")
-            if proposed[0] is RestReason.IDLE
+            if proposed[0] is DormancyReason.IDLE
             else l10n.text("The group has had no lead for four weeks.")
         )
         return l10n.card(

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import AHEAD, Deadline, list_send_times
+from bot.domain.prompts.prompts import MAX_ADVANCE, Deadline, list_send_times
 from bot.facts import reports
 from bot.facts.addresses import reads_in_chat
 from bot.facts.groups import find_lead
@@ -55,7 +55,7 @@ class NewsReminder(Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
         """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
         tx = ctx.tx
-        if tx.now > list_send_times(ctx.rule, ctx.deadline)[-1].at + AHEAD:
+        if tx.now > list_send_times(ctx.rule, ctx.deadline)[-1].at + MAX_ADVANCE:
             return ()
         meeting = read_meeting(tx, ctx.deadline.subject_id)
         silent = {

@@ -8,11 +8,11 @@ from dataclasses import replace
 from bot.commands.access import MemberActor
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import ACTIVE_STATES, Group
-from bot.domain.groups.news_schedules import JUST_POSTED, NewsSchedule
+from bot.domain.groups.news_schedules import RECENT_POST_WINDOW, NewsSchedule
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.rhythms import Rhythm
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import is_silent
 from bot.groups.cards.call_series import name_days
@@ -44,7 +44,7 @@ class ScheduledNewsRequest(Notification):
             return None
         if reader.id in tx.news_schedules.list_muting(group.id):
             return None
-        if not is_silent(tx, group, reader, ctx.due_at - JUST_POSTED):
+        if not is_silent(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW):
             return None
         return _ask(ctx, schedule)
 
@@ -113,7 +113,7 @@ def offer_changes(group: Group, l10n: Localizer) -> tuple[Button, ...]:
 
 def offer_schedule(group: Group, l10n: Localizer, typed: Mapping[str, str] | None = None) -> Button:
     """Its form begins with the `typed` values, as far as a button can hold them."""
-    kept = {name: value for name, value in (typed or {}).items() if len(value) <= LONGEST_ARGUMENT}
+    kept = {name: value for name, value in (typed or {}).items() if len(value) <= MAX_BUTTON_ARGUMENT_LENGTH}
     return l10n.button("Set a schedule", "ask for news", *_open_schedule(group, **kept), form=True)
 
 

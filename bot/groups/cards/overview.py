@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.mandates import sort_deliverables
-from bot.domain.groups.memberships import Membership, find_represented
-from bot.domain.votes.endorsements import Subject
+from bot.domain.groups.groups import OFFICE_ROLES, Group
+from bot.domain.groups.mandates import classify_deliverables
+from bot.domain.groups.memberships import Membership, find_represented_organisations
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.groups import list_last_representatives
 from bot.facts.organisations import has_organisations
 from bot.facts.people import name_organisation
@@ -49,19 +49,21 @@ def render_mandate(tx: Transaction, group: Group, l10n: Localizer, url: str) -> 
     charter = in_force.charter
     body.append(l10n.paragraph(*choose_text(charter.purpose, l10n)))
     body += [render_objective(objective, l10n) for objective in charter.objectives]
-    progress = sort_deliverables(in_force, tx.now, tx.community.zone)
+    progress = classify_deliverables(in_force, tx.now, tx.community.zone)
     if progress.total:
         body.append(build_progress_chart(progress, l10n))
     body.append(l10n.text("The mandate ends on {end}.", Style.MUTED, end=charter.end))
     return [
         *body,
-        endorsements.render_endorsement(tx, Subject.of_mandate(group, in_force.version), l10n, url),
+        endorsements.render_endorsement(
+            tx, EndorsementSubject.of_mandate(group, in_force.version), l10n, url
+        ),
     ]
 
 
 def _list_facts(group: Group, memberships: Iterable[Membership], l10n: Localizer) -> list[tuple[str, str]]:
     state = (l10n.words("Status"), l10n.name("group state", group.state))
-    size = (l10n.words("Organisations"), str(len(find_represented(memberships))))
+    size = (l10n.words("Organisations"), str(len(find_represented_organisations(memberships))))
     return [state] if group.kind is GroupKind.PLENARY else [state, size]  # nobody joins the plenary
 
 
@@ -77,7 +79,7 @@ def render_outputs(tx: Transaction, group: Group, l10n: Localizer, url: str) -> 
 def render_summary(tx: Transaction, group: Group, l10n: Localizer, *, names: bool) -> list[Element]:
     """The purpose and first objectives of a group, its size, and with `names` who is in charge."""
     memberships, in_force = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
-    charge = ", ".join(_describe_officer(tx, held, l10n) for held in memberships if held.role in IN_CHARGE)
+    charge = ", ".join(_describe_officer(tx, held, l10n) for held in memberships if held.role in OFFICE_ROLES)
     charter = in_force.charter if in_force else None
     goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
     aims = [*render_purpose(group, l10n), *(l10n.paragraph(*choose_text(t, l10n)) for t in goals)]
@@ -99,7 +101,7 @@ def _describe_officer(tx: Transaction, held: Membership, l10n: Localizer) -> str
 def render_people(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """One row per person, with all their roles. Those in charge come first."""
     people: dict[int, list[Membership]] = {}
-    for held in sorted(tx.memberships.of_group(group.id), key=lambda held: held.role not in IN_CHARGE):
+    for held in sorted(tx.memberships.of_group(group.id), key=lambda held: held.role not in OFFICE_ROLES):
         people.setdefault(held.member_id, []).append(held)
     body: list[Element] = [_build_table(tx, list(people.values())[:MOST_PEOPLE], l10n)] if people else []
     body += l10n.count_more(len(people) - MOST_PEOPLE)

@@ -9,7 +9,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
 from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor
-from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
+from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark, RemarkKind
 from bot.facts.groups import list_lead_ids
 from bot.facts.people import name_organisation
 from bot.notifications.notification import Notification, RenderContext
@@ -107,7 +107,7 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
         return l10n.card(
             card.title, *card.body, l10n.button("Read comments", "comments", str(remark.vote_id))
         )
-    rows = render_buttons(remark, l10n, author, update.group_id) if remark.stands else ()
+    rows = render_buttons(remark, l10n, author, update.group_id) if remark.is_visible else ()
     buttons = (button for row in rows for button in row.buttons)
     read = l10n.button("Read replies", "replies", str(update.id))
     return l10n.card(card.title, name_subject(tx, update, l10n), *card.body, *buttons, read)
@@ -115,7 +115,7 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
 
 def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, value: str = "") -> Form:
     hint = l10n.words("All members will see your reply and your name.")
-    limit = LONGEST[RemarkKind.COMMENT]
+    limit = MAX_REMARK_LENGTH[RemarkKind.COMMENT]
     field = Paragraph("text", l10n.words("Your reply"), value, hint, limit=limit, shaped=True)
     args = (("update", str(update.id)),)
     intro = tuple(dict.fromkeys((name_subject(tx, update, l10n), quote_update(tx, update, l10n))))
@@ -159,7 +159,7 @@ class UpdateReplied(Notification):
         gathered = (
             r for r in tx.remarks.of_update(update.id) if r.id >= self.first_reply_id and r.at <= ctx.due_at
         )
-        replies = [reply for reply in gathered if reply.stands and reply.member_id != reader.id]
+        replies = [reply for reply in gathered if reply.is_visible and reply.member_id != reader.id]
         if not replies:
             return None
         writers = {reply.member_id for reply in replies}

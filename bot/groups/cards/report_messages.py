@@ -7,13 +7,13 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import OVER, Group, Role
-from bot.domain.groups.reports import TROUBLED
+from bot.domain.groups.groups import FINAL_GROUP_STATES, Group, Role
+from bot.domain.groups.reports import TROUBLED_STATES
 from bot.domain.groups.updates import UpdateDraft
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
-from bot.domain.prompts.prompts import AHEAD, MOST_UNANSWERED, Deadline
+from bot.domain.prompts.prompts import MAX_ADVANCE, MAX_UNANSWERED_REMINDERS, Deadline
 from bot.facts import reports
 from bot.facts.groups import list_reporting_groups, list_roles
 from bot.facts.meetings import (
@@ -138,7 +138,7 @@ class ReportReminder(GroupLeadReminder):
             return ()
         asked = ctx.tx.messages.sending_times((self.name,), self.group_id, ctx.deadline)
         others = (len(sent) for reader, sent in asked.items() if reader != ctx.reader.id)
-        if max(others, default=0) < MOST_UNANSWERED:
+        if max(others, default=0) < MAX_UNANSWERED_REMINDERS:
             return ()
         return (ctx.l10n.text("You are being asked because nobody else has responded yet.", Style.NOTICE),)
 
@@ -216,7 +216,7 @@ def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_po
 
 def _find_asked_meeting(ctx: RenderContext) -> Meeting | None:
     """The meeting that a request was for, even if it has moved or is cancelled."""
-    moves = ctx.tx.meetings.moves_since(ctx.due_at - AHEAD)
+    moves = ctx.tx.meetings.moves_since(ctx.due_at - MAX_ADVANCE)
     moved = {move.meeting_id for move in moves if move.was == ctx.deadline}
     found = (one for one in ctx.tx.meetings.all() if one.starts_at == ctx.deadline or one.id in moved)
     return min(found, key=lambda one: one.dropped_at is not None, default=None)
@@ -233,7 +233,7 @@ class TroubleReported(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         report = ctx.tx.updates.get(self.report_id)
-        return self.render_expired(ctx) if report and report.state in TROUBLED else None
+        return self.render_expired(ctx) if report and report.state in TROUBLED_STATES else None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         report = ctx.tx.updates.get(self.report_id)
@@ -284,7 +284,7 @@ class UpdateCopied(Notification):
         )
         if can_change:
             change = l10n.button("Edit report", "report", group.slug, style=Style.PRIMARY, form=True)
-            may_change = list_roles(tx, group, ctx.reader) and group.state not in OVER
+            may_change = list_roles(tx, group, ctx.reader) and group.state not in FINAL_GROUP_STATES
             return l10n.card(title, why, change if may_change else None)
         too_late = l10n.text(
             "The meeting has started, so the report can only be withdrawn, not edited. "

@@ -11,7 +11,7 @@ from bot.domain.groups.updates import ReportContent, ReportState, Update, Update
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.people import add_via, name_in_document, name_organisation
 from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
 from bot.files.cards import render_files
@@ -61,7 +61,7 @@ def render_report_notice(tx: Transaction, report: Update, l10n: Localizer, url: 
     title = name_report(tx, report, l10n)
     reply = offer_reply(report, l10n)
     files = render_update_files(tx, report, l10n, url)
-    if report.is_nothing:
+    if report.is_nothing_to_report:
         return l10n.card(title, render_text("", l10n), *files, *render_entered(report, l10n), reply)
     return l10n.card(
         title,
@@ -119,7 +119,7 @@ def name_author(tx: Transaction, update: Update, l10n: Localizer) -> str:
 def render_figures(tx: Transaction, report: Update, l10n: Localizer) -> list[Text]:
     """“12 updates · 3 calls · 1 output · 1 decision”. Without “In short”, this is the report's news."""
     meeting = find_reported_meeting(tx, report)
-    if meeting is None or report.is_nothing:
+    if meeting is None or report.is_nothing_to_report:
         return []
     facts = collect_facts(tx, tx.groups.get(report.group_id), meeting)
     figures = join_facts(*count_work(len(list_attached(tx, report)), facts, l10n))
@@ -141,7 +141,7 @@ def count_work(updates: int, facts: GroupFacts, l10n: Localizer) -> Iterator[Spa
 
 def render_text_and_links(update: Update, l10n: Localizer) -> list[Element]:
     """The text of an update. A report may have no text, and also has its request and its links."""
-    text = [render_text(update.markdown, l10n)] if update.text or update.is_nothing else []
+    text = [render_text(update.markdown, l10n)] if update.text or update.is_nothing_to_report else []
     links = (l10n.paragraph(Link(link, link)) for link in update.links)
     return [*text, *render_request(update, l10n), *links, *render_entered(update, l10n)]
 
@@ -150,7 +150,7 @@ def render_content(content: ReportContent, l10n: Localizer) -> list[Element]:
     """A report in a question, with only the beginning of a long text."""
     state = [l10n.paragraph(Strong(name_state(content.state, l10n)))] if content.state else []
     text = [l10n.prose(content.text).cut(characters=EXCERPT)] if content.text else []
-    nothing = [render_text("", l10n)] if content.is_nothing else []
+    nothing = [render_text("", l10n)] if content.is_nothing_to_report else []
     links = (l10n.paragraph(Link(link, link)) for link in content.links)
     return [*state, *text, *nothing, *render_request(content, l10n), *links]
 
@@ -210,7 +210,7 @@ def name_period(tx: Transaction, facts: GroupFacts, l10n: Localizer) -> str:
 def describe_facts(tx: Transaction, facts: GroupFacts, l10n: Localizer, url: str) -> Iterator[Spans]:
     """One line for each thing that a group has done, or is late with."""
     for output in facts.outputs:
-        address = find_reading_url(tx, Subject.of_output(output), url)
+        address = find_reading_url(tx, EndorsementSubject.of_output(output), url)
         yield l10n.say("Published: {title}", title=Link(output.title, address) if address else output.title)
     for vote in facts.decisions:
         question = Link(name_question(vote.rule, l10n), f"{url}/votes/{vote.id}")

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
-from bot.domain.groups.lifecycle import GroupMove, can_take, find_review_date
+from bot.domain.groups.lifecycle import GroupMove, can_make_move, find_review_date
 from bot.domain.groups.mandates import Mandate, find_mandate_end
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
@@ -71,7 +71,7 @@ class MandateReviewReminder(GroupMandateReminder):
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         life = find_group_life(tx, group)
-        if life.mandate is None or life.unreviewed_since(tx.now) is None:
+        if life.mandate is None or life.review_due_since(tx.now) is None:
             return None
         start = l10n.button("Start review", "review", group.slug, style=Style.PRIMARY)
         show = l10n.button("View mandate", "mandate", group.slug)
@@ -108,7 +108,7 @@ class MandateRenewalReminder(GroupMandateReminder):
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         life = find_group_life(tx, group)
-        if life.mandate is None or group.state not in ACTIVE_STATES or not life.is_to_be_renewed(tx.now):
+        if life.mandate is None or group.state not in ACTIVE_STATES or not life.needs_renewal(tx.now):
             return None
         words = self.render_words(ctx, group, life.mandate)
         return l10n.card(words.title, *words.body, *_offer_renewals(tx, group, ctx.reader, l10n))
@@ -133,7 +133,7 @@ def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localiz
     buttons = [l10n.button("View mandate", "mandate", group.slug)]
     if held - {Role.FOCAL_POINT}:
         buttons.insert(0, l10n.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))
-    if "secretary" in held and can_take(GroupMove.COMPLETE, group.state):
+    if "secretary" in held and can_make_move(GroupMove.COMPLETE, group.state):
         buttons += [
             l10n.button("Extend mandate", "group", group.slug, "extend"),
             l10n.button("Mark group as completed", "group", group.slug, "complete"),

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Self
 
-from bot.domain.groups.groups import IN_CHARGE, JOINABLE, WITHOUT_VOTE, Group, Role
-from bot.domain.groups.roles import BY_RANK, OUTSIDE, RoleChange, Roles, collect_roles, find_main_role
+from bot.domain.groups.groups import JOINABLE_KINDS, NON_VOTING_ROLES, OFFICE_ROLES, Group, Role
+from bot.domain.groups.roles import NO_ROLE, ROLES_BY_RANK, RoleChange, Roles, collect_roles, find_main_role
 from bot.facts.groups import list_group_voters, list_held_roles
 from bot.facts.organisations import has_organisations
 from bot.groups.notices import GroupNotice
@@ -22,7 +22,7 @@ MOST_HOLDERS = 10
 
 
 def name_role(role: Role | None, l10n: Localizer) -> str:
-    return l10n.name("role", MEMBER if role is Role.REPRESENTATIVE else role or OUTSIDE)
+    return l10n.name("role", MEMBER if role is Role.REPRESENTATIVE else role or NO_ROLE)
 
 
 def label_choice(role: Role | None, l10n: Localizer) -> str:
@@ -30,16 +30,16 @@ def label_choice(role: Role | None, l10n: Localizer) -> str:
 
 
 def label_choices(roles: Iterable[Role | None], l10n: Localizer) -> list[tuple[str, str]]:
-    return [(role.value if role else OUTSIDE, label_choice(role, l10n)) for role in roles]
+    return [(role.value if role else NO_ROLE, label_choice(role, l10n)) for role in roles]
 
 
 def _join_roles(roles: Roles, l10n: Localizer) -> str:
-    return ", ".join(name_role(role, l10n) for role in BY_RANK if role in roles)
+    return ", ".join(name_role(role, l10n) for role in ROLES_BY_RANK if role in roles)
 
 
 def render_holders(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """Who has another role than that of a member."""
-    officers = sorted(tx.memberships.list_officers(group.id), key=lambda held: BY_RANK.index(held.role))
+    officers = sorted(tx.memberships.list_officers(group.id), key=lambda held: ROLES_BY_RANK.index(held.role))
     holders = list(collect_roles(officers).items())
     lines = [
         l10n.paragraph(Strong(tx.people.member(member_id).name), f" · {_join_roles(roles, l10n)}")
@@ -52,9 +52,9 @@ def render_losses(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     """What a question says before somebody loses an office or their vote."""
     if change.ends_office:
         yield l10n.text(
-            "This person will lose their role as {role}.", role=_join_roles(change.ended & IN_CHARGE, l10n)
+            "This person will lose their role as {role}.", role=_join_roles(change.ended & OFFICE_ROLES, l10n)
         )
-    if change.given & WITHOUT_VOTE:
+    if change.added & NON_VOTING_ROLES:
         yield l10n.text("Observers and guests cannot vote in their group.")
 
 
@@ -63,7 +63,7 @@ def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Locali
         "person": Strong(change.person.name),
         "group": Strong(group.name_in(l10n.language)),
     }
-    role = find_main_role(change.given or change.after)
+    role = find_main_role(change.added or change.after)
     if role is None:
         return l10n.text("{person} is no longer in {group}.", Style.NORMAL, **names)
     names["role"] = name_role(role, l10n)
@@ -77,7 +77,7 @@ def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l
     concerned = [change for change in changes if change.concerns_vote]
     if not concerned:
         return []
-    if group.kind not in JOINABLE:
+    if group.kind not in JOINABLE_KINDS:
         return [l10n.text("Roles do not affect who can vote in {group}.", group=group)]
     lines = [line for change in concerned for line in _explain_vote(tx, group, change, l10n)]
     return [*dict.fromkeys(lines), *_explain_open_votes(tx, group, l10n)]
@@ -85,7 +85,7 @@ def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l
 
 def _explain_vote(tx: Transaction, group: Group, change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     name, home = change.person.name, change.person.organisation_id
-    if change.after & WITHOUT_VOTE:
+    if change.after & NON_VOTING_ROLES:
         yield l10n.text("{person} cannot vote in {group}.", person=name, group=group)
     elif not has_organisations(tx) and change.after:
         yield l10n.text("{person} can take part in the group’s future votes.", person=name)
@@ -150,7 +150,7 @@ class GroupRoleChanged(GroupNotice):
         return render_own_role(ctx, self.group_id)
 
     def dump(self) -> tuple[int, str]:
-        return self.group_id, self.role.value if self.role else OUTSIDE
+        return self.group_id, self.role.value if self.role else NO_ROLE
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
@@ -167,7 +167,7 @@ def render_own_role(ctx: RenderContext, group_id: int) -> Card:
     if role is None:
         return l10n.card(l10n.words("You are no longer a member of {community}", community=group), show)
     title = l10n.words("Your role in {group}: {role}", group=group, role=name_role(role, l10n))
-    if held.isdisjoint(WITHOUT_VOTE) or group.kind not in JOINABLE:
+    if held.isdisjoint(NON_VOTING_ROLES) or group.kind not in JOINABLE_KINDS:
         return l10n.card(title, show)
     return l10n.card(
         title,

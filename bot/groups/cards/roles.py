@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.groups.groups import ENDED_STATES, IN_CHARGE, Group, Role
-from bot.domain.groups.memberships import find_represented
+from bot.domain.groups.groups import ENDED_STATES, OFFICE_ROLES, Group, Role
+from bot.domain.groups.memberships import find_represented_organisations
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
@@ -91,7 +91,7 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
         organisation = tx.organisations.get(self.organisation_id)
-        if organisation.id in find_represented(tx.memberships.of_group(group.id)):
+        if organisation.id in find_represented_organisations(tx.memberships.of_group(group.id)):
             return None
         lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
         names = {"organisation": organisation.name, "group": group.name_in(l10n.language)}
@@ -132,7 +132,7 @@ class GroupHandedOver(GroupNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         """None if it is old news, or if they no longer have the role."""
         held = list_held_roles(ctx.tx, self.group_id, ctx.reader.id)
-        if ctx.tx.now > ctx.deadline + FRESH or IN_CHARGE.isdisjoint(held):
+        if ctx.tx.now > ctx.deadline + FRESH or OFFICE_ROLES.isdisjoint(held):
             return None
         return self.render_expired(ctx)
 
@@ -164,5 +164,5 @@ def render_roles_in_charge(tx: Transaction, group: Group, member: Member, l10n: 
             role=l10n.name("role", role.value),
             group=Strong(group.name_in(l10n.language)),
         )
-        for role in sorted(IN_CHARGE.intersection(list_held_roles(tx, group.id, member.id)))
+        for role in sorted(OFFICE_ROLES.intersection(list_held_roles(tx, group.id, member.id)))
     ]

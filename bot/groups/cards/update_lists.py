@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
-from bot.domain.text_limits import LIMIT
+from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.groups.cards.replies import offer_replies, offer_reply
 from bot.groups.cards.updates import cut_content, offer_all, render_author, render_listed
 from bot.phrases import Localizer
@@ -44,7 +44,7 @@ def weigh_in_chat(content: Iterable[Element]) -> int:
 def fit_content(content: list[Element], room: int, weigh: Weigh) -> list[Element]:
     """The content, with only the beginning of its text if it is too heavy."""
     shown = content
-    characters = LIMIT
+    characters = MAX_TEXT_LENGTH
     while weigh(shown) > room and characters > SHORTEST:
         characters = characters * 4 // 5
         shown = cut_content(content, characters=characters)

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from bot.domain.expecting import expect
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.endorsements import find_endorsement
 from bot.groups.cards.replies import offer_reply
 from bot.phrases import Localizer
@@ -17,9 +17,9 @@ from bot.votes.cards.endorsements import say_endorsement, say_shared
 from bot.votes.cards.version_files import render_version_file
 
 
-def read_published(tx: Transaction, update: Update) -> tuple[Output, Subject]:
+def read_published(tx: Transaction, update: Update) -> tuple[Output, EndorsementSubject]:
     output = expect(tx.outputs.get(expect(update.output_id)))
-    return output, Subject.of_output(output, expect(update.output_version))
+    return output, EndorsementSubject.of_output(output, expect(update.output_version))
 
 
 def name_publication(tx: Transaction, output: Output, version: int, l10n: Localizer) -> str:
@@ -54,7 +54,7 @@ def render_version(tx: Transaction, update: Update, l10n: Localizer, url: str) -
 
 
 def _render_sources(
-    tx: Transaction, output: Output, subject: Subject, l10n: Localizer, url: str
+    tx: Transaction, output: Output, subject: EndorsementSubject, l10n: Localizer, url: str
 ) -> list[Text]:
     lines = render_version_file(tx, subject, l10n, url)
     if link := output.version(subject.version).url:
@@ -62,7 +62,7 @@ def _render_sources(
     return lines
 
 
-def _say_state(tx: Transaction, subject: Subject, l10n: Localizer, url: str) -> Spans:
+def _say_state(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str) -> Spans:
     """It changes when the version is endorsed, but not with each step of a vote."""
     endorsement = find_endorsement(tx, subject)
     if endorsement.is_endorsed:

@@ -10,7 +10,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import OVER, Group
+from bot.domain.groups.groups import FINAL_GROUP_STATES, Group
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.spelling import fold_text
@@ -27,7 +27,9 @@ router = Router()
 def _list_groups(ctx: Context) -> list[Group]:
     """The groups to which the sender can write. The plenary stands for everybody, and comes first."""
     groups = (
-        group for group in ctx.tx.groups.all() if group.state not in OVER and ctx.may_run_group(group.id)
+        group
+        for group in ctx.tx.groups.all()
+        if group.state not in FINAL_GROUP_STATES and ctx.may_run_group(group.id)
     )
     return sorted(groups, key=lambda group: group.kind is not GroupKind.PLENARY)
 
@@ -87,7 +89,7 @@ def _choose_group(ctx: Context) -> Group:
     named, _ = _split_audience(ctx)
     group = named or usual
     authorise_announcing(ctx, group)
-    if group.state in OVER:
+    if group.state in FINAL_GROUP_STATES:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
     if not (ctx.member.organisation_id or ctx.tx.organisations.all()):
         raise Refusal("{group} has no members yet.", group=group)

@@ -14,7 +14,7 @@ from bot.commands.periods import format_period
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
 from bot.domain.groups.call_series import keep_next_of_series
-from bot.domain.groups.calls import MOST_AHEAD, USUAL, Call
+from bot.domain.groups.calls import DEFAULT_CALL_LENGTH, MAX_UPCOMING_CALLS, Call
 from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
@@ -148,8 +148,8 @@ def _plan(ctx: Context, group: Group, time: CallTime, details: Details) -> Reply
         ends_at = time.starts_at + (time.length or same.length)
         wanted = details.fill_from(Details.of(same)).apply_to(replace(same, ends_at=ends_at))
         return show_planned(ctx, _complete_call(ctx, same, wanted))
-    if len(keep_next_of_series(coming)) >= MOST_AHEAD:
-        raise Refusal("A group can have up to {count} upcoming calls.", count=MOST_AHEAD)
+    if len(keep_next_of_series(coming)) >= MAX_UPCOMING_CALLS:
+        raise Refusal("A group can have up to {count} upcoming calls.", count=MAX_UPCOMING_CALLS)
     return show_planned(ctx, _add_call(ctx, group, time, details))
 
 
@@ -158,7 +158,7 @@ def _add_call(ctx: Context, group: Group, time: CallTime, details: Details) -> C
         group.id,
         ctx.member.id,
         starts_at=time.starts_at,
-        ends_at=time.starts_at + (time.length or USUAL),
+        ends_at=time.starts_at + (time.length or DEFAULT_CALL_LENGTH),
         zone=time.zone if time.rhythm or not ctx.text("date") else ctx.member.zone,
         link=details.link,
         topic=details.topic,
@@ -296,10 +296,10 @@ def _require_repeatable(ctx: Context) -> None:
     last = find_call(ctx)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=last.group_id))
     group = ctx.tx.groups.get(last.group_id)
-    if last.repeated_at <= ctx.now:
-        raise Refusal("That time is in the past. The requested time was {at}.", at=last.repeated_at).offer(
-            "Schedule a call", "call", group.slug
-        )
+    if last.suggested_next_at <= ctx.now:
+        raise Refusal(
+            "That time is in the past. The requested time was {at}.", at=last.suggested_next_at
+        ).offer("Schedule a call", "call", group.slug)
     _require_calls(ctx, group)
 
 
@@ -318,5 +318,5 @@ def repeat_call(ctx: Context) -> Reply:
     last = find_call(ctx)
     group = ctx.tx.groups.get(last.group_id)
     title = last.topic if group.kind is GroupKind.PLENARY else ""
-    time = CallTime(last.repeated_at, last.length, last.zone)
+    time = CallTime(last.suggested_next_at, last.length, last.zone)
     return _plan(ctx, group, time, Details(last.link, last.place, title))

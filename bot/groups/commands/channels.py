@@ -15,7 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.prompts.prompts import Prompt
-from bot.domain.refusal import Refusal, phrase, to_type
+from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.channels import warn_if_private
 from bot.facts.groups import list_lead_ids
@@ -60,7 +60,7 @@ def _require_channel(ctx: Context) -> None:
             remedy=phrase(
                 "Add Plenary to the channel that you want to link to the group, then type "
                 "{command} in that channel.",
-                command=to_type("follow"),
+                command=command_hint("follow"),
             ),
         )
 
@@ -141,7 +141,7 @@ def _find_wanted_channel(ctx: Context) -> Conversation:
             remedy=phrase(
                 "Add Plenary to the channel that you want to link to the group, then type "
                 "{command} in that channel.",
-                command=to_type("ask-channel", ctx.group().slug),
+                command=command_hint("ask-channel", ctx.group().slug),
             ),
         )
     return channel

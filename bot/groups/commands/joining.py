@@ -17,8 +17,16 @@ from bot.commands.params import (
 )
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import IN_CHARGE, JOINABLE, LEADING, Group, Role, can_be_joined, require_active
-from bot.domain.groups.memberships import find_represented
+from bot.domain.groups.groups import (
+    JOINABLE_KINDS,
+    LEAD_ROLES,
+    OFFICE_ROLES,
+    Group,
+    Role,
+    can_be_joined,
+    require_active,
+)
+from bot.domain.groups.memberships import find_represented_organisations
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_held_roles
@@ -64,7 +72,7 @@ def _count_units(ctx: Context, group: Group) -> str:
     """Nobody joins the plenary."""
     if group.kind is GroupKind.PLENARY:
         return ""
-    return str(len(find_represented(ctx.tx.memberships.of_group(group.id))))
+    return str(len(find_represented_organisations(ctx.tx.memberships.of_group(group.id))))
 
 
 def _build_table(ctx: Context, own: Collection[int]) -> Table:
@@ -93,7 +101,7 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
 
 def _require_joinable(ctx: Context) -> None:
     group = ctx.group()
-    if group.kind not in JOINABLE:
+    if group.kind not in JOINABLE_KINDS:
         raise Refusal(
             "You cannot join {group} because its members are appointed or elected.", group=group
         ).offer("See groups", "groups")
@@ -138,12 +146,12 @@ def join(ctx: Context) -> Reply:
         return _keep_wish(ctx, group, role)
     change = plan_role(ctx.tx, group, ctx.member, role)
     if role is Role.REPRESENTATIVE:  # a lead who joins stays a lead
-        change = replace(change, after=change.after | (change.before & IN_CHARGE))
+        change = replace(change, after=change.after | (change.before & OFFICE_ROLES))
     if change.ends_office:
         raise Refusal("You lead {group}, so you cannot join it as an observer.", group=group)
     if change.changed:
         change_roles(ctx.tx, group, [change], ctx.member.id)
-    elif IN_CHARGE.isdisjoint(change.before):  # a lead may be in it without having joined
+    elif OFFICE_ROLES.isdisjoint(change.before):  # a lead may be in it without having joined
         raise Refusal("You are already a member of {group}.", group=group).offer(
             "View group", "show", group.slug
         )
@@ -223,7 +231,7 @@ def leave(ctx: Context) -> Reply:
     )
 
 
-_GIVEN = IN_CHARGE | {Role.GUEST}
+_GIVEN = OFFICE_ROLES | {Role.GUEST}
 """Roles that nobody gets back by joining again."""
 
 
@@ -232,7 +240,7 @@ def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> Non
     ctx.confirm(
         ctx.l10n.words("Leave {group} and give up your role?", group=group),
         ctx.l10n.text("You lead {group}. You will not get this role back if you rejoin.", group=group)
-        if LEADING.intersection(roles)
+        if LEAD_ROLES.intersection(roles)
         else ctx.l10n.text(
             "Your role in this group is {role}. You will not get it back if you rejoin.", role=names
         ),

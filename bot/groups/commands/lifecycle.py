@@ -11,9 +11,9 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, describe_values, open_form
 from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
-from bot.domain.groups.groups import JOINABLE, Group, GroupState, GroupStep
-from bot.domain.groups.lifecycle import ENDINGS, GroupMove, can_take
-from bot.domain.groups.mandate_text import read_day
+from bot.domain.groups.groups import JOINABLE_KINDS, Group, GroupState, GroupStep
+from bot.domain.groups.lifecycle import FINAL_STATE_AFTER, GroupMove, can_make_move
+from bot.domain.groups.mandate_text import parse_iso_date
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
@@ -118,13 +118,13 @@ def _require_possible_step(ctx: Context) -> None:
     if move is None:  # everybody who may take some step may make the group dormant
         ctx.authorise(Action.REST_GROUP, Target(group_id=ctx.group().id))
     group = ctx.tx.groups.lock(ctx.group().id)
-    if group.kind not in JOINABLE:
+    if group.kind not in JOINABLE_KINDS:
         raise Refusal(
             "{group} is permanent. You cannot close it or change its status.",
             group=group,
             remedy="You can only change the status of working groups and information-sharing groups.",
         )
-    if move and not can_take(move, group.state):
+    if move and not can_make_move(move, group.state):
         raise Refusal(
             "This action is not available while {group} is {state}.",
             group=group,
@@ -201,7 +201,7 @@ def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
 
 
 def _read_later_day(ctx: Context, than: date) -> date:
-    day = read_day(ctx.text("until").strip())
+    day = parse_iso_date(ctx.text("until").strip())
     today = to_local(ctx.now, ctx.tx.community.zone).date()
     if day <= max(than, today):
         raise Refusal(
@@ -218,7 +218,7 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _is_formal(ctx, group) and not (ctx.text("decision") and is_explained):
         return _ask_for_missing(ctx)
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
-    state = ending if ctx.tx.votes.open_in(group.id) else ENDINGS[ending]
+    state = ending if ctx.tx.votes.open_in(group.id) else FINAL_STATE_AFTER[ending]
     decision = read_decision(ctx, group)
     reply = _take_step(
         ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
@@ -250,7 +250,7 @@ def _explain_ending(ctx: Context, group: Group) -> Element:
 def _can_rest_freely(ctx: Context, group: Group) -> bool:
     """A group becomes dormant without a decision if that was proposed, or if its mandate is over."""
     life = find_group_life(ctx.tx, group)
-    return bool(life.rest_proposal(ctx.now) or life.is_over(ctx.now))
+    return bool(life.find_dormancy_proposal(ctx.now) or life.has_mandate_ended(ctx.now))
 
 
 def _rest(ctx: Context, group: Group, move: GroupMove) -> Reply:
@@ -264,7 +264,7 @@ def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _lacks_decision(ctx, group):
         return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
-    state = find_group_life(ctx.tx, group).state_when_woken(ctx.now)
+    state = find_group_life(ctx.tx, group).state_when_reactivated(ctx.now)
     return _take_step(ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision))
 
 

@@ -13,7 +13,7 @@ from bot.commands.forms import build_form, open_form, open_other_form
 from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
-from bot.domain.groups.groups import MOST_LINKS, Group, GroupLink
+from bot.domain.groups.groups import MAX_GROUP_LINKS, Group, GroupLink
 from bot.domain.groups.outputs import check_output_title
 from bot.domain.keys import Key
 from bot.domain.links import check_link
@@ -140,9 +140,9 @@ def _show_links(ctx: Context, group: Group) -> Reply:
 
 def _store_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     by_address = {link.url: link for link in wanted}
-    if len(by_address) > MOST_LINKS:
+    if len(by_address) > MAX_GROUP_LINKS:
         refusal = Refusal(
-            "A group can have up to {limit} links.", limit=MOST_LINKS, remedy="Remove a link first."
+            "A group can have up to {limit} links.", limit=MAX_GROUP_LINKS, remedy="Remove a link first."
         )
         raise refusal.offer("Edit links", "edit links", group.slug)
     ctx.tx.groups.set_links(group.id, [*by_address.values()])

@@ -13,12 +13,17 @@ from bot.commands.registry import Router
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.community import Charter, GroupKind
 from bot.domain.groups.groups import Group, GroupState, GroupStep, can_be_amended
-from bot.domain.groups.mandate_text import EMPTY, revise_charter, translate_charter, write_charter_fields
+from bot.domain.groups.mandate_text import (
+    EMPTY_CHARTER,
+    revise_charter,
+    translate_charter,
+    write_charter_fields,
+)
 from bot.domain.groups.mandates import MandateDraft
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.groups.cards import mandates as cards
 from bot.groups.cards.mandates import MandateAdopted
 from bot.groups.commands.mandates import find_expiry_refusal, offer_adoption
@@ -112,7 +117,7 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
                 "If you leave a field blank, readers will see the original."
             )
         )
-        intro += cards.render_draft(base, ctx.localizers(original)) if base is not EMPTY else []
+        intro += cards.render_draft(base, ctx.localizers(original)) if base is not EMPTY_CHARTER else []
     params = (GROUP_PARAM, LANGUAGE, *_list_fields(ctx, language))
     return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
@@ -166,7 +171,7 @@ def _refuse_unable(group: Group) -> None:
 def _find_base(ctx: Context, group: Group) -> Charter:
     """The text to change: the draft, otherwise the version in force, otherwise an empty mandate."""
     draft, in_force = ctx.tx.mandates.get_draft(group.id), ctx.tx.mandates.get_current(group.id)
-    return draft.charter if draft else in_force.charter if in_force else EMPTY
+    return draft.charter if draft else in_force.charter if in_force else EMPTY_CHARTER
 
 
 def _read_language(ctx: Context) -> str:
@@ -196,7 +201,10 @@ def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language:
     if draft is None or SEEN_DIGESTS_FIELD in sent or (sent and draft.member_id == ctx.member.id):
         return
     in_force = ctx.tx.mandates.get_current(group.id)
-    kept = [write_charter_fields(one, language) for one in (in_force.charter if in_force else EMPTY, charter)]
+    kept = [
+        write_charter_fields(one, language)
+        for one in (in_force.charter if in_force else EMPTY_CHARTER, charter)
+    ]
     drafted = write_charter_fields(draft.charter, language)
     if any(all(drafted[name] not in fields[name] for fields in kept) for name in TRANSLATED):
         person = ctx.tx.people.member(draft.member_id).name
@@ -282,7 +290,7 @@ def adopt(ctx: Context) -> Reply:
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
     take_step(ctx.tx, group.id, step, MandateAdopted(group.id, mandate.version))
-    ask_about_earlier_votes(ctx.tx, Subject.of_mandate(group, mandate.version), ctx.member.id)
+    ask_about_earlier_votes(ctx.tx, EndorsementSubject.of_mandate(group, mandate.version), ctx.member.id)
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.l10n),
         ctx.l10n.text("This version of the mandate is now in force. The group’s members will be notified."),

@@ -19,7 +19,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.prose import Run
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
-from bot.domain.votes.remarks import LONGEST, Remark
+from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark
 from bot.files.attaching import list_offered_files
 from bot.files.removal import remove_file
 from bot.groups import publishing
@@ -126,7 +126,7 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
             draft.id, replace(draft.content, text=change(draft.text), file_ids=all_ids)
         )
         has_changed = True
-    if remark and remark.stands:
+    if remark and remark.is_visible:
         links = tuple(Run(file.name or file.link, url=file.link) for file in added)
         _change_remark(ctx, remark, append_file_links(change(remark.markdown), links))
         if not has_changed:
@@ -153,6 +153,6 @@ def _change_update(ctx: Context, update: Update, content: UpdateContent) -> None
 def _change_remark(ctx: Context, remark: Remark, markdown: str) -> None:
     ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
     if markdown:
-        remarks.reword_remark(ctx.tx, remark, check_text(markdown, LONGEST[remark.kind]))
+        remarks.reword_remark(ctx.tx, remark, check_text(markdown, MAX_REMARK_LENGTH[remark.kind]))
     else:
         remarks.withdraw_remark(ctx.tx, remark)

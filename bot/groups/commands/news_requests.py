@@ -10,14 +10,14 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
 from bot.commands.rhythm_inputs import FREQUENCY_PARAM, WEEKDAY_PARAM, list_frequency_options
-from bot.domain.groups.news_schedules import USUAL_HOUR, split_schedule
-from bot.domain.groups.reports import ASKED_APART, LONGEST_REQUEST
+from bot.domain.groups.news_schedules import DEFAULT_REQUEST_TIME, split_schedule
+from bot.domain.groups.reports import MAX_REPORT_REQUEST_LENGTH, MIN_UPDATE_REQUEST_INTERVAL
 from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY
-from bot.domain.refusal import Refusal, name_parameter, phrase
-from bot.domain.rhythm_grammar import ONCE
+from bot.domain.refusal import Refusal, blame_parameter, phrase
+from bot.domain.rhythm_grammar import NO_REPETITION
 from bot.domain.rhythms import Rhythm
 from bot.facts.meetings import find_coming_meeting
 from bot.facts.people import describe_member
@@ -45,16 +45,18 @@ MOST_OFFERED = 100
 MOST_NAMED = 8
 
 ASKED = replace(REPORTED, key=True)
-QUESTION = Param("text", Takes.TEXT, "Question", optional=True, is_rich_text=True, limit=LONGEST_REQUEST)
+QUESTION = Param(
+    "text", Takes.TEXT, "Question", optional=True, is_rich_text=True, limit=MAX_REPORT_REQUEST_LENGTH
+)
 REPEAT = replace(
     FREQUENCY_PARAM,
-    options=lambda ctx: [(ONCE, ctx.l10n.words("Once (send now)")), *list_frequency_options(ctx)],
+    options=lambda ctx: [(NO_REPETITION, ctx.l10n.words("Once (send now)")), *list_frequency_options(ctx)],
 )
 DAY = replace(WEEKDAY_PARAM, hint=gettext_noop("The day and time only apply to recurring requests."))
 HOUR = Param("hour", Takes.WORD, "Time (in each member’s time zone)", optional=True)
 
 
-@name_parameter(REPEAT.name)
+@blame_parameter(REPEAT.name)
 def _find_audience(ctx: Context) -> Audience:
     group = ctx.group()
     audience = find_audience(ctx.tx, group, ctx.member.id)
@@ -87,11 +89,11 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     ctx.check_preconditions()
     group = ctx.group()
     audience = find_audience(ctx.tx, group, ctx.member.id)
-    is_once = values.get(REPEAT.name, ONCE) == ONCE and bool(audience.askable)
+    is_once = values.get(REPEAT.name, NO_REPETITION) == NO_REPETITION and bool(audience.askable)
     usual = {
-        REPEAT.name: ONCE if is_once else Rhythm.WEEKLY.value,
+        REPEAT.name: NO_REPETITION if is_once else Rhythm.WEEKLY.value,
         DAY.name: str(FRIDAY),
-        HOUR.name: f"{USUAL_HOUR:%H:%M}",
+        HOUR.name: f"{DEFAULT_REQUEST_TIME:%H:%M}",
     }
     shown = {**usual, **values}
     schedule = ctx.tx.news_schedules.get(group.id)
@@ -133,7 +135,7 @@ def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
     requires=lambda ctx: require_reporting(ctx, ctx.group()),
 )
 def ask_for_news(ctx: Context) -> Reply:
-    if ctx.text(REPEAT.name) not in ("", ONCE):
+    if ctx.text(REPEAT.name) not in ("", NO_REPETITION):
         return save_schedule(ctx)
     typed = "" if ctx.request.args.fields else ctx.text("text")
     if schedule := split_schedule(typed, ctx.l10n.vocabulary):
@@ -156,7 +158,7 @@ def _ask_once(ctx: Context) -> Reply:
     else:
         return Reply(open_form(ctx, ctx.raw_values))
     key = join_key("news", group.id, ctx.now)
-    deadline = meeting.starts_at if meeting else ctx.now + ASKED_APART
+    deadline = meeting.starts_at if meeting else ctx.now + MIN_UPDATE_REQUEST_INTERVAL
     NewsRequested(group.id, ctx.quote_for_log(ctx.text("text"))).send(
         ctx.tx, readers, key=key, deadline=deadline
     )
@@ -179,7 +181,7 @@ def _read_chosen(ctx: Context, audience: Audience) -> frozenset[int]:
     chosen = ctx.request.args.fields[CHOSEN].split(",")
     readers = frozenset(member_id for member_id in audience.askable if str(member_id) in chosen)
     if not readers:
-        with name_parameter(CHOSEN):
+        with blame_parameter(CHOSEN):
             raise Refusal("No recipients are selected.", remedy="Choose at least one person.")
     return readers
 

@@ -11,14 +11,14 @@ from bot.commands.forms import open_form
 from bot.commands.params import OWN_GROUP_PARAM
 from bot.commands.registry import Router
 from bot.commands.rhythm_inputs import FREQUENCY_PARAM, build_rhythm_values, read_rhythm
-from bot.domain.dates import read_hour
+from bot.domain.dates import parse_time_of_day
 from bot.domain.groups.groups import require_active
-from bot.domain.groups.news_schedules import USUAL_HOUR, NewsSchedule, TypedSchedule
+from bot.domain.groups.news_schedules import DEFAULT_REQUEST_TIME, NewsSchedule, TypedSchedule
 from bot.domain.instants import to_local
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.rhythm_grammar import Repetition, names_end, read_repetition
+from bot.domain.refusal import Refusal, blame_parameter
+from bot.domain.rhythm_grammar import Repetition, parse_repetition, starts_with_end_clause
 from bot.domain.rhythms import Rhythm
 from bot.facts.groups import list_member_ids
 from bot.facts.reports import is_silent
@@ -45,7 +45,7 @@ def describe_schedule(schedule: NewsSchedule) -> dict[str, str]:
 
 def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
     """The form's values for a typed schedule. A rhythm that the form lacks becomes a weekly one."""
-    repetition = read_repetition(typed.rhythm, ctx.l10n.vocabulary)
+    repetition = parse_repetition(typed.rhythm, ctx.l10n.vocabulary)
     values = {"repeat": Rhythm.WEEKLY.value, "hour": typed.hour, "text": typed.question}
     if repetition.rhythms:
         today = to_local(ctx.now, ctx.member.zone).date()
@@ -56,9 +56,9 @@ def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
 def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
     """Shows how a typed line was read. If it leaves the day or the hour in doubt, its form opens."""
     vocabulary = ctx.l10n.vocabulary
-    repetition = read_repetition(typed.rhythm, vocabulary)
+    repetition = parse_repetition(typed.rhythm, vocabulary)
     goes_on = typed.question[:1].islower()  # “every Friday afternoon”
-    if not repetition.rhythms or (goes_on and names_end(typed.question, vocabulary)):
+    if not repetition.rhythms or (goes_on and starts_with_end_clause(typed.question, vocabulary)):
         offer = cards.offer_schedule(ctx.group(), ctx.l10n, describe_typed(ctx, typed))
         raise Refusal(
             "Update requests can repeat every week, every two or four weeks, or every month, "
@@ -85,8 +85,8 @@ def save_schedule(ctx: Context) -> Reply:
 
 def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, question: str) -> NewsSchedule:
     """If the rhythm and the weekday stay the same, so do the weeks in which the group is asked."""
-    with name_parameter("hour"):
-        hour = read_hour(hour_words, ctx.l10n.vocabulary) if hour_words else USUAL_HOUR
+    with blame_parameter("hour"):
+        hour = parse_time_of_day(hour_words, ctx.l10n.vocabulary) if hour_words else DEFAULT_REQUEST_TIME
     now = to_local(ctx.now, ctx.member.zone)
     earliest = now.date() if now.time() < hour else now.date() + timedelta(days=1)
     first = repetition.find_first_day(earliest)
@@ -103,7 +103,7 @@ def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, quest
 
 def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
     group = ctx.group()
-    with name_parameter(FREQUENCY_PARAM.name):
+    with blame_parameter(FREQUENCY_PARAM.name):
         require_active(group, ctx.language)
     before = ctx.tx.news_schedules.get(group.id)
     if before and before.begins != schedule.begins:

@@ -10,7 +10,7 @@ from bot.commands.context import Context
 from bot.commands.params import EVERYTHING_PARAM, GROUP_PARAM, list_own_group_ids
 from bot.commands.registry import Router
 from bot.domain.community import GroupKind
-from bot.domain.groups.groups import ACTIVE_STATES, IN_CHARGE, JOINABLE, Group, can_be_joined
+from bot.domain.groups.groups import ACTIVE_STATES, JOINABLE_KINDS, OFFICE_ROLES, Group, can_be_joined
 from bot.domain.policy import Action, Target
 from bot.elections.cards import seats
 from bot.facts.groups import list_held_roles
@@ -61,12 +61,12 @@ def _show_to_member(ctx: Context, group: Group) -> Reply:
         buttons.append(ctx.button("Start a vote", "motion", group.slug))
     if not ctx.is_brief:
         buttons += _offer_details(ctx, group)
-    if IN_CHARGE.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
+    if OFFICE_ROLES.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Handover sheet", "handover", group.slug))
     if ctx.may_run_group(group.id):
         buttons.append(ctx.button("Change a role", "role", group.slug, form=True))
         buttons.append(ctx.button("Edit links", "edit links", group.slug, form=True))
-    if mine and group.kind in JOINABLE:
+    if mine and group.kind in JOINABLE_KINDS:
         buttons.append(ctx.button("Leave", "leave", group.slug))
     return ctx.show(group.title_in(ctx.language), *body, *buttons, *offer_changes(ctx, group))
 

@@ -11,7 +11,7 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind
-from bot.domain.groups.mandate_text import EMPTY, revise_charter
+from bot.domain.groups.mandate_text import EMPTY_CHARTER, revise_charter
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action
@@ -124,4 +124,6 @@ def _read_charter(ctx: Context) -> Charter:
     fields = {
         p.name: ctx.text(p.name) for p in (OBJECTIVES, PURPOSE, END, DELIVERABLES) if p.name in ctx.values
     }
-    return revise_charter(EMPTY, {**fields, "start": today.isoformat()}, ctx.tx.community.languages[0])
+    return revise_charter(
+        EMPTY_CHARTER, {**fields, "start": today.isoformat()}, ctx.tx.community.languages[0]
+    )

@@ -140,7 +140,7 @@ def _require_right_to_hide(ctx: Context) -> None:
 def hide(ctx: Context) -> Reply:
     remark = _find_remark(ctx)
     update = _find_update(ctx, remark)
-    is_gone = not remark.stands or (update and update.withdrawn_at)
+    is_gone = not remark.is_visible or (update and update.withdrawn_at)
     remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
     author = {remark.member_id} - {ctx.member.id}

@@ -101,14 +101,14 @@ def _show_gone(ctx: Context) -> Reply:
 def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply:
     if update.withdrawn_at is not None:
         return _show_gone(ctx)
-    rows = render_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.stands else ()
+    rows = render_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.is_visible else ()
     return ctx.show(
         title,
         cards.name_subject(ctx.tx, update, ctx.l10n),
         render_text(reply, ctx.l10n),
         *(button for row in rows for button in row.buttons),
         ctx.button("Read replies", "replies", str(update.id)),
-        quotes=Key.REMARK.of(reply.id) if reply.stands else "",
+        quotes=Key.REMARK.of(reply.id) if reply.is_visible else "",
     )
 
 

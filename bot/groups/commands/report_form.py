@@ -11,12 +11,12 @@ from bot.commands.forms import build_form
 from bot.commands.registry import Router
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.groups.groups import Group
-from bot.domain.groups.reports import LONGEST_REQUEST, SavedReport, check_links
+from bot.domain.groups.reports import MAX_REPORT_REQUEST_LENGTH, SavedReport, check_links
 from bot.domain.groups.updates import ReportContent, ReportState
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.reports import find_period_start, list_attachable
 from bot.groups import publishing
@@ -62,7 +62,11 @@ STATE = Param(
     options=lambda ctx: [(state.value, cards.name_state(state, ctx.l10n)) for state in ReportState],
 )
 REQUEST = Param(
-    "request", Takes.TEXT, "What do you need from the meeting?", optional=True, limit=LONGEST_REQUEST
+    "request",
+    Takes.TEXT,
+    "What do you need from the meeting?",
+    optional=True,
+    limit=MAX_REPORT_REQUEST_LENGTH,
 )
 LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line", is_rare=True)
 KEEP = Param(
@@ -231,8 +235,8 @@ def send_report(ctx: Context) -> Reply:
         file_ids = ctx.tx.report_drafts.list_file_ids(group.id, meeting.id)
         return replace(kept.as_step(), file_ids=file_ids) if file_ids else kept
     sent = reports.drop_nothing(ctx, content)
-    if sent.state is None and not (sent.is_nothing and is_nothing(ctx, content.text)):
-        with name_parameter("state"):
+    if sent.state is None and not (sent.is_nothing_to_report and is_nothing(ctx, content.text)):
+        with blame_parameter("state"):
             raise Refusal("Select how the group is doing.")
     return reports.show_sent(ctx, publishing.send_report(ctx, group, meeting, sent, known))
 
@@ -252,9 +256,9 @@ def _read_content(ctx: Context, meeting: Meeting) -> ReportContent:
     too_long = phrase(
         "The text is too long ({length} characters, maximum {limit}). Shorten it and try again."
     )
-    with name_parameter("request"):
-        request = check_length(" ".join(ctx.text("request").split()), LONGEST_REQUEST, too_long)
-    with name_parameter("links"):
+    with blame_parameter("request"):
+        request = check_length(" ".join(ctx.text("request").split()), MAX_REPORT_REQUEST_LENGTH, too_long)
+    with blame_parameter("links"):
         links = check_links(ctx.text("links"))
     stored = _read_stored(ctx, meeting)
     text = ctx.text("text").strip() if _is_given(ctx, "text") else stored.text

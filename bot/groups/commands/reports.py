@@ -10,8 +10,8 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_other_form
 from bot.commands.params import GROUP_PARAM, list_own_group_ids
 from bot.commands.registry import Router
-from bot.domain.groups.groups import IN_CHARGE, Group
-from bot.domain.groups.reports import LONGEST_REPORT, TROUBLED, SavedReport
+from bot.domain.groups.groups import OFFICE_ROLES, Group
+from bot.domain.groups.reports import MAX_REPORT_LENGTH, TROUBLED_STATES, SavedReport
 from bot.domain.groups.updates import ReportContent, ReportState, Update, UpdateContent
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
@@ -41,7 +41,7 @@ router = Router()
 def _list_reported_groups(ctx: Context) -> list[Group]:
     """The groups for which the reader can report. A secretary's own come first."""
     groups = [group for group in list_reporting_groups(ctx.tx) if list_roles(ctx.tx, group, ctx.member)]
-    return sorted(groups, key=lambda group: IN_CHARGE.isdisjoint(list_roles(ctx.tx, group, ctx.member)))
+    return sorted(groups, key=lambda group: OFFICE_ROLES.isdisjoint(list_roles(ctx.tx, group, ctx.member)))
 
 
 REPORTED = replace(
@@ -54,7 +54,7 @@ TEXT = Param(
     optional=True,
     hint="What are the key points for the meeting?",
     is_rich_text=True,
-    limit=LONGEST_REPORT,
+    limit=MAX_REPORT_LENGTH,
 )
 LEFT_OUT = "left-out"
 """The form's input with the numbers of the updates that are not attached."""
@@ -197,7 +197,7 @@ def open_report_form(
     if state:
         values["state"] = state.value
     if text:
-        values["text"] = _add_text(ctx, saved, check_text(text, LONGEST_REPORT))
+        values["text"] = _add_text(ctx, saved, check_text(text, MAX_REPORT_LENGTH))
     if used:
         values[LEFT_OUT] = write_left_out({used, *(saved.content.left_out if saved else ())})
     return open_other_form(ctx, "send-report", values)
@@ -211,7 +211,7 @@ def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
     if saved is None or saved.content.text in text:
         return text
     both = saved.content.text if text in saved.content.text else f"{saved.content.text}\n\n{text}"
-    if len(both) <= LONGEST_REPORT:
+    if len(both) <= MAX_REPORT_LENGTH:
         return both
     ctx.confirm(
         ctx.l10n.words("Replace the existing text with your new text?"),
@@ -224,7 +224,7 @@ def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
 
 def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
     """The words “nothing to report” empty a report, unless it has more that the meeting must see."""
-    says_more = content.state in TROUBLED or content.request or content.links
+    says_more = content.state in TROUBLED_STATES or content.request or content.links
     return ReportContent() if is_nothing(ctx, content.text) and not says_more else content
 
 
@@ -262,7 +262,7 @@ def _require_open_report(ctx: Context) -> None:
 )
 def preview_report(ctx: Context) -> Reply:
     group = ctx.group()
-    content = UpdateContent(check_text(ctx.text("text"), LONGEST_REPORT), file_ids=list_offered_ids(ctx))
+    content = UpdateContent(check_text(ctx.text("text"), MAX_REPORT_LENGTH), file_ids=list_offered_ids(ctx))
     draft = ctx.tx.update_drafts.add(ctx.member.id, content, ctx.request.origin or None)
     return Reply(
         report_messages.offer_as_report(draft, group, ctx.l10n, can_post=group in list_postable(ctx))

@@ -18,7 +18,7 @@ from bot.domain.policy import Action
 from bot.domain.prose import write_markdown
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
-from bot.domain.votes.remarks import LONGEST, RemarkKind, is_discussed
+from bot.domain.votes.remarks import MAX_REMARK_LENGTH, RemarkKind, accepts_comments
 from bot.groups import replies
 from bot.groups.cards.replies import RemarkCut, RemarkFileNotShared, ReplyNotShared
 from bot.notifications.notification import Notification
@@ -69,7 +69,7 @@ def share_message(ctx: Context) -> Reply:
 def _share_comment(ctx: Context, vote_id: int) -> None:
     vote = expect(ctx.tx.votes.get(vote_id))
     ctx.authorise(Action.COMMENT, remarks.find_who_may_comment(ctx.tx, vote, ctx.member))
-    if is_discussed(vote):
+    if accepts_comments(vote):
         _share(ctx, RemarkKind.COMMENT, partial(remarks.add_comment, ctx, vote, RemarkKind.COMMENT))
 
 
@@ -86,11 +86,11 @@ def _share_reply(ctx: Context, update_id: int) -> None:
 
 def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
     whole = convert_to_markdown(ctx, ctx.request.args.by_name.get("text", ""))
-    text = _cut_markdown(whole, LONGEST[kind], ctx.l10n)
+    text = _cut_markdown(whole, MAX_REMARK_LENGTH[kind], ctx.l10n)
     if text:
         keep(text)
     if text != whole:
-        _tell_writer(ctx, RemarkCut(LONGEST[kind]))
+        _tell_writer(ctx, RemarkCut(MAX_REMARK_LENGTH[kind]))
     written = ctx.request.written
     if written and not all(file.url for file in written.files):
         _tell_writer(ctx, RemarkFileNotShared())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.profiles import Kind
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.to_do import list_own_votes
 from bot.facts.votes import find_own_ballot
 from bot.home.aliases import Alias
@@ -58,7 +58,7 @@ def explain_standup(ctx: Context, words: str) -> Reply:
     """The answer to somebody who leads no group. Their words may be an update."""
     l10n = ctx.l10n
     text = convert_to_markdown(ctx, words)
-    if " " in words and len(text) <= LONGEST_ARGUMENT:  # one word is rather a verb: “standup skip”
+    if " " in words and len(text) <= MAX_BUTTON_ARGUMENT_LENGTH:  # one word is rather a verb: “standup skip”
         write = ctx.button("Post as update", "preview-update", *Args.from_names({"text": text}).to_button())
     else:
         write = ctx.button("Write an update", "update")

@@ -10,7 +10,7 @@ from bot.commands.fitting import CHOICE_TYPES, FREE_TEXT_TYPES
 from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.policy import Action, Target, can_be_allowed, depends_on_group, depends_on_people
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.home.cards.offers import Offer
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizer
@@ -46,7 +46,7 @@ def can_use(offer: Offer, ctx: Context, group_id: int | None = None) -> bool:
     """Whether the community has a use for it, and the reader may do it in this group or else anywhere."""
     command = ctx.commands[offer.command]
     meant = ctx.commands.get(offer.args, command) if offer.command == "help" else command
-    is_in_club = ctx.tx.community.is_of_people and ctx.member.organisation_id is not None
+    is_in_club = ctx.tx.community.is_club and ctx.member.organisation_id is not None
     if not is_in_use(ctx.tx, meant) or (is_in_club and meant.name == "organisation"):  # there it asks to join
         return False
     actions = (offer.action,) if offer.action else command.actions
@@ -129,7 +129,7 @@ def build_button(
     args = {**named, **texts, **({OPEN_FORM_FIELD: "yes"} if opens_form else {})}
     is_in_field = values.get("text") in args.values()
     size = sum(map(len, (*args.values(), *said.values())))
-    if not is_in_field and size <= LONGEST_ARGUMENT:
+    if not is_in_field and size <= MAX_BUTTON_ARGUMENT_LENGTH:
         args |= said
     return Button(label, offer.command, Args.from_names(args).to_button(), form=opens_form)
 
@@ -159,7 +159,7 @@ def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dic
 def offer_secretariat(typed: str, l10n: Localizer) -> Button:
     """The button that passes the words on. With too many, it opens a form."""
     return l10n.button(
-        "Contact the secretariat", "contact", *([typed] if len(typed) <= LONGEST_ARGUMENT else ())
+        "Contact the secretariat", "contact", *([typed] if len(typed) <= MAX_BUTTON_ARGUMENT_LENGTH else ())
     )
 
 

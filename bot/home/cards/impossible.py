@@ -8,7 +8,7 @@ from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.policy import Action
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.groups import list_postable_groups
 from bot.home.cards.guesses import can_use, offer_secretariat
 from bot.home.cards.offers import OFFERS, Offer
@@ -124,4 +124,4 @@ def _collect_values(text: str, ctx: Context) -> dict[str, str]:
     values = {"text": text}
     if list_postable_groups(ctx.tx, ctx.member):
         values["news"] = text
-    return {name: value for name, value in values.items() if len(value) <= LONGEST_ARGUMENT}
+    return {name: value for name, value in values.items() if len(value) <= MAX_BUTTON_ARGUMENT_LENGTH}

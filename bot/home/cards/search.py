@@ -12,19 +12,19 @@ from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.search import (
-    EXCERPT,
+    EXCERPT_LENGTH,
     Piece,
     PieceKind,
+    SearchCriteria,
     Term,
-    Wanted,
     cut_excerpt,
     matches_name,
     parse_terms,
 )
 from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
-from bot.domain.text_limits import LIMIT
-from bot.domain.votes.endorsements import Subject
+from bot.domain.text_limits import MAX_TEXT_LENGTH
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.calls import is_for_everybody
 from bot.facts.endorsements import find_endorsement, is_endorsing, keep_endorsed
@@ -61,13 +61,13 @@ class Hit:
         return f"/{kind}s/{self.piece.number}"
 
 
-def read_search(tx: Transaction, text: str, localizers: Localizers) -> Wanted:
+def read_search(tx: Transaction, text: str, localizers: Localizers) -> SearchCriteria:
     """The search for a question: its important words in any language of the community, or a group."""
     spoken = (localizers(code).vocabulary for code in tx.community.languages)
     terms = parse_terms(
         text, frozenset().union(*(words.words("small", "courtesy", "asking") for words in spoken))
     )
-    return Wanted(
+    return SearchCriteria(
         terms, [group.id for group in tx.groups.all() if matches_name(terms, group.entry.list_names())]
     )
 
@@ -121,7 +121,7 @@ def _read_output(tx: Transaction, piece: Piece, *, only_endorsed: bool) -> Outpu
     return keep_endorsed(tx, output) if output and only_endorsed else output
 
 
-def _mark_matches(text: str, terms: Collection[Term], longest: int = LIMIT) -> Spans:
+def _mark_matches(text: str, terms: Collection[Term], longest: int = MAX_TEXT_LENGTH) -> Spans:
     return tuple(Strong(words) if hit else words for words, hit in cut_excerpt(text, terms, longest))
 
 
@@ -163,7 +163,7 @@ def _describe_decision(
     name = l10n.words("Decision {number}", number=entry.reference)
     hands = say_hands(entry.count, l10n) if entry.count else ()
     worth = join_sentences(hands, decisions.render_worth([entry], l10n).spans)
-    excerpt = label_with_outcome(entry, _mark_matches(entry.text, terms, EXCERPT), l10n)
+    excerpt = label_with_outcome(entry, _mark_matches(entry.text, terms, EXCERPT_LENGTH), l10n)
     return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth)
 
 
@@ -171,7 +171,7 @@ def _describe_output(
     tx: Transaction, piece: Piece, output: Output, l10n: Localizer, url: str, terms: Collection[Term]
 ) -> Hit:
     latest = output.latest
-    endorsement = find_endorsement(tx, Subject.of_output(output))
+    endorsement = find_endorsement(tx, EndorsementSubject.of_output(output))
     return Hit(
         piece,
         l10n.words("Output {number}, version {version}", number=output.id, version=latest.number),
@@ -189,7 +189,7 @@ def _describe_update(
     name = l10n.words("Update {number}", number=update.id)
     if update.is_report:
         name = l10n.words("Report {number}", number=update.id)
-    excerpt = _mark_matches(f"{l10n.prose(update.markdown).words} {update.request}", terms, EXCERPT)
+    excerpt = _mark_matches(f"{l10n.prose(update.markdown).words} {update.request}", terms, EXCERPT_LENGTH)
     return Hit(piece, name, group, update.posted_at, excerpt, ())
 
 
@@ -197,7 +197,7 @@ def _describe_minutes(tx: Transaction, piece: Piece, l10n: Localizer, terms: Col
     minutes = expect(tx.minutes.get(piece.number))
     name = f"{name_minutes(tx, l10n)} {write_number(tx, minutes)}"
     meeting = l10n.title(read_meeting(tx, piece.number))
-    excerpt = _mark_matches(write_edition(tx, minutes, piece.kind, l10n), terms, EXCERPT)
+    excerpt = _mark_matches(write_edition(tx, minutes, piece.kind, l10n), terms, EXCERPT_LENGTH)
     return Hit(piece, name, meeting, expect(minutes.published_at), excerpt, ())
 
 

@@ -12,22 +12,22 @@ from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, read_option
 from bot.commands.registry import Router
-from bot.domain.community import FileRefused, Setting, choose_name
+from bot.domain.community import CommunityFileRefused, Setting, choose_name
 from bot.domain.dates import shorten_units
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Phase
 from bot.domain.policy import Action
 from bot.domain.profiles import Quorum, QuorumOf, Share
-from bot.domain.prompts.daytime import find_next_decent
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.prompts.daytime import find_next_within_hours
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.settings import (
     Settings,
     collect_periods,
     describe_settings,
-    list_read_only,
-    write_period,
-    write_quorum,
+    format_period_setting,
+    format_quorum_setting,
+    list_read_only_settings,
 )
 from bot.domain.votes.quorum import count_needed
 from bot.facts.briefing import find_briefing_time
@@ -96,14 +96,14 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
         "This change conflicts with the community’s configuration file.",
         remedy="Ask the person who runs Plenary to make the change in the configuration file.",
     )
-    if changes.keys() & list_read_only(ctx.tx.community):
+    if changes.keys() & list_read_only_settings(ctx.tx.community):
         raise refusal
     try:
         # One value can move another, as the briefing moves reports without a time of their own.
         result = describe_settings(ctx.tx.plan_settings(changes).after)
         moved = {setting: value for setting, value in wanted.items() if value != result[setting]}
         change_settings(ctx.tx, changes | moved)
-    except FileRefused:
+    except CommunityFileRefused:
         raise refusal from None
     plan_calendar(ctx.tx, ctx.occurrences)
     ctx.log("settings-changed", Key.GROUP.of(ctx.tx.groups.plenary.id), keys=" ".join(changes))
@@ -147,7 +147,7 @@ def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     values = describe_settings(ctx.tx.community)
     values |= {setting: str(period.days) for setting, period in collect_periods(ctx.tx.community).items()}
-    fixed = list_read_only(ctx.tx.community)
+    fixed = list_read_only_settings(ctx.tx.community)
     return StoredValues(
         {setting.key: values[setting] for setting in _list_settings(ctx) if setting not in fixed}
     )
@@ -181,7 +181,7 @@ def _read_days(ctx: Context, setting: Setting) -> timedelta:
     typed = re.fullmatch(r"([0-9]{1,3}) ?([dw]?)", words.strip())
     days = int(typed[1]) * (7 if typed[2] == "w" else 1) if typed else 0
     if not 1 <= days <= _MOST_DAYS:
-        with name_parameter(setting.key):
+        with blame_parameter(setting.key):
             raise Refusal("Enter a number of days between 1 and {most}.", most=_MOST_DAYS)
     return timedelta(days=days)
 
@@ -221,7 +221,7 @@ def set_reminders(ctx: Context) -> Reply:
         return _show_form(ctx)
     wanted = {setting: _read_days(ctx, setting) for setting in _REMINDERS if ctx.text(setting.key)}
     _check_order(collect_periods(ctx.tx.community) | wanted)
-    values = {setting: write_period(period) for setting, period in wanted.items()}
+    values = {setting: format_period_setting(period) for setting, period in wanted.items()}
     if ctx.text(_DAY_BEFORE.name):
         values[Setting.DAY_BEFORE] = read_option(ctx, _DAY_BEFORE)
     if not save_settings(ctx, values):
@@ -240,7 +240,7 @@ def _check_order(periods: Mapping[Setting, timedelta]) -> None:
     briefing = periods[Setting.BRIEFING]
     for setting in (Setting.NOTICE, Setting.REPORTS):
         if periods.get(setting, briefing) < briefing:
-            with name_parameter(setting.key):
+            with blame_parameter(setting.key):
                 raise Refusal(
                     "The invitation date and the report deadline cannot be later than the briefing.",
                     remedy=(
@@ -258,7 +258,7 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
                 "be sent on {briefing}.",
                 day=name_day(ctx, meeting.starts_at),
                 reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
-                briefing=name_day(ctx, find_next_decent(briefing, ctx.member.zone, ctx.member.hours)),
+                briefing=name_day(ctx, find_next_within_hours(briefing, ctx.member.zone, ctx.member.hours)),
             )
             if has_no_time_for_papers(ctx.tx, meeting):
                 yield ctx.muted(
@@ -290,7 +290,9 @@ def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
         *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, _LARGEST_QUORUM + 1)),
         *(profile.quorum for profile in ctx.tx.community.plenary_profiles[:1]),
     )
-    return list({write_quorum(quorum): _name_quorum(ctx, quorum, voters) for quorum in quorums}.items())
+    return list(
+        {format_quorum_setting(quorum): _name_quorum(ctx, quorum, voters) for quorum in quorums}.items()
+    )
 
 
 def _explain_quorum(ctx: Context) -> Text | None:
@@ -359,7 +361,7 @@ def set_votes(ctx: Context) -> Reply:
     if ctx.text(_QUORUM.name):
         wanted[Setting.QUORUM] = read_option(ctx, _QUORUM)
     if ctx.text(_OPEN_FOR.name):
-        wanted[Setting.OPEN_FOR] = write_period(_read_days(ctx, Setting.OPEN_FOR))
+        wanted[Setting.OPEN_FOR] = format_period_setting(_read_days(ctx, Setting.OPEN_FOR))
     if not save_settings(ctx, wanted):
         return show_overview(ctx, ctx.l10n.words("No changes were made"))
     closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window

@@ -15,7 +15,7 @@ from bot.domain.files import StoredFile
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import VoteState
 from bot.files.cards import name_file, name_place
@@ -64,7 +64,7 @@ def _warn_of_removal(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
 def _warn_of_votes(ctx: Context, subject: str) -> Iterator[Text]:
     if split_key(subject)[0] != Key.OUTPUT:
         return
-    for vote in ctx.tx.votes.about_subject(Subject.parse(subject).unversioned):
+    for vote in ctx.tx.votes.about_subject(EndorsementSubject.parse(subject).unversioned):
         if vote.rule.subject == subject and vote.state is not VoteState.VOID:
             yield ctx.l10n.text("This file is the subject of vote {number}.", Style.NOTICE, number=vote.id)
 

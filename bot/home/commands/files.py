@@ -10,9 +10,9 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.registry import Router
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
-from bot.domain.files import MOST_FILES, split_extension
+from bot.domain.files import MAX_ATTACHED_FILES, split_extension
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -45,7 +45,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
         return Key.UPDATE.of(update.id), name_update(ctx.tx, update, ctx.l10n)
     if kind == Key.OUTPUT:
         return find_version_for_file(ctx, ctx.text("subject"))
-    if kind in tuple(About):
+    if kind in tuple(BackgroundSubject):
         about, subject_id, title = backgrounds.find_background_subject(
             ctx.with_values(about=kind, number=number)
         )
@@ -79,7 +79,7 @@ def add_file(ctx: Context) -> Reply:
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
     kind, number = split_key(subject)
-    attach_offered_files(ctx, subject, most=1 if kind == Key.OUTPUT else MOST_FILES)
+    attach_offered_files(ctx, subject, most=1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES)
     return (
         show_posted(ctx, expect(ctx.tx.updates.get(int(number)))) if kind == Key.UPDATE else ctx.show(title)
     )

@@ -15,7 +15,7 @@ from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, phrase, to_type
+from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.domain.spelling import fold_text
 from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import list_coming_meetings
@@ -140,11 +140,11 @@ def _name_group(ctx: Context, group: Group) -> str:
 
 def _advise_newcomer(l10n: Localizer) -> list[Text]:
     return [
-        l10n.text("Choose your organisation: {command}", command=to_type("organisation")),
-        l10n.text("See all groups: {command}", command=to_type("groups")),
-        l10n.text("See the next meeting: {command}", command=to_type("meetings")),
-        l10n.text("Change your language: {command}", command=to_type("language")),
-        l10n.text("See the data stored about you: {command}", command=to_type("my data")),
+        l10n.text("Choose your organisation: {command}", command=command_hint("organisation")),
+        l10n.text("See all groups: {command}", command=command_hint("groups")),
+        l10n.text("See the next meeting: {command}", command=command_hint("meetings")),
+        l10n.text("Change your language: {command}", command=command_hint("language")),
+        l10n.text("See the data stored about you: {command}", command=command_hint("my data")),
     ]
 
 
@@ -152,43 +152,43 @@ def _advise_voter(ctx: Context) -> Iterator[Text]:
     l10n = ctx.l10n
     for vote in list_waiting_votes(ctx.tx, ctx.member)[:1]:
         yield l10n.text("Vote: {command}", command=Typed(write_example_ballot(vote, l10n)))
-    yield l10n.text("See all votes: {command}", command=to_type("votes"))
+    yield l10n.text("See all votes: {command}", command=command_hint("votes"))
     until = (l10n.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
     yield l10n.text(
         "Set your away dates so that your alternate can vote in your place: {command}",
-        command=to_type("away", *until),
+        command=command_hint("away", *until),
     )
-    yield l10n.text("Confirm colleagues: {command}", command=to_type("claims"))
-    yield l10n.text("See who votes for your organisation: {command}", command=to_type("delegates"))
-    yield l10n.text("Read updates: {command}", command=to_type("updates"))
+    yield l10n.text("Confirm colleagues: {command}", command=command_hint("claims"))
+    yield l10n.text("See who votes for your organisation: {command}", command=command_hint("delegates"))
+    yield l10n.text("Read updates: {command}", command=command_hint("updates"))
 
 
 def _advise_lead(ctx: Context, group: str) -> list[Text]:
     l10n = ctx.l10n
     advice = [
-        l10n.text("Write the report: {command}", command=to_type("report", group))
+        l10n.text("Write the report: {command}", command=command_hint("report", group))
         if list_coming_meetings(ctx.tx)
-        else l10n.text("Read updates: {command}", command=to_type("updates", group)),
-        l10n.text("Prepare a vote: {command}", command=to_type("motion", group)),
+        else l10n.text("Read updates: {command}", command=command_hint("updates", group)),
+        l10n.text("Prepare a vote: {command}", command=command_hint("motion", group)),
     ]
     if uses_outputs(ctx.tx):
-        advice.append(l10n.text("Share a link: {command}", command=to_type("output", group)))
-    advice.append(l10n.text("Propose an agenda item: {command}", command=to_type("item")))
+        advice.append(l10n.text("Share a link: {command}", command=command_hint("output", group)))
+    advice.append(l10n.text("Propose an agenda item: {command}", command=command_hint("item")))
     if has_organisations(ctx.tx):
-        advice.append(l10n.text("See participation: {command}", command=to_type("standing", group)))
+        advice.append(l10n.text("See participation: {command}", command=command_hint("standing", group)))
     return advice
 
 
 def _advise_secretariat(ctx: Context) -> list[Text]:
     l10n = ctx.l10n
     advice = [
-        l10n.text("See the secretariat’s to-do list: {command}", command=to_type("desk")),
-        l10n.text("Send reminders: {command}", command=to_type("nudge")),
-        l10n.text("Invite a person: {command}", command=to_type("invite")),
-        l10n.text("See the next meeting: {command}", command=to_type("meetings")),
+        l10n.text("See the secretariat’s to-do list: {command}", command=command_hint("desk")),
+        l10n.text("Send reminders: {command}", command=command_hint("nudge")),
+        l10n.text("Invite a person: {command}", command=command_hint("invite")),
+        l10n.text("See the next meeting: {command}", command=command_hint("meetings")),
     ]
     if has_subject(ctx, "certify"):
-        advice.append(l10n.text("Make a result final: {command}", command=to_type("certify")))
+        advice.append(l10n.text("Make a result final: {command}", command=command_hint("certify")))
     return advice
 
 
@@ -211,7 +211,7 @@ def _show_all(ctx: Context) -> Reply:
     subjects = (ctx.button(SUBJECTS[subject], "help", "all", subject) for subject in SUBJECTS)
     return ctx.done(
         "All commands",
-        ctx.l10n.text("See how a command works: {command}", command=to_type("help", phrase("COMMAND"))),
+        ctx.l10n.text("See how a command works: {command}", command=command_hint("help", phrase("COMMAND"))),
         Actions(tuple(subjects), ctx.l10n.words("Choose")),
         ctx.button("Search", "help", "form", form=True),
         ctx.button("My to-do list", "home"),

@@ -12,22 +12,22 @@ from bot.commands.forms import build_form, open_form, read_option
 from bot.commands.registry import Router
 from bot.commands.rhythm_inputs import WEEKDAY_PARAM
 from bot.domain.community import Setting
-from bot.domain.dates import read_hour
+from bot.domain.dates import parse_time_of_day
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.meetings.meeting_days import MeetingDays, read_meeting_days
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.rhythms import LAST
+from bot.domain.refusal import Refusal, blame_parameter
+from bot.domain.rhythms import LAST_IN_MONTH
 from bot.domain.settings import (
     DAY,
     MINUTE,
     Settings,
     collect_periods,
     describe_settings,
-    list_read_only,
-    write_period,
+    format_period_setting,
+    list_read_only_settings,
 )
 from bot.groups.cards.calls import name_length
 from bot.home.commands.community_settings import (
@@ -60,7 +60,7 @@ _WEEKS = {
     2: gettext_noop("Second week of the month"),
     3: gettext_noop("Third week of the month"),
     4: gettext_noop("Fourth week of the month"),
-    LAST: gettext_noop("Last week of the month"),
+    LAST_IN_MONTH: gettext_noop("Last week of the month"),
 }
 _LENGTHS = tuple(minutes * MINUTE for minutes in (15, 30, 45, 60, 90, 120, 150, 180, 240, 300, 360, 480))
 _WITHOUT_CALENDAR = {"rhythm": _NEVER, "weekday": "0", "week": "1", "at": "18:00", "lasts": "120 min"}
@@ -92,7 +92,9 @@ def _list_weeks(ctx: Context) -> list[tuple[str, str]]:
 def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
     calendar = ctx.tx.community.calendar
     lengths = {*_LENGTHS, calendar.lasts} if calendar else _LENGTHS
-    return [(write_period(length), plain(name_length(length, ctx.l10n))) for length in sorted(lengths)]
+    return [
+        (format_period_setting(length), plain(name_length(length, ctx.l10n))) for length in sorted(lengths)
+    ]
 
 
 RHYTHM = Param("rhythm", Takes.WORD, "Frequency", optional=True, options=_list_rhythms)
@@ -124,7 +126,7 @@ def _read_saved(ctx: Context) -> StoredValues:
     if days := _find_days(ctx):
         values[RHYTHM.name] = f"weeks:{days.weeks}" if days.weeks else _write_months(days.months)
         values[WEEKDAY_PARAM.name] = str(days.weekday)
-        values[WEEK.name] = str(days.place or 1)
+        values[WEEK.name] = str(days.week_of_month or 1)
     return StoredValues(values)
 
 
@@ -134,7 +136,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     zone = calendar.zone if calendar else community.zone
     intro = [ctx.muted("Time zone: {place}", place=ctx.l10n.place(zone))]
     needed = [RHYTHM, WEEKDAY_PARAM, WEEK, HOUR, LENGTH]
-    if calendar and Setting.RULE in list_read_only(community):
+    if calendar and Setting.RULE in list_read_only_settings(community):
         intro.append(render_read_only(ctx, Setting.RULE, calendar.rule))
         needed = [HOUR, LENGTH]
     if calendar and calendar.days > 1:
@@ -198,14 +200,14 @@ def _read_wanted(ctx: Context) -> Settings:
     ctx = replace(ctx, values={**saved, **ctx.values})
     if ctx.text(RHYTHM.name) == _NEVER:
         if is_changed and ctx.tx.community.calendar is None:
-            with name_parameter(RHYTHM.name):
+            with blame_parameter(RHYTHM.name):
                 raise Refusal("Choose how often you meet.")
         return {Setting.RULE: ""}
-    with name_parameter(HOUR.name):
-        hour = read_hour(ctx.text(HOUR.name), ctx.l10n.vocabulary)
+    with blame_parameter(HOUR.name):
+        hour = parse_time_of_day(ctx.text(HOUR.name), ctx.l10n.vocabulary)
     wanted = {Setting.AT: hour.isoformat("minutes"), Setting.LASTS: read_option(ctx, LENGTH), **details}
     if ctx.text(RHYTHM.name) and (days := _read_days(ctx)) != _find_days(ctx):
-        wanted[Setting.RULE] = days.write_rule()
+        wanted[Setting.RULE] = days.to_rrule()
         wanted[Setting.FIRST] = days.find_first(_find_earliest_day(ctx)).isoformat()
     return wanted
 
@@ -216,7 +218,7 @@ def _read_days(ctx: Context) -> MeetingDays:
     if unit == "weeks":
         return MeetingDays(weekday, weeks=int(numbers))
     months = tuple(int(number) for number in numbers.split("-") if number)
-    return MeetingDays(weekday, place=int(read_option(ctx, WEEK)), months=months)
+    return MeetingDays(weekday, week_of_month=int(read_option(ctx, WEEK)), months=months)
 
 
 def _find_earliest_day(ctx: Context) -> date:

@@ -10,12 +10,12 @@ from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import open_form
 from bot.commands.registry import Router
-from bot.domain.instants import read_instant
+from bot.domain.instants import parse_instant
 from bot.domain.keys import Key
 from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.people.absences import write_last_day
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -150,8 +150,8 @@ def snooze(ctx: Context) -> Reply:
         ctx.propose(ctx.l10n.words("Resume reminders?"), yes=ctx.l10n.words("Resume reminders"))
         _set_snooze(ctx, None)
         return ctx.done("Reminders are back on.")
-    with name_parameter("until"):
-        until = read_instant(ctx.text("until"), ctx.now, ctx.member.zone)
+    with blame_parameter("until"):
+        until = parse_instant(ctx.text("until"), ctx.now, ctx.member.zone)
     ctx.pinned_values["until"] = write_last_day(until, ctx.member.zone)
     ctx.propose(
         ctx.l10n.words("Pause your reminders?"),

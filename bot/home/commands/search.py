@@ -7,9 +7,9 @@ from urllib.parse import urlencode
 from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.domain.meetings.search import Wanted
+from bot.domain.meetings.search import SearchCriteria
 from bot.domain.policy import Action
-from bot.domain.titled_links import keep_titles
+from bot.domain.titled_links import replace_links_with_titles
 from bot.home.cards.search import Hit, list_hits, read_search
 from bot.requests import Reply
 from bot.views import Element, Link, Style, plain
@@ -35,7 +35,9 @@ LONGEST, LONGEST_IN_LINK = 40, 200
     submit="Search",
 )
 def find(ctx: Context) -> Reply:
-    typed = keep_titles(ctx.request.args.source) or ctx.text("text")  # as typed, with quotation marks
+    typed = replace_links_with_titles(ctx.request.args.source) or ctx.text(
+        "text"
+    )  # as typed, with quotation marks
     short_text = ctx.l10n.excerpt(ctx.text("text"), LONGEST)
     wanted = read_search(ctx.tx, typed, ctx.localizers)
     count = ctx.tx.archive.count(wanted)
@@ -66,17 +68,17 @@ def find(ctx: Context) -> Reply:
     return ctx.show(title, *lines, ctx.l10n.paragraph(page_link))
 
 
-def _drop_terms(ctx: Context, wanted: Wanted) -> Wanted | None:
+def _drop_terms(ctx: Context, wanted: SearchCriteria) -> SearchCriteria | None:
     """A search with two of the words, or half of them, that finds something.
 
     Words that occur nowhere go first, and then the earliest, because a question names its subject last.
     """
-    if len(wanted.terms) < 2 or not all(term.begins for term in wanted.terms):
+    if len(wanted.terms) < 2 or not all(term.is_prefix for term in wanted.terms):
         return None
-    terms = tuple(term for term in wanted.terms if ctx.tx.archive.find(Wanted((term,)), 1))
+    terms = tuple(term for term in wanted.terms if ctx.tx.archive.find(SearchCriteria((term,)), 1))
     while len(terms) >= min(2, len(wanted.terms) / 2):
-        if ctx.tx.archive.find(Wanted(terms), 1):
-            return Wanted(terms)
+        if ctx.tx.archive.find(SearchCriteria(terms), 1):
+            return SearchCriteria(terms)
         terms = terms[1:]
     return None
 

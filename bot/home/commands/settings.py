@@ -11,10 +11,10 @@ from bot.commands.context import Context
 from bot.commands.params import read_language
 from bot.commands.registry import Router
 from bot.domain.keys import Key
-from bot.domain.people.codes import SIGN_IN
+from bot.domain.people.codes import SIGN_IN_LINK_LIFETIME
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
-from bot.domain.zones import read_zone
+from bot.domain.zones import parse_zone
 from bot.facts.organisations import name_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
@@ -68,7 +68,7 @@ def show_profile(ctx: Context) -> Reply:
         ),
         (ctx.l10n.words("Voting on behalf of"), votes_for or "—"),
     )
-    if ctx.tx.community.is_of_people:
+    if ctx.tx.community.is_club:
         belonging = () if own else belonging[:1]
     pairs: tuple[tuple[str, Cell], ...] = (
         (ctx.l10n.words("Name"), Strong(member.name)),
@@ -185,7 +185,7 @@ def set_language(ctx: Context) -> Reply:
 )
 def set_zone(ctx: Context) -> Reply:
     """Sets the reader's time zone. A city is enough if it names one zone."""
-    zone = read_zone(ctx.text("zone"))
+    zone = parse_zone(ctx.text("zone"))
     title = ctx.l10n.words("Change your time zone to {zone}?", zone=zone)
     ctx.propose(title, yes=ctx.l10n.words("Change my time zone"))
     ctx.tx.people.correct(ctx.member.id, zone=zone)
@@ -217,7 +217,7 @@ def give_private_link(ctx: Context, page: str) -> Reply:
     """Issues a link that signs the sender in and leads to a page. Its words name that page."""
     ctx.has_secret_reply = True
     code = secrets.token_urlsafe(24)
-    ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN)
+    ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN_LINK_LIFETIME)
     to = f"&to=/{page}" if PAGE_PATHS.fullmatch(page) else ""
     pattern = next(pattern for pattern in _LINK_NAMES if fnmatchcase(page if to else "", pattern))
     name = ctx.l10n.words(_LINK_NAMES[pattern])

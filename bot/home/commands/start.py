@@ -13,7 +13,7 @@ from bot.commands.params import EVERYTHING_PARAM, read_language
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
-from bot.domain.groups.groups import LEADING
+from bot.domain.groups.groups import LEAD_ROLES
 from bot.domain.policy import Action
 from bot.facts.channel_people import can_add_from
 from bot.facts.page_parts import render_part
@@ -256,7 +256,7 @@ def drop_question(ctx: Context) -> Reply:
 def unsubscribe(ctx: Context) -> Reply:
     """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""
     groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.memberships.of_member(ctx.member.id)]
-    led = [group.name_in(ctx.language) for group, role in groups if role in LEADING]
+    led = [group.name_in(ctx.language) for group, role in groups if role in LEAD_ROLES]
     lost = ctx.l10n.text(
         "You lead {groups}. If you leave, someone else will need to take over.", groups=", ".join(led)
     )

@@ -13,9 +13,9 @@ from bot.commands.params import EVERYTHING_PARAM
 from bot.commands.registry import Router
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.delegations import Rank
-from bot.domain.policy import ANYTHING, Action, Target, is_allowed
+from bot.domain.policy import NO_TARGET, Action, Target, is_allowed
 from bot.domain.profiles import Kind
-from bot.domain.prompts.arrivals import Stage
+from bot.domain.prompts.arrivals import DeliveryStage
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Unit, Vote
@@ -45,11 +45,11 @@ MESSAGES = 5
 """How many reasons for messages the full answer shows."""
 LOOKED_AT = 20
 """How many of the latest messages are searched for reasons."""
-STAGES: Mapping[Stage, str] = {
-    Stage.DELIVERED: gettext_noop("Sent {at}"),
-    Stage.UNDER_WAY: gettext_noop("On its way"),
-    Stage.WAITS: gettext_noop("Will be sent on {at}, outside your quiet hours"),
-    Stage.UNREACHED: gettext_noop("Was due {at}, but could not be sent"),
+STAGES: Mapping[DeliveryStage, str] = {
+    DeliveryStage.DELIVERED: gettext_noop("Sent {at}"),
+    DeliveryStage.UNDER_WAY: gettext_noop("On its way"),
+    DeliveryStage.POSTPONED: gettext_noop("Will be sent on {at}, outside your quiet hours"),
+    DeliveryStage.UNREACHED: gettext_noop("Was due {at}, but could not be sent"),
 }
 
 
@@ -74,7 +74,7 @@ def explain_why(ctx: Context) -> Reply:
     for command in ctx.commands.values():
         if is_listed(ctx.tx, command) and not _can_use(ctx, command):
             reason = build_permission_refusal(
-                command.actions[0], ANYTHING, ctx.actor, ctx.tx, ctx.language
+                command.actions[0], NO_TARGET, ctx.actor, ctx.tx, ctx.language
             ).phrase
             titles.setdefault(plain(ctx.l10n.phrase(reason)), []).append(format_form_title(command, ctx.l10n))
     if not titles:
@@ -168,7 +168,9 @@ def _can_use(ctx: Context, command: Command) -> bool:
     """Whether the reader can use a command for themselves, their organisation or a group they lead."""
     own = ctx.member.organisation_id
     target = Target(
-        organisation_id=own, member_id=ctx.member.id, unit=frozenset() if own is None else frozenset({own})
+        organisation_id=own,
+        member_id=ctx.member.id,
+        unit_organisation_ids=frozenset() if own is None else frozenset({own}),
     )
     groups = (Target(group_id=group) for group in (*ctx.actor.leads, *ctx.actor.chairs))
     targets = (target, *groups)

@@ -134,7 +134,9 @@ class Events:
         ctx = self._ctx
         values = {}
         meeting = self._meeting if self._kind != "call" else None
-        if meeting and any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
+        if meeting and any(
+            session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)
+        ):
             values["running"] = str(meeting.id)
         if self.call and self.call.is_live(ctx.now):
             values["live"] = str(self.call.id)

@@ -12,7 +12,7 @@ from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import Action
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.groups import list_postable_groups
 from bot.groups.previews import offer_without
 from bot.home.cards.guesses import ask_what_is_meant, build_button, can_use, list_lost, offer_secretariat
@@ -102,7 +102,10 @@ class Guess:
     def _texts(self) -> dict[str, str]:
         """The line, and those of its parts that the writer has marked. None if they fit into no button."""
         line = self._line
-        if max(len(self._typed), len(convert_to_markdown(self._ctx, self._typed))) > LONGEST_ARGUMENT:
+        if (
+            max(len(self._typed), len(convert_to_markdown(self._ctx, self._typed)))
+            > MAX_BUTTON_ARGUMENT_LENGTH
+        ):
             return {}
         texts = {"text": self._typed}
         if marked := _MARKED.search(self._typed):
@@ -146,7 +149,7 @@ class Guess:
         if not line.looks_like_command:
             return False
         # Unknown words can score highly by their letters alone: “leaderboard” is not about leads.
-        return not (self._find_first(TRUSTED) and any(map(line.vocabulary.is_word, line.texts)))
+        return not (self._find_first(TRUSTED) and any(map(line.vocabulary.is_ordinary_word, line.texts)))
 
     @property
     def has_offer(self) -> bool:
@@ -157,7 +160,7 @@ class Guess:
     def _odd_words(self) -> list[str]:
         """Those that Plenary does not know."""
         words = self._sentence.pattern.split()
-        is_word = self._line.vocabulary.is_word
+        is_word = self._line.vocabulary.is_ordinary_word
         return [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
@@ -210,7 +213,7 @@ class Guess:
         param = {"join": "group", "language": "language"}.get(name)
         before_kind = {at - 1 for at, word in enumerate(line.texts) if word in known.words("group")}
         unknown = (at for at, word in enumerate(line.texts) if word.isalpha() and not known.is_known(word))
-        odd = [at for at in unknown if at in before_kind or not known.is_word(line.texts[at])]
+        odd = [at for at in unknown if at in before_kind or not known.is_ordinary_word(line.texts[at])]
         if not param or param in self._values or len(odd) != 1 or line.is_unclear:
             return None
         group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
@@ -392,7 +395,7 @@ class Guess:
         line = self._line
         needed = {"person"} if "somebody" in values and not line.has("personal") else set()  # “Ana is away”
         needed |= {"organisation"} if len(line.organisations) > len(line.own) else set()
-        is_hedged = None in line.vocabulary.blank_phrases("hedging", line.texts)
+        is_hedged = None in line.vocabulary.mask_phrases("hedging", line.texts)
         is_quoting = line.has_quotes and intention not in TELLING
         may_end = intention == self.sure and not (is_hedged or is_quoting)
         if (intention in ENDING and not may_end) or (intention == "news" and not self.can_post):

@@ -19,7 +19,7 @@ from bot.commands.forms import format_form_title
 from bot.commands.proposals import AGREEMENT_FIELD, OPEN_FORM_FIELD
 from bot.commands.registry import Registry
 from bot.domain.expecting import expect
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.facts.meetings import find_current_meeting
 from bot.phrases import ButtonLabel
 from bot.reading import commands, wishes
@@ -102,7 +102,7 @@ def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
 def _split_label(text: str) -> _Words:
     words: list[str] = []
     for piece in _PLACEHOLDER.split(text):
-        words += [piece] if piece.startswith("{") else split_texts(piece)
+        words += [piece] if piece.startswith("{") else split_normalised(piece)
     return tuple(words)
 
 
@@ -111,7 +111,7 @@ def _find_labels(line: Line) -> list[ButtonLabel]:
     if len(line.words) > _LONGEST:
         return []
     index = _index_labels(line.fitter.registry)
-    found = index.get(split_texts(line.text)) or index.get(tuple(filter(None, line.plain)))
+    found = index.get(split_normalised(line.text)) or index.get(tuple(filter(None, line.plain)))
     first: dict[str, ButtonLabel] = {}
     for label in found or _fill_labels(line, index):
         first.setdefault(label.command, label)

@@ -34,4 +34,4 @@ def _begins_with_name(line: Line) -> bool:
         return False
     if any(person.places.start == 0 for person in line.people):
         return True
-    return line.between([0]).istitle() and not line.vocabulary.is_word(line.texts[0])
+    return line.between([0]).istitle() and not line.vocabulary.is_ordinary_word(line.texts[0])

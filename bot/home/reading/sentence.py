@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from bot.commands.params import list_own_group_ids
 from bot.domain.spelling import fold_text
 from bot.domain.titled_links import TITLED_LINK
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.facts.calls import is_for_everybody
 from bot.facts.groups import list_postable_groups
 from bot.groups.cards.calls import name_call
@@ -32,7 +32,7 @@ class Sentence:
     def __init__(self, line: Line, told_from: int = 0, *, is_farther: bool = False) -> None:
         self.line = line
         self.is_farther = is_farther
-        self._words = [word or "" for word in line.vocabulary.blank_phrases("greeting", line.texts)]
+        self._words = [word or "" for word in line.vocabulary.mask_phrases("greeting", line.texts)]
         self.values: dict[str, str] = {}
         """by placeholder, what the sentence names or leaves no doubt about"""
         self.labels: dict[str, str] = {}
@@ -102,7 +102,9 @@ class Sentence:
         nouns = [at for at, word in enumerate(line.texts) if word in line.vocabulary.words("vote")]
         if line.vote and line.vote.places.start - 1 in nouns:
             self._take("number", line.vote.places, line.vote.value)
-        topic = {word for _, text in vote.rule.question for word in split_texts(text)} - line.vocabulary.known
+        topic = {
+            word for _, text in vote.rule.question for word in split_normalised(text)
+        } - line.vocabulary.known_words
         for at in nouns:
             if at and self._words[at - 1] in topic:
                 self._words[at - 1] = ""
@@ -133,7 +135,11 @@ class Sentence:
         if len(named) == 1 and "person" not in self.values:
             self.values["colleague"] = named.pop()
         for at, word in enumerate(line.texts):  # a long first word is more often a verb than a name
-            if line.between([at]).istitle() and (at or len(word) < 7) and not line.vocabulary.is_word(word):
+            if (
+                line.between([at]).istitle()
+                and (at or len(word) < 7)
+                and not line.vocabulary.is_ordinary_word(word)
+            ):
                 self._take("name" if at else "somebody", [at], word)
 
     def _add_events(self, *, as_call: bool) -> None:
@@ -159,7 +165,7 @@ class Sentence:
     def _add_context(self) -> None:
         ctx = self.line.ctx
         values = self.values
-        if "group" not in values and None in self.line.vocabulary.blank_phrases("own group", self.line.texts):
+        if "group" not in values and None in self.line.vocabulary.mask_phrases("own group", self.line.texts):
             self._add_only_group()
         if "group" in values:
             own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_group_ids(ctx)}

@@ -12,7 +12,7 @@ from bot.domain.meetings.sessions import Session, Site, is_named_in
 from bot.domain.people.people import Member
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.domain.zones import name_zone
+from bot.domain.zones import describe_zone
 from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_own_answer, find_session_number, read_meeting
@@ -61,7 +61,7 @@ def describe_start(meeting: Meeting, name: str, sent_at: datetime, l10n: Localiz
 
 def render_eve(tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer) -> Card:
     """When the meeting begins, and what the reader does there."""
-    if tx.community.is_of_people:
+    if tx.community.is_club:
         return _render_club_eve(tx, meeting, member, sent_at, l10n)
     how = find_own_answer(tx, meeting, member)
     if how is Attendance.ONLINE:
@@ -106,8 +106,8 @@ def _render_club_eve(
 def _name_hour_of_room(meeting: Meeting, room: Site | None, zone: str, l10n: Localizer) -> str:
     """“14:00 in Rome”. A room in Geneva is not said to be in Zurich, after which its zone is named."""
     start = to_local(meeting.starts_at, zone)
-    is_elsewhere = bool(meeting.place) and not is_named_in(name_zone(zone), meeting.place)
-    if room is None and (is_elsewhere or name_zone(zone).startswith("UTC")):
+    is_elsewhere = bool(meeting.place) and not is_named_in(describe_zone(zone), meeting.place)
+    if room is None and (is_elsewhere or describe_zone(zone).startswith("UTC")):
         return l10n.hour(start, zone)
     place = room.name if room else l10n.place(zone)
     return l10n.words("{hour} in {place}", hour=f"{start:%H:%M}", place=place)

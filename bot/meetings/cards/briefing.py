@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bot.domain.backgrounds import About, Background, Paper
+from bot.domain.backgrounds import Background, BackgroundSubject, Paper
 from bot.domain.community import choose_name
 from bot.domain.elections.elections import Election
 from bot.domain.groups.groups import Group
-from bot.domain.groups.reports import TROUBLED, choose_printed
+from bot.domain.groups.reports import TROUBLED_STATES, choose_printed_updates
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
@@ -18,7 +18,7 @@ from bot.domain.meetings.agenda import Item, ItemState, SourceKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
-from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards.elections import say_close
 from bot.facts import briefing as facts
@@ -125,7 +125,12 @@ def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: st
             topic = topic or items[-1]
         slots.append(Slot(title, at, topic.anchor if topic else "", background.count_papers()))
     return Briefing(
-        tx.backgrounds.get(About.MEETING, meeting.id), votes, reports, items, slots, meeting.starts_at
+        tx.backgrounds.get(BackgroundSubject.MEETING, meeting.id),
+        votes,
+        reports,
+        items,
+        slots,
+        meeting.starts_at,
     )
 
 
@@ -137,12 +142,12 @@ def name_slot(tx: Transaction, item: Item, l10n: Localizer) -> str:
 
 
 def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic:
-    profile, rule = tx.community.profile(vote.rule.profile), vote.rule
-    background, notes = tx.backgrounds.get(About.VOTE, vote.id), []
-    if rule.subject and (paper := _find_paper(tx, Subject.parse(rule.subject), l10n, url)):
+    profile, rule = tx.community.find_profile(vote.rule.profile), vote.rule
+    background, notes = tx.backgrounds.get(BackgroundSubject.VOTE, vote.id), []
+    if rule.subject and (paper := _find_paper(tx, EndorsementSubject.parse(rule.subject), l10n, url)):
         background = replace(background, papers=(paper, *background.papers))
     if rule.subject:
-        notes.append(endorsements.render_endorsement(tx, Subject.parse(rule.subject), l10n, url))
+        notes.append(endorsements.render_endorsement(tx, EndorsementSubject.parse(rule.subject), l10n, url))
         notes += endorsements.render_cautions(tx, vote, l10n)
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
@@ -158,7 +163,7 @@ def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic
     )
 
 
-def _find_paper(tx: Transaction, subject: Subject, l10n: Localizer, url: str) -> Paper | None:
+def _find_paper(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str) -> Paper | None:
     """Where to read what a vote would endorse."""
     title = l10n.words(
         "{title}, version {version}",
@@ -221,7 +226,7 @@ def build_report(
         anchor,
         group.name_in(l10n.language),
         f"/updates/{report.id}",
-        l10n.words("Nothing to report") if report.is_nothing else label,
+        l10n.words("Nothing to report") if report.is_nothing_to_report else label,
         report.state,
         Background(report.markdown, tuple(map(Paper, report.links)), tuple(files)),
         report.request,
@@ -277,7 +282,9 @@ def _render_updates(
     attached = [report.updates for report in reports]
     if reports:
         yield l10n.text("Updates attached to the reports", Style.HEADING)
-    for report, printed in zip(reports, choose_printed(attached) if is_file else attached, strict=True):
+    for report, printed in zip(
+        reports, choose_printed_updates(attached) if is_file else attached, strict=True
+    ):
         yield l10n.paragraph(report.title, style=Style.SUBHEADING)
         if len(printed) < len(report.updates):
             yield l10n.text(
@@ -320,13 +327,13 @@ def summarise(
         yield l10n.count_text(
             "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
         )
-    reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
+    reports = [report for report in list_reports(tx, meeting) if not report.is_nothing_to_report]
     sentences: list[Spans] = []
     if not reports:
         sentences.append(l10n.say("No reports yet."))
     elif sent_at is None or all(report.posted_at <= sent_at for report in reports):
         sentences.append(l10n.count("{count} report.", "{count} reports.", len(reports)))
-    for state in TROUBLED:
+    for state in TROUBLED_STATES:
         if names := [tx.groups.get(r.group_id).name_in(l10n.language) for r in reports if r.state is state]:
             groups = l10n.join_some(names[:MOST_NAMED], len(names))
             sentences.append((Strong(name_state(state, l10n)), l10n.words(": "), groups, "."))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.instants import to_local
@@ -64,7 +64,7 @@ def _render_summary(
     is_mail: bool = False,
 ) -> Iterator[Element]:
     """The briefing in a few lines. Only a mail has room for all the words of the secretariat."""
-    if words := tx.backgrounds.get(About.MEETING, meeting.id).text:
+    if words := tx.backgrounds.get(BackgroundSubject.MEETING, meeting.id).text:
         prose = l10n.prose(words)
         yield prose if is_mail else prose.cut(lines=3, characters=300)
     yield from summarise(tx, meeting, l10n, sent_at)
@@ -73,7 +73,7 @@ def _render_summary(
 
 def render_room_ends(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Text]:
     """Tells a club which votes its meeting can end, so that absent members do not count on having days."""
-    if not tx.community.is_of_people or not can_be_edited(meeting, tx.now):
+    if not tx.community.is_club or not can_be_edited(meeting, tx.now):
         return []
     titles: dict[int, list[str]] = {}
     for item in list_agenda_items(tx, meeting):
@@ -218,7 +218,7 @@ def _render_agenda(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterat
 
 def _render_openings(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Element]:
     """The beginning of each report, in the shape that its author gave it."""
-    reports = [report for report in list_reports(tx, meeting) if not report.is_nothing]
+    reports = [report for report in list_reports(tx, meeting) if not report.is_nothing_to_report]
     if reports:
         yield l10n.text("Group reports", Style.HEADING)
     for report in reports[:MOST_GROUPS]:

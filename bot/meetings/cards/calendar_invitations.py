@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.domain.calendar_events import MAILED_AS_FILE, CalendarEntry, Event, Invitation
+from bot.domain.calendar_events import EMAILED_FILE_DIGEST, CalendarEntry, Event, Invitation
 from bot.domain.groups.calls import Call
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.sessions import Session
@@ -65,7 +65,7 @@ def render_invitation(
         l10n.text("{begins} to {ends}", begins=event.starts_at, ends=difference.entry.ends_at),
         _describe_change(difference, l10n),
         l10n.paragraph(Link(event.place, event.place) if is_link else event.place) if event.place else None,
-        l10n.paragraph(event.about) if event.about and not is_link else None,
+        l10n.paragraph(event.description) if event.description and not is_link else None,
         link_button(l10n.words("Details"), event.url) if event.url else None,
         l10n.button("Stop invitations", "calendar-mails", "off", style=Style.MUTED),
     )
@@ -105,7 +105,7 @@ def _offer_excuse(tx: Transaction, subject: Call | Session, member: Member, l10n
 def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
     before = difference.before
     entry = difference.entry
-    if before is None or not entry.digest or before.digest == MAILED_AS_FILE:
+    if before is None or not entry.digest or before.digest == EMAILED_FILE_DIGEST:
         return None
     if before.starts_at != entry.starts_at:
         return l10n.text("Previously scheduled for {was}.", was=before.starts_at)

@@ -22,7 +22,7 @@ def render_participation(
     """Buttons to sign up or check in. `is_subject` says that the message is about this meeting alone."""
     if member.organisation_id is None or not meeting.is_ahead(tx.now):
         return []
-    current = [(n, s) for n, s in number_sessions(tx, meeting) if s.admits(tx.now)]
+    current = [(n, s) for n, s in number_sessions(tx, meeting) if s.is_open_for_check_in(tx.now)]
     if not current:
         return render_registration(tx, member, meeting, l10n, is_subject=is_subject)
     marks = tx.attendance.of_organisation(meeting.id, member.organisation_id)
@@ -110,7 +110,7 @@ def render_answers(tx: Transaction, member: Member, meeting: Meeting, l10n: Loca
     """What the reader and their organisation have answered, as far as they have."""
     own = find_own_answer(tx, meeting, member)
     answers = [describe_own_answer(own, l10n)] if own else []
-    if own and tx.community.is_of_people:
+    if own and tx.community.is_club:
         return answers
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)

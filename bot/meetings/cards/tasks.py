@@ -11,7 +11,7 @@ from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.routine import Routine
-from bot.domain.prompts.desk import AGENDA_CHECK, MANDATE_NOTICE, NEAR, Need
+from bot.domain.prompts.desk import AGENDA_CHECK_NOTICE, MANDATE_NOTICE, MEETING_PREPARATION_PERIOD, TaskKind
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import list_agenda_items, waits_for_meeting
 from bot.facts.meetings import (
@@ -64,7 +64,7 @@ def list_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
 
 def _is_time_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
     """Whether Plenary's own reminders about it have begun, or the meeting is near. Not once it has begun."""
-    is_near = meeting.starts_at - NEAR <= tx.now < meeting.starts_at
+    is_near = meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now < meeting.starts_at
     return is_near or is_asked_for(tx, meeting, about) or is_asked_for(tx, meeting, "missing")
 
 
@@ -89,7 +89,7 @@ def _list_proposals(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Itera
         label = l10n.words("Accept all") if len(others) > 1 else l10n.words("Add to agenda")
         accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
         see = l10n.button("Agenda", "agenda", str(meeting.id))
-        yield Task(Need.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept, see))
+        yield Task(TaskKind.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept, see))
 
 
 def _build_proposal_task(
@@ -100,7 +100,7 @@ def _build_proposal_task(
     title = l10n.words("{who} has proposed “{title}”", who=who, title=name_item(tx, item, l10n))
     add = l10n.button("Add to agenda", "item", str(item.id), "accept")
     decline = l10n.button("Decline", "item", str(item.id), "drop")
-    return Task(Need.PROPOSALS, title, until=until, buttons=(add, decline))
+    return Task(TaskKind.PROPOSALS, title, until=until, buttons=(add, decline))
 
 
 def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
@@ -111,7 +111,7 @@ def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Loc
     )
     names = join_names([group.name_in(l10n.language) for group in missing.updates], l10n)
     remind = l10n.button("Send reminder", "nudge", "for", "update")
-    yield Task(Need.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
+    yield Task(TaskKind.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
 
 
 def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
@@ -124,7 +124,7 @@ def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Lo
     )
     names = join_names([organisation.name for organisation in missing.registrations], l10n)
     remind = l10n.button("Send reminder", "nudge", "for", "registration")
-    yield Task(Need.MEETING, title, names, meeting.starts_at, (remind,))
+    yield Task(TaskKind.MEETING, title, names, meeting.starts_at, (remind,))
 
 
 def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
@@ -135,7 +135,7 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: L
         )
         name = l10n.button("Appoint delegate", "delegate")
         until = _find_next_deadline(meeting, tx.now)
-        yield Task(Need.MEETING, title, join_names(units, l10n), until, (name,))
+        yield Task(TaskKind.MEETING, title, join_names(units, l10n), until, (name,))
     groups = [group for group, vacant in missing.roles.items() if Role.FOCAL_POINT in vacant]
     if groups and _is_time_for(tx, meeting, "role-vacant"):
         title = l10n.count_words(
@@ -145,7 +145,7 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: L
         name = l10n.button(
             "Appoint focal point", "role", groups[0].slug, "as", Role.FOCAL_POINT.value, form=True
         )
-        yield Task(Need.ROLES, title, names, buttons=(name,))
+        yield Task(TaskKind.ROLES, title, names, buttons=(name,))
 
 
 def _list_votes_to_open(
@@ -158,13 +158,13 @@ def _list_votes_to_open(
     title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due))
     questions = join_names([plain(say_numbered_question(vote, l10n)) for vote in due], l10n, 2)
     see = l10n.button("View draft", *find_draft_command(tx, due[0]))
-    yield Task(Need.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
+    yield Task(TaskKind.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 
 
 def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     """Where Plenary opens accepted votes, a proposed one only needs to be accepted."""
     item = find_vote_item(list_agenda_items(tx, meeting), vote)
-    if tx.community.runs_itself and item and item.is_waiting:
+    if tx.community.runs_itself and item and item.is_pending:
         return False
     return not will_plenary_take(tx, Routine.OPEN, vote.id)
 
@@ -185,7 +185,9 @@ def _list_ending_mandates(
             len(names),
         )
         see = l10n.button("View mandate", "mandate")
-        yield Task(Need.MEETING, title, join_names(names, l10n), _find_next_deadline(meeting, tx.now), (see,))
+        yield Task(
+            TaskKind.MEETING, title, join_names(names, l10n), _find_next_deadline(meeting, tx.now), (see,)
+        )
 
 
 def _list_arrangements(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
@@ -194,25 +196,29 @@ def _list_arrangements(tx: Transaction, meeting: Meeting, l10n: Localizer) -> It
     if _lacks_link(tx, meeting):
         title = l10n.words("The meeting has no link for joining online")
         add = l10n.button("Add link", "meeting", number, "link")
-        yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
-    chair = find_named_chair(tx, meeting) if meeting.starts_at - NEAR <= tx.now else None
+        yield Task(TaskKind.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
+    chair = (
+        find_named_chair(tx, meeting) if meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now else None
+    )
     if chair and chair.is_in_community and not chair.community_roles:
         title = l10n.words(
             "{person} is chairing the meeting but does not have the chair role in Plenary yet",
             person=chair.name,
         )
         appoint = l10n.button("Appoint", "office", f"#{chair.id}", "as", "chair")
-        yield Task(Need.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(appoint,))
-    if closes_at - AGENDA_CHECK < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
+        yield Task(
+            TaskKind.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(appoint,)
+        )
+    if closes_at - AGENDA_CHECK_NOTICE < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
         preview = l10n.button("Preview briefing", "web", f"meetings/{number}/briefing")
         close = l10n.button("Close agenda", "freeze", number)
         about = l10n.say("The briefing will be sent when the agenda closes.")
-        yield Task(Need.ARRANGEMENTS, l10n.words("Check the agenda"), about, closes_at, (preview, close))
+        yield Task(TaskKind.ARRANGEMENTS, l10n.words("Check the agenda"), about, closes_at, (preview, close))
 
 
 def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
     """Whether a meeting needs a link soon. With a place, it needs one only if somebody comes online."""
-    if meeting.link or tx.now < meeting.starts_at - NEAR:
+    if meeting.link or tx.now < meeting.starts_at - MEETING_PREPARATION_PERIOD:
         return False
     return not meeting.place or Attendance.ONLINE in tx.sign_ups.answers(meeting.id).values()
 
@@ -221,7 +227,7 @@ def _build_leading_task(meeting: Meeting, l10n: Localizer) -> Task:
     """It leads to the meeting's page, so that page does not show it."""
     page = l10n.button("View meeting", "web", f"meetings/{meeting.id}")
     see = l10n.button("Agenda", "agenda", str(meeting.id))
-    return Task(Need.LEADING, l10n.words("Run the meeting"), buttons=(page, see))
+    return Task(TaskKind.LEADING, l10n.words("Run the meeting"), buttons=(page, see))
 
 
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
@@ -233,7 +239,7 @@ def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> I
     read = l10n.button("Read the minutes", "web", f"notes/{meeting.id}")
     if step.fails_at:
         correct = l10n.button("Correct minutes", "edit-minutes", str(meeting.id))
-        yield Task(Need.MINUTES, step.title, about, step.fails_at, (correct, read))
+        yield Task(TaskKind.MINUTES, step.title, about, step.fails_at, (correct, read))
     elif step.button and step.button.command != "certify":
         buttons = (step.button, read, *step.others) if tx.minutes.get(meeting.id) else (step.button,)
-        yield Task(Need.MINUTES, step.title, about, buttons=buttons)
+        yield Task(TaskKind.MINUTES, step.title, about, buttons=buttons)

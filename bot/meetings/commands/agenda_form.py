@@ -86,7 +86,7 @@ def save_agenda(ctx: Context) -> Reply:
 def _drop_repeated(new: Sequence[NewItem], items: Sequence[Item], rows: Sequence[Row]) -> list[NewItem]:
     """Leaves out the rows that an earlier press of the same form has added."""
     shown = {row.id for row in rows}
-    added = [item.title for item in items if item.id not in shown and not item.is_waiting]
+    added = [item.title for item in items if item.id not in shown and not item.is_pending]
     left = []
     for row in new:
         if row.title in added:

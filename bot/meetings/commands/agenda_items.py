@@ -13,9 +13,9 @@ from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.elections.stages import hold_at_item
 from bot.facts.agenda import can_edit_agenda, find_series, list_agenda_items
 from bot.facts.meetings import find_current_meeting
@@ -199,7 +199,7 @@ def _go_to_item(ctx: Context, step: str) -> Reply:
     act = build_start_button(ctx.tx, item, ctx.l10n).label
     ctx.propose(ctx.l10n.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.l10n), yes=act)
     progress = read_progress(ctx.tx, meeting)
-    before = progress.now
+    before = progress.current
     if (before and before.id == item.id) or _is_outdated(ctx, step, item, progress):
         return show_progress(ctx, meeting)
     if before and step != "next" and _comes_again(ctx, meeting, before, item):
@@ -217,15 +217,15 @@ def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: rules.Prog
     if step == "next":
         return progress.next is None or progress.next.id != item.id
     is_released = step == "now" and ctx.request.args.pressed
-    return is_released and all(other.id != item.id for other in progress.ahead)
+    return is_released and all(other.id != item.id for other in progress.upcoming)
 
 
 def _comes_again(ctx: Context, meeting: Meeting, left: rules.Item, begun: rules.Item) -> bool:
     """Whether the item that the meeting leaves is not finished."""
-    if rules.is_slip(left, ctx.now):
+    if rules.is_false_start(left, ctx.now):
         return True
     # Only the log remembers an item that was left within a minute.
-    starts = ctx.tx.log.list_since(meeting.starts_at - EARLY, "item-begun")
+    starts = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun")
     was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
     return rules.is_going_back(list_agenda_items(ctx.tx, meeting), left, begun, was_visited=was_visited)
 
@@ -270,14 +270,14 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
             title=name_item(ctx.tx, item, ctx.l10n),
             remedy="Accept the item first.",
         ).offer("Add to agenda", "item", str(item.id), "accept")
-    with name_parameter("place"):
+    with blame_parameter("place"):
         if not ctx.text("place"):
             raise Refusal(
                 "Enter the new position for this item: {title}",
                 title=name_item(ctx.tx, item, ctx.l10n),
                 remedy="Add the position number at the end of the command. The first item is number 1.",
             )
-        order = rules.place_item(items, item, ctx.number("place"))
+        order = rules.reorder_items(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):
         sessions = {other.id: other.session_id for other in items}
         sessions[item.id] = items[ctx.number("place") - 1].session_id

@@ -189,7 +189,7 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
     begun = list_begun_sessions(ctx, meeting)
     if ctx.text("session"):
         return choose_session(ctx, meeting, begun)
-    return choose_session(ctx, meeting, [s for s in begun if s.admits(ctx.now)] or begun[-1:])
+    return choose_session(ctx, meeting, [s for s in begun if s.is_open_for_check_in(ctx.now)] or begun[-1:])
 
 
 def _show_roll(

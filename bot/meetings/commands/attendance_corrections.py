@@ -14,7 +14,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.places import Party, choose_nearest
+from bot.domain.meetings.places import Party, choose_best_presence
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.places import find_places, read_parties
@@ -187,7 +187,7 @@ class _Correction:
         for session_id, called in roll_calls.items():
             was_alone = called is places.get(person_id) and called not in colleagues
             if was_alone or is_only_person:
-                self._mark(session_id, organisation_id, choose_nearest((place, *colleagues)))
+                self._mark(session_id, organisation_id, choose_best_presence((place, *colleagues)))
                 sessions.add(session_id)
         for session_id in sorted(sessions) or [self._last_session_id]:
             self._mark(session_id, organisation_id, place, person_id)

@@ -11,14 +11,14 @@ from bot.commands.forms import build_form, format_submit_label, open_form
 from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
-from bot.domain.backgrounds import LONGEST_BACKGROUND, About, Background, Paper
-from bot.domain.files import read_ids, split_extension
+from bot.domain.backgrounds import MAX_BACKGROUND_LENGTH, Background, BackgroundSubject, Paper
+from bot.domain.files import parse_file_ids, split_extension
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Target
-from bot.domain.refusal import NotAllowed, Refusal, name_parameter
+from bot.domain.refusal import NotAllowed, Refusal, blame_parameter
 from bot.domain.spelling import read_number
-from bot.domain.votes.rights import MAY_DRAFT, MAY_OPEN
+from bot.domain.votes.rights import DRAFT_ACTION_BY_BODY, OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
@@ -44,8 +44,8 @@ ACTIONS = (
     Action.RUN_GROUP,
     Action.ADMINISTER,
     Action.DECIDE,
-    *MAY_DRAFT.values(),
-    *MAY_OPEN.values(),
+    *DRAFT_ACTION_BY_BODY.values(),
+    *OPEN_ACTION_BY_BODY.values(),
 )
 SAVE = "save"
 """The field of the form that replaces text and papers, also with nothing."""
@@ -53,7 +53,7 @@ REMOVE = "remove"
 """The field of the form with the ids of the files to remove."""
 
 _NUMBER = Param("number", Takes.NUMBER, "Number", key=True)
-_TEXT = Param("text", Takes.TEXT, "Background", optional=True, is_rich_text=True, limit=LONGEST_BACKGROUND)
+_TEXT = Param("text", Takes.TEXT, "Background", optional=True, is_rich_text=True, limit=MAX_BACKGROUND_LENGTH)
 _PAPERS = Param(
     "papers", Takes.TEXT, "Papers", optional=True, hint="One per line, with the title followed by the link"
 )
@@ -63,7 +63,7 @@ def _read_saved(ctx: Context) -> StoredValues:
     about, subject_id, _ = find_background_subject(ctx)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     files = {REMOVE: ""} if stored.files else {}
-    return StoredValues({"text": stored.text, "papers": rules.write_papers(stored.papers), **files})
+    return StoredValues({"text": stored.text, "papers": rules.format_papers(stored.papers), **files})
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -71,7 +71,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return _ask_for_subject(ctx, values)
     about, subject_id, title = find_background_subject(ctx)
     keys = (param for param in ctx.command.params if param.key)
-    text = replace(_TEXT, label=gettext_noop("Introduction")) if about is About.MEETING else _TEXT
+    text = replace(_TEXT, label=gettext_noop("Introduction")) if about is BackgroundSubject.MEETING else _TEXT
     shown = {**values, "about": about.value, "number": str(subject_id)}
     command = replace(ctx.command, params=(*keys, text, _PAPERS))
     form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title), *_link_upload(ctx, about, subject_id)))
@@ -79,28 +79,33 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     return replace(form, inputs=inputs, args=(*form.args, (SAVE, "yes")))
 
 
-def _link_upload(ctx: Context, about: About, subject_id: int) -> list[Text]:
+def _link_upload(ctx: Context, about: BackgroundSubject, subject_id: int) -> list[Text]:
     """A link, because a form has no input for files, and a button would close it."""
-    upload = offer_upload(about.of(subject_id), ctx.l10n)
+    upload = offer_upload(about.build_key(subject_id), ctx.l10n)
     return [ctx.l10n.paragraph(Link(upload.label, f"{ctx.url}/{upload.page}"))] if ctx.stores_files else []
 
 
-def _offer_removal(ctx: Context, about: About, subject_id: int, values: Mapping[str, str]) -> list[Several]:
+def _offer_removal(
+    ctx: Context, about: BackgroundSubject, subject_id: int, values: Mapping[str, str]
+) -> list[Several]:
     files = ctx.tx.backgrounds.get(about, subject_id).files
     options = tuple((str(file.id), name_file(file, ctx.l10n)) for file in files if file.removed_at is None)
-    chosen = tuple(map(str, read_ids(values.get(REMOVE, ""))))
+    chosen = tuple(map(str, parse_file_ids(values.get(REMOVE, ""))))
     label = ctx.l10n.words("Files to remove")
     return [Several(REMOVE, label, options, chosen, optional=True)] if options else []
 
 
 def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
     """Offers the reader's agenda items by name, unless the background is for something else."""
-    is_item = ctx.find_choice("verb", About, values.get("about") or About.ITEM) is About.ITEM
+    is_item = (
+        ctx.find_choice("verb", BackgroundSubject, values.get("about") or BackgroundSubject.ITEM)
+        is BackgroundSubject.ITEM
+    )
     if not (is_item and _list_own_items(ctx)):
         return build_form(ctx, ctx.command, values)
     item = replace(_NUMBER, label=gettext_noop("Agenda item"), options=_list_own_items)
     command = replace(ctx.command, params=(ctx.command.params[0], item))
-    return build_form(ctx, command, {"about": About.ITEM.value})
+    return build_form(ctx, command, {"about": BackgroundSubject.ITEM.value})
 
 
 def _require_changeable(ctx: Context) -> None:
@@ -114,7 +119,13 @@ def _require_changeable(ctx: Context) -> None:
     summary="Add background information and links to papers for an agenda item or a vote",
     example="background item 2 Customs now takes nine days.",
     params=(
-        Param("about", Takes.WORD, "Add to", key=True, options=build_translated_options("verb", About)),
+        Param(
+            "about",
+            Takes.WORD,
+            "Add to",
+            key=True,
+            options=build_translated_options("verb", BackgroundSubject),
+        ),
         _NUMBER,
         _TEXT,
         _PAPERS,
@@ -129,8 +140,8 @@ def _require_changeable(ctx: Context) -> None:
 def background(ctx: Context) -> Reply:
     about, subject_id, title = find_background_subject(ctx)
     if SAVE in ctx.request.args.fields:
-        with name_parameter("papers"):
-            papers = rules.read_papers(ctx.text("papers"))
+        with blame_parameter("papers"):
+            papers = rules.parse_papers(ctx.text("papers"))
         _remove_files(ctx, about, subject_id)
         return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
     if not (ctx.text("text") or list_offered_files(ctx)):
@@ -164,10 +175,10 @@ def background(ctx: Context) -> Reply:
     return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
 
-def _remove_files(ctx: Context, about: About, subject_id: int) -> None:
+def _remove_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> None:
     """Removes the files that the form names. A vote that this one repeats keeps its own."""
-    subject = about.of(subject_id)
-    for file_id in read_ids(ctx.request.args.fields.get(REMOVE, "")):
+    subject = about.build_key(subject_id)
+    for file_id in parse_file_ids(ctx.request.args.fields.get(REMOVE, "")):
         file = ctx.tx.files.lock(file_id)
         subjects = ctx.tx.files.list_subjects(file_id)
         if file is None or file.removed_at or subject not in subjects:
@@ -178,25 +189,28 @@ def _remove_files(ctx: Context, about: About, subject_id: int) -> None:
             ctx.tx.files.remove(file_id, "")
 
 
-def find_background_subject(ctx: Context) -> tuple[About, int, str]:
+def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
     """What the reader may give a background, with its title."""
     about = ctx.require_choice(
-        "verb", About, ctx.text("about"), gettext_noop("You cannot add background information to “{word}”.")
+        "verb",
+        BackgroundSubject,
+        ctx.text("about"),
+        gettext_noop("You cannot add background information to “{word}”."),
     )
     number = ctx.text("number")
     match about:
-        case About.MEETING:
+        case BackgroundSubject.MEETING:
             ctx.authorise(Action.ADMINISTER)
             meeting = find_meeting(ctx.with_values(meeting=number))
             return about, meeting.id, ctx.l10n.title(meeting)
-        case About.VOTE:
+        case BackgroundSubject.VOTE:
             return _check_vote(ctx, find_visible_vote(ctx.with_values(vote=number), NotAllowed))
-        case About.ITEM:
+        case BackgroundSubject.ITEM:
             return _check_item(ctx, find_item(ctx, number, ctx.tx.meetings.next()))
 
 
-def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
-    allowed = MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN
+def _check_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
+    allowed = DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY
     authorise_vote(ctx, allowed, vote)
     if lock_vote(ctx.tx, vote.id).state not in UNOPENED_STATES:
         raise Refusal(
@@ -207,12 +221,12 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[About, int, str]:
                 "voters see the same text."
             ),
         ).offer("Details", "vote", str(vote.id))
-    return About.VOTE, vote.id, plain(say_question(vote.rule, ctx.l10n))
+    return BackgroundSubject.VOTE, vote.id, plain(say_question(vote.rule, ctx.l10n))
 
 
-def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
+def _check_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
     about, subject_id = locate_background(item)
-    if about is About.VOTE:
+    if about is BackgroundSubject.VOTE:
         return _check_vote(ctx, read_vote(ctx.tx, subject_id))
     is_editor = can_edit_agenda(ctx.tx, ctx.actor, item.meeting_id)
     if is_editor:
@@ -227,10 +241,15 @@ def _check_item(ctx: Context, item: Item) -> tuple[About, int, str]:
 
 
 def _save(
-    ctx: Context, about: About, subject_id: int, title: str, changed: Background, note: Text | None = None
+    ctx: Context,
+    about: BackgroundSubject,
+    subject_id: int,
+    title: str,
+    changed: Background,
+    note: Text | None = None,
 ) -> Reply:
     ctx.tx.backgrounds.set(about, subject_id, changed, ctx.member.id)
-    attach_offered_files(ctx, about.of(subject_id))
+    attach_offered_files(ctx, about.build_key(subject_id))
     saved = ctx.tx.backgrounds.get(about, subject_id)
     return ctx.show(
         ctx.l10n.words("Background and papers saved"),
@@ -239,7 +258,7 @@ def _save(
         _warn_of_links(ctx, saved),
         note,
         _offer_way_back(ctx, about, subject_id),
-        offer_upload(about.of(subject_id), ctx.l10n) if ctx.stores_files else None,
+        offer_upload(about.build_key(subject_id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),
     )
 
@@ -252,13 +271,13 @@ def _warn_of_links(ctx: Context, saved: Background) -> Text | None:
     return ctx.muted("Only the links are stored, not the papers. Check that members can open them.")
 
 
-def _offer_way_back(ctx: Context, about: About, subject_id: int) -> Button:
+def _offer_way_back(ctx: Context, about: BackgroundSubject, subject_id: int) -> Button:
     match about:
-        case About.MEETING:
+        case BackgroundSubject.MEETING:
             return ctx.button("Read the briefing", "briefing", str(subject_id))
-        case About.VOTE:
+        case BackgroundSubject.VOTE:
             return ctx.button("Details", "vote", str(subject_id))
-        case About.ITEM:
+        case BackgroundSubject.ITEM:
             return ctx.button("Agenda", "agenda")
 
 
@@ -310,7 +329,7 @@ def _require_next_meeting(ctx: Context) -> None:
 def paper(ctx: Context) -> Reply:
     """Adds a link or files to an item, or proposes an item for them."""
     meeting = require_planned(ctx.tx.meetings.next())
-    with name_parameter("link"):
+    with blame_parameter("link"):
         linked = rules.check_paper(ctx.text("title"), ctx.text("link"))
     files = list_offered_files(ctx)
     if not _is_paper_complete(ctx, linked):
@@ -336,7 +355,7 @@ def paper(ctx: Context) -> Reply:
     )
     if linked.url or files:
         return _save(ctx, about, subject_id, title, replace(stored, papers=papers), note)
-    upload = replace(offer_upload(about.of(subject_id), ctx.l10n), style=Style.PRIMARY)
+    upload = replace(offer_upload(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
     return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(title), note, upload)
 
 
@@ -351,7 +370,7 @@ def _is_paper_complete(ctx: Context, linked: Paper) -> bool:
 def _find_place(ctx: Context, meeting: Meeting, title: str) -> Item:
     """The item that the sender has chosen, or a new one with this title."""
     if not ctx.number("item"):
-        with name_parameter("title"):
+        with blame_parameter("title"):
             return add_item(ctx, meeting, check_item_title(title), ItemKind.INFORMATION)
     item = find_item(ctx, ctx.text("item"), meeting)
     ctx.pinned_values["item"] = str(item.id)

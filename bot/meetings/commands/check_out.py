@@ -69,7 +69,7 @@ def _confirm_leaving(ctx: Context, meeting: Meeting, session: Session) -> Reply:
     return ctx.show(
         ctx.l10n.words("You have left {meeting}", meeting=meeting),
         effect,
-        ctx.button("Check in again", "attend", *again) if session.admits(ctx.now) else None,
+        ctx.button("Check in again", "attend", *again) if session.is_open_for_check_in(ctx.now) else None,
         ctx.button("I did not attend", "cancel-check-in", number) if can_cancel else None,
         ctx.button("View meeting", "meeting", number),
     ).as_step()

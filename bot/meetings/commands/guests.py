@@ -12,7 +12,7 @@ from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence
-from bot.domain.meetings.guests import MOST_GUESTS, Guest, read_guest_names
+from bot.domain.meetings.guests import MAX_GUESTS, Guest, read_guest_names
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.name_lists import split_names
 from bot.domain.policy import Action
@@ -81,8 +81,8 @@ def add_guests(ctx: Context) -> Reply:
     presence = _read_presence(ctx, meeting)
     _refuse_members(ctx, names)
     known = {fold_text(guest.name): guest for guest in _list_named(ctx, meeting)}
-    if len({*known, *map(fold_text, names)}) > MOST_GUESTS:
-        raise Refusal("A meeting can have at most {limit} guests.", limit=MOST_GUESTS)
+    if len({*known, *map(fold_text, names)}) > MAX_GUESTS:
+        raise Refusal("A meeting can have at most {limit} guests.", limit=MAX_GUESTS)
     for name in names:
         if guest := known.get(fold_text(name)):
             ctx.tx.guests.mark(guest.id, presence or guest.presence)

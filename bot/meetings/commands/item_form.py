@@ -10,10 +10,10 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import Item, check_item_title, check_minutes
+from bot.domain.meetings.agenda import Item, check_item_duration, check_item_title
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
-from bot.domain.refusal import name_parameter
+from bot.domain.refusal import blame_parameter
 from bot.facts.agenda import can_edit_agenda, can_repeat, choose_editing_right, find_series, list_agenda_items
 from bot.facts.meetings import number_sessions
 from bot.facts.routine import wake_routine
@@ -95,11 +95,11 @@ def change_item(ctx: Context) -> Reply:
     shown_minutes = item.minutes
     title = " ".join(ctx.text("name").split())
     if (title or "name" in fields) and title != write_title(ctx.tx, item, ctx.l10n):
-        with name_parameter("name"):
+        with blame_parameter("name"):
             item = rename_item(ctx, item, check_item_title(title) if title or item.source is None else "")
     if ctx.text("session"):
         _put_on_session(ctx, item, meeting)
-    minutes = check_minutes(ctx.text("minutes"))
+    minutes = check_item_duration(ctx.text("minutes"))
     if (minutes or "minutes" in fields) and minutes != shown_minutes:
         item = ctx.tx.agenda.set_length(item.id, minutes)
     if ctx.text(REPEAT.name):
@@ -154,7 +154,7 @@ def rename_item(ctx: Context, item: Item, title: str) -> Item:
 
 
 def _put_on_session(ctx: Context, item: Item, meeting: Meeting) -> None:
-    with name_parameter("session"):
+    with blame_parameter("session"):
         session = choose_session(ctx, meeting, ctx.tx.sessions.of_meeting(meeting.id))
     ctx.pinned_values["session"] = session.uid
     sessions = {other.id: other.session_id for other in list_agenda_items(ctx.tx, meeting)}

@@ -89,7 +89,7 @@ def item(ctx: Context) -> Reply:
         raise Refusal("A new agenda item needs a title, not a number.").offer(
             "Agenda", "agenda", str(meeting.id)
         )
-    minutes = rules.check_minutes(ctx.text("minutes"))
+    minutes = rules.check_item_duration(ctx.text("minutes"))
     proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
     if ctx.text(REPEAT.name):
         proposed = start_series(ctx, proposed)

@@ -7,10 +7,10 @@ from collections.abc import Mapping, Sequence
 from bot.commands.context import Context
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.meetings.attendance import PRESENCES, Presence, list_coming, list_present
+from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Presence, list_coming, list_present
 from bot.domain.meetings.guests import Guest
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY, Session
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW, Session
 from bot.domain.people.organisations import Organisation
 from bot.domain.refusal import Refusal
 from bot.facts.entered_ballots import find_entered_votes
@@ -28,7 +28,7 @@ from bot.minutes.versions import follow_changed_entry
 from bot.views import Strong, Text
 
 _ROLL_CALL = "roll-call"
-_WAYS = {presence: way for way, presence in PRESENCES.items()}
+_WAYS = {presence: way for way, presence in PRESENCE_BY_ANSWER.items()}
 
 
 def mark_entries(
@@ -152,7 +152,7 @@ def follow_marks(
 
 def _list_mistaken_sign_ups(ctx: Context, meeting: Meeting) -> set[int]:
     """The organisations that a mark has signed up, and that were at no session."""
-    events = ctx.tx.log.list_since(meeting.starts_at - EARLY, REGISTERED)
+    events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, REGISTERED)
     own = (event.payload for event in events if event.payload and event.subject == Key.MEETING.of(meeting.id))
     sources = {int(facts["organisation"]): facts.get("source") for facts in own}
     coming = list_coming(ctx.tx.sign_ups.registrations(meeting.id))

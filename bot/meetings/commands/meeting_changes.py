@@ -13,12 +13,24 @@ from bot.commands.params import build_translated_options
 from bot.commands.periods import format_period
 from bot.commands.registry import Router
 from bot.commands.values import read_new_time
-from bot.domain.instants import END_OF_DAY, put_off, shift, to_local, write_moment
+from bot.domain.instants import (
+    END_OF_WORKING_DAY,
+    format_local_time,
+    parse_new_time,
+    parse_postponement,
+    to_local,
+)
 from bot.domain.keys import Key, join_key
-from bot.domain.meetings.meetings import Phase, can_be_at
-from bot.domain.meetings.sessions import USUAL, Sitting, check_days, check_session_title, repeat_sitting
+from bot.domain.meetings.meetings import Phase, is_valid_phase_time
+from bot.domain.meetings.sessions import (
+    DEFAULT_SESSION_LENGTH,
+    Sitting,
+    check_days,
+    check_session_title,
+    repeat_sitting,
+)
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
 from bot.facts.calendar import has_dependent_election, list_dependent_votes
 from bot.facts.meetings import find_phases
@@ -58,8 +70,10 @@ def _build_meeting_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _read_first_sitting(ctx: Context) -> Sitting:
     community = ctx.tx.community
-    hour = community.calendar.at if community.calendar else END_OF_DAY
-    return read_times(ctx, Sitting(ctx.now, ctx.now + USUAL, community.zone), is_new=True, hour=hour)
+    hour = community.calendar.at if community.calendar else END_OF_WORKING_DAY
+    return read_times(
+        ctx, Sitting(ctx.now, ctx.now + DEFAULT_SESSION_LENGTH, community.zone), is_new=True, hour=hour
+    )
 
 
 def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -107,7 +121,7 @@ def add_meeting(ctx: Context) -> Reply:
     title = check_session_title(ctx.text("title"))
     details = read_details(ctx)
     sitting = _read_first_sitting(ctx)
-    with name_parameter("days"):
+    with blame_parameter("days"):
         sittings = [repeat_sitting(sitting, day) for day in range(check_days(ctx.text("days"), sitting))]
     starts_at = sitting.starts_at
     key = join_key("single", fold_text(title), starts_at)  # planned twice, it is the same meeting
@@ -143,7 +157,7 @@ def add_meeting(ctx: Context) -> Reply:
 def _read_saved_date(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     meeting = find_coming_meeting(ctx)
-    return StoredValues({"date": write_moment(meeting.starts_at, meeting.zone)})
+    return StoredValues({"date": format_local_time(meeting.starts_at, meeting.zone)})
 
 
 @router.command(
@@ -167,10 +181,10 @@ def change_date(ctx: Context) -> Reply:
     hour = to_local(before.starts_at, before.zone).time()
     # In “earlier by 2 days”, “by” is also the keyword of a phase.
     words = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
-    with name_parameter("date"):
+    with blame_parameter("date"):
         date = read_new_time(ctx.with_values(date=words), "date", before.starts_at, before.zone)
-        starts_at = shift(date, before.starts_at, ctx.now, before.zone, hour)
-    ctx.pinned_values.update(date=write_moment(starts_at, before.zone), when="")
+        starts_at = parse_new_time(date, before.starts_at, ctx.now, before.zone, hour)
+    ctx.pinned_values.update(date=format_local_time(starts_at, before.zone), when="")
     if starts_at == before.starts_at:
         raise Refusal(
             "{meeting} is already scheduled for that date. It starts on {at}.", meeting=before, at=starts_at
@@ -196,7 +210,7 @@ def _read_saved_phase(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
     meeting = find_held_meeting(ctx)
     phase, _ = _read_phase(ctx)
-    return StoredValues({"when": write_moment(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
+    return StoredValues({"when": format_local_time(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
 
 
 def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -243,9 +257,9 @@ def change_phase(ctx: Context) -> Reply:
         ctx.with_values(when=when), raw_values={**ctx.raw_values, "phase": phase.value, "when": when}
     )
     words = read_new_time(placed, "when", planned[phase], meeting.zone)
-    at = put_off(words, planned[phase], ctx.now, meeting.zone, END_OF_DAY)
-    ctx.pinned_values.update(phase=phase.value, when=write_moment(at, meeting.zone))
-    if not can_be_at(phase, at, meeting):
+    at = parse_postponement(words, planned[phase], ctx.now, meeting.zone, END_OF_WORKING_DAY)
+    ctx.pinned_values.update(phase=phase.value, when=format_local_time(at, meeting.zone))
+    if not is_valid_phase_time(phase, at, meeting):
         raise Refusal(
             "That deadline does not fit the schedule for {meeting}. "
             "You entered {at}, and the meeting runs from {begins} to {ends}.",

@@ -16,7 +16,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import check_place
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
-from bot.domain.refusal import name_parameter
+from bot.domain.refusal import blame_parameter
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.meetings import render_details
 from bot.meetings.meeting_choice import ANY_MEETING, find_coming_meeting, find_held_meeting
@@ -51,7 +51,7 @@ def read_details(ctx: Context) -> dict[str, str]:
     details = {}
     for name, check in _CHECKS.items():
         if ctx.text(name).strip():
-            with name_parameter(name):
+            with blame_parameter(name):
                 details[name] = check(ctx.text(name))
         elif name in ctx.request.args.fields:
             details[name] = ""

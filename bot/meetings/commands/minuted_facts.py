@@ -9,11 +9,11 @@ from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.attendance import Presence
-from bot.domain.meetings.corrections import PLAIN, Change, FactKind, MinutedFact
+from bot.domain.meetings.corrections import PLAIN_TEXT_DETAIL, CorrectionKind, FactKind, MinutedFact
 from bot.domain.meetings.hands import HandCount
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.policy import Action
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal
 from bot.facts.corrections import Difference, keep_present_facts, list_differences
 from bot.facts.minutes import has_unsent_corrections
@@ -64,7 +64,7 @@ def _require_corrections(ctx: Context) -> None:
 def discard_corrections(ctx: Context) -> Reply:
     minutes = find_minutes(ctx)
     corrections = [
-        one for one in find_unsent(ctx.tx, minutes).corrections if one.change is not Change.RESULTS
+        one for one in find_unsent(ctx.tx, minutes).corrections if one.change is not CorrectionKind.RESULTS
     ]
     for difference in list_differences(ctx.tx, minutes):
         _restore(ctx, minutes.meeting_id, difference)
@@ -117,9 +117,11 @@ def _restore_apology(ctx: Context, meeting_id: int, difference: Difference) -> N
 def _restore_entry(ctx: Context, entry_id: int, sent: MinutedFact | None) -> None:
     entry = expect(ctx.tx.decisions.get_by_id(entry_id))
     text = (sent.text or "") if sent else ""
-    if sent and sent.detail == PLAIN and not entry.is_decision:  # corrected notes are always Markdown
-        text = quote_plain(text)
-    count = HandCount.from_json(sent.detail) if sent and sent.detail not in ("", PLAIN) else None
+    if (
+        sent and sent.detail == PLAIN_TEXT_DETAIL and not entry.is_decision
+    ):  # corrected notes are always Markdown
+        text = escape_plain_text(text)
+    count = HandCount.from_json(sent.detail) if sent and sent.detail not in ("", PLAIN_TEXT_DETAIL) else None
     correct_entry(ctx.tx, entry, text, count, ctx.member.id)
 
 

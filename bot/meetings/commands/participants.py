@@ -189,7 +189,7 @@ def enter_apology(ctx: Context) -> Reply:
     if meeting.is_ahead(ctx.now):
         _enter_answers(ctx, meeting, people, Attendance.NO)
         unchanged = ctx.muted("Sending apologies does not cancel an organisation’s sign-up.")
-        note = None if ctx.tx.community.is_of_people else unchanged
+        note = None if ctx.tx.community.is_club else unchanged
         return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people), note)
     added = _enter_late_apologies(ctx, meeting, people)
     ids = ",".join(f"#{person.id}" for person in added[:MOST_BOXES])

@@ -18,7 +18,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, is_under_way
 from bot.domain.meetings.decisions import Entry, join_notes
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.notes import LONGEST_NOTES, merge_notes
+from bot.domain.meetings.notes import MAX_NOTES_LENGTH, merge_notes
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
@@ -49,7 +49,7 @@ from bot.votes.two_thirds import TWO_THIRDS
 router = Router()
 
 ITEM = replace(decisions.ITEM, key=True)
-NOTES = replace(decisions.NOTE, optional=True, limit=LONGEST_NOTES)
+NOTES = replace(decisions.NOTE, optional=True, limit=MAX_NOTES_LENGTH)
 PAUSE = timedelta(minutes=10)
 """After the meeting, a change of the notes is a correction if nobody has typed for so long."""
 MINUTES_TO_VOTE = (2, 5)
@@ -96,7 +96,7 @@ def save_notes(ctx: Context) -> Reply:
     stored = join_notes(notes)
     text = merge_notes(stored, ctx.text("base"), ctx.text("text"))
     if text != stored:
-        _store_notes(ctx, item, notes, check_text(text, LONGEST_NOTES) if text else "")
+        _store_notes(ctx, item, notes, check_text(text, MAX_NOTES_LENGTH) if text else "")
     return ctx.done("Notes saved")
 
 
@@ -167,7 +167,7 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     has = {
         "options": any(map(takes_options, profiles)),
         "secret": any(map(is_secret, profiles)),
-        TWO_THIRDS.name: ctx.tx.community.is_of_people,
+        TWO_THIRDS.name: ctx.tx.community.is_club,
     }
     inputs = (field for field in form.inputs if has.get(field.name, True) or values.get(field.name))
     folded = (name for name in form.folded if has.get(name, True))
@@ -298,7 +298,9 @@ def _note_early_start(ctx: Context, meeting: Meeting) -> None:
     if coming is None:
         return
     free_from = max(session.ends_at for session in sessions if session.starts_at < ctx.now)
-    times = [at for at in list_times_of_work(ctx.tx, meeting) if coming.admits(at) and at > free_from]
+    times = [
+        at for at in list_times_of_work(ctx.tx, meeting) if coming.is_open_for_check_in(at) and at > free_from
+    ]
     if times:
         starts_at = min(*times, ctx.now - timedelta(minutes=1))  # a session cannot be empty
         ctx.tx.sessions.change(coming, replace(coming.sitting, starts_at=starts_at))

@@ -103,7 +103,7 @@ def add_session(ctx: Context) -> Reply:
 
 
 def read_new_sitting(ctx: Context, meeting: Meeting, title: str) -> Sitting:
-    usual = Sitting(meeting.starts_at, meeting.starts_at + rules.USUAL, meeting.zone)
+    usual = Sitting(meeting.starts_at, meeting.starts_at + rules.DEFAULT_SESSION_LENGTH, meeting.zone)
     return replace(
         read_times(ctx, usual, is_new=True),
         title=rules.check_session_title(title) if title else "",
@@ -112,8 +112,8 @@ def read_new_sitting(ctx: Context, meeting: Meeting, title: str) -> Sitting:
 
 
 def _refuse_full(ctx: Context, meeting: Meeting) -> None:
-    if len(ctx.tx.sessions.of_meeting(meeting.id)) >= rules.MOST_SESSIONS:
-        raise Refusal("A meeting can have at most {count} sessions.", count=rules.MOST_SESSIONS)
+    if len(ctx.tx.sessions.of_meeting(meeting.id)) >= rules.MAX_SESSIONS:
+        raise Refusal("A meeting can have at most {count} sessions.", count=rules.MAX_SESSIONS)
 
 
 def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:

@@ -12,7 +12,7 @@ from bot.commands.params import build_translated_options, list_organisation_opti
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key
-from bot.domain.meetings.attendance import PRESENCES
+from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import Rank
@@ -104,7 +104,9 @@ def _read_saved_answer(ctx: Context) -> StoredValues:
     ctx.authorise(Action.TAKE_PART)
     meeting = _find_meeting(ctx)
     answer = find_own_answer(ctx.tx, meeting, ctx.member)
-    checks_in = any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id))
+    checks_in = any(
+        session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)
+    )
     return StoredValues({"how": answer.value if answer else ""}, is_draft=checks_in)
 
 
@@ -120,7 +122,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         form = replace(form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE.name))
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
     buttons = (Button(ctx.l10n.title(other), "attend", (str(other.id),), form=True) for other in others)
-    if any(session.admits(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
+    if any(session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
         check_in = ctx.l10n.words("Check in")
         form = replace(form, title=check_in, submit=check_in)
     return replace(form, others=tuple(buttons))
@@ -159,7 +161,9 @@ def attend(ctx: Context) -> Reply:
         _name_delegate(ctx, organisation)
     if how is Attendance.NO and (left := leave_meeting(ctx, meeting)):
         return left
-    current = [session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.admits(ctx.now)]
+    current = [
+        session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(ctx.now)
+    ]
     if current and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
     store_answer(ctx, meeting, ctx.member, how)
@@ -360,7 +364,7 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
 
 def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
     organisation = ctx.own_organisation()
-    presence = PRESENCES[how]
+    presence = PRESENCE_BY_ANSWER[how]
     name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
     comes = how is not Attendance.NO
     is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)

@@ -15,9 +15,9 @@ from bot.domain.meetings import sessions as rules
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Site
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
-from bot.domain.zones import read_zone
+from bot.domain.zones import parse_zone
 from bot.meetings.cards import sessions as cards
 from bot.meetings.commands.session_changes import list_next_steps
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
@@ -103,12 +103,12 @@ def add_site(ctx: Context) -> Reply:
     meeting = find_coming_meeting(ctx)
     name = rules.check_session_title(ctx.text("name"))
     if existing := _find_site(ctx, meeting, name):
-        with name_parameter("name"):
+        with blame_parameter("name"):
             raise Refusal("A venue called “{name}” already exists.", name=existing.name).offer(
                 "Edit venue", "change-site", str(meeting.id), existing.name
             )
-    if len(ctx.tx.sites.of_meeting(meeting.id)) >= rules.MOST_SITES:
-        raise Refusal("A meeting can have at most {count} venues.", count=rules.MOST_SITES)
+    if len(ctx.tx.sites.of_meeting(meeting.id)) >= rules.MAX_SITES:
+        raise Refusal("A meeting can have at most {count} venues.", count=rules.MAX_SITES)
     _save_site(ctx, meeting, name, _read_zone(ctx, meeting.zone))
     return _show_sites(ctx, meeting, name)
 
@@ -122,8 +122,8 @@ def _save_site(ctx: Context, meeting: Meeting, name: str, zone: str) -> None:
 
 
 def _read_zone(ctx: Context, otherwise: str) -> str:
-    with name_parameter("zone"):
-        return read_zone(ctx.text("zone")) if ctx.text("zone") else otherwise
+    with blame_parameter("zone"):
+        return parse_zone(ctx.text("zone")) if ctx.text("zone") else otherwise
 
 
 def _list_sites(ctx: Context) -> list[tuple[str, str]]:

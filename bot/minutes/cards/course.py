@@ -8,7 +8,7 @@ from datetime import date
 
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import EARLY, Session
+from bot.domain.meetings.sessions import CHECK_IN_WINDOW, Session
 from bot.minutes.cards.parts import MinutedItem, keep_heading, list_minuted_items, write_item_heading
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -59,7 +59,7 @@ def _name_day(day: date, l10n: Localizer) -> str:
 def _list_unreached(items: Sequence[MinutedItem], sessions: Sequence[Session]) -> list[MinutedItem]:
     """Only the chair's desk can tell: from the first item that it began, if it served the last session."""
     begun = {one.number: one.item.begun_at for one in items if one.item.begun_at}
-    if not begun or any(max(begun.values()) < session.starts_at - EARLY for session in sessions):
+    if not begun or any(max(begun.values()) < session.starts_at - CHECK_IN_WINDOW for session in sessions):
         return []
-    later = (one for one in items[min(begun) :] if one.number not in begun and not one.item.is_waiting)
+    later = (one for one in items[min(begun) :] if one.number not in begun and not one.item.is_pending)
     return [one for one in later if replace(one, reports=()).is_empty]

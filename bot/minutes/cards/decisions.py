@@ -105,11 +105,11 @@ def say_headcount(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spa
 def say_presence(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:
     """After the meeting, Plenary only knows who attended, and not who was there for this decision."""
     count = headcount.present
-    if tx.community.is_of_people and headcount.is_late:
+    if tx.community.is_club and headcount.is_late:
         return l10n.count(
             "{count} member attended the meeting.", "{count} members attended the meeting.", count
         )
-    if tx.community.is_of_people:
+    if tx.community.is_club:
         return l10n.count("{count} member was present.", "{count} members were present.", count)
     if headcount.is_late:
         return l10n.count(

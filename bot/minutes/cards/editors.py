@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from bot.domain.meetings.minutes import Part
-from bot.domain.meetings.notes import LONGEST_NOTES
-from bot.domain.text_limits import LIMIT
+from bot.domain.meetings.minutes import MinutesPart
+from bot.domain.meetings.notes import MAX_NOTES_LENGTH
+from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.minutes.cards.decisions import name_badge, say_with_hands
 from bot.minutes.cards.parts import TITLES
 from bot.minutes.cards.votes import say_result
@@ -55,7 +55,7 @@ def name_box(original: Original) -> str:
     """The discussion is an item's share of the agenda's text, and has the name of that box."""
     match original.kind:
         case Kind.DISCUSSION:
-            return f"text-{Part.AGENDA}"
+            return f"text-{MinutesPart.AGENDA}"
         case Kind.PART:
             return f"text-{original.subject}"
         case Kind.DECISION | Kind.ACTION:
@@ -65,7 +65,9 @@ def name_box(original: Original) -> str:
 
 
 def find_limit(original: Original) -> int:
-    return max(LONGEST_NOTES if original.kind is Kind.DISCUSSION else LIMIT, len(original.text) + GROWTH)
+    return max(
+        MAX_NOTES_LENGTH if original.kind is Kind.DISCUSSION else MAX_TEXT_LENGTH, len(original.text) + GROWTH
+    )
 
 
 def build_box(original: Original, value: str, l10n: Localizer) -> Line | Paragraph:

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.agenda import locate_background
 from bot.facts.minutes import list_minuted_votes
 from bot.facts.reports import list_attached
@@ -46,20 +46,20 @@ def _list_topics(
 ) -> Iterator[tuple[str, list[Text]]]:
     """The briefing's opening words, the items, and then the votes and reports that have no item."""
 
-    def link_files(about: About, subject_id: int) -> list[Text]:
-        own = render_file_links(tx.files.list_attached(about.of(subject_id)), l10n, url)
-        voted = read_vote(tx, subject_id).rule.subject if about is About.VOTE else ""
-        return [*render_version_file(tx, Subject.parse(voted), l10n, url), *own] if voted else own
+    def link_files(about: BackgroundSubject, subject_id: int) -> list[Text]:
+        own = render_file_links(tx.files.list_attached(about.build_key(subject_id)), l10n, url)
+        voted = read_vote(tx, subject_id).rule.subject if about is BackgroundSubject.VOTE else ""
+        return [*render_version_file(tx, EndorsementSubject.parse(voted), l10n, url), *own] if voted else own
 
-    yield l10n.minutes.words("From the secretariat"), link_files(About.MEETING, meeting.id)
+    yield l10n.minutes.words("From the secretariat"), link_files(BackgroundSubject.MEETING, meeting.id)
     items = list_minuted_items(tx, meeting)
     for minuted in items:
         reported = (line for report in minuted.reports for line in _link_report_files(tx, report, l10n, url))
         yield name_item(tx, minuted.item, l10n), [*link_files(*locate_background(minuted.item)), *reported]
     listed = {locate_background(minuted.item) for minuted in items}
     for vote in list_minuted_votes(tx, meeting):
-        if (About.VOTE, vote.id) not in listed:
-            yield plain(say_question(vote.rule, l10n)), link_files(About.VOTE, vote.id)
+        if (BackgroundSubject.VOTE, vote.id) not in listed:
+            yield plain(say_question(vote.rule, l10n)), link_files(BackgroundSubject.VOTE, vote.id)
     for report in list_other_reports(tx, meeting):
         title = l10n.minutes.words("Report of {group}", group=tx.groups.get(report.group_id))
         yield title, _link_report_files(tx, report, l10n, url)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import OVERRUN
+from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.facts.agenda import list_agenda_items
@@ -49,17 +49,17 @@ def say_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
 
 def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime | None:
     """When the first item began. None if the chair only began to follow the agenda at a later item."""
-    items = [item for item in list_agenda_items(tx, meeting) if not item.is_waiting]
+    items = [item for item in list_agenda_items(tx, meeting) if not item.is_pending]
     if not items or items[0].begun_at is None:
         return None
     began_at = min(item.begun_at for item in items if item.begun_at)
-    return began_at if first.admits(began_at) else None
+    return began_at if first.is_open_for_check_in(began_at) else None
 
 
 def _find_end(meeting: Meeting, last: Session) -> datetime | None:
     """None if nobody ended the meeting, or only did so long after its last session."""
     ended_at = meeting.adjourned_at
-    return ended_at if ended_at and ended_at <= last.ends_at + OVERRUN else None
+    return ended_at if ended_at and ended_at <= last.ends_at + MAX_OVERRUN else None
 
 
 def _is_same_day(start: datetime, end: datetime, zone: str) -> bool:

@@ -4,7 +4,14 @@ from __future__ import annotations
 
 from bot.domain.community import choose_name
 from bot.domain.instants import to_local
-from bot.domain.meetings.minutes import Edition, Erased, Minutes, MinutesState, Part, Version
+from bot.domain.meetings.minutes import (
+    Edition,
+    ErasureScope,
+    Minutes,
+    MinutesPart,
+    MinutesState,
+    MinutesVersion,
+)
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
@@ -45,7 +52,7 @@ def name_minutes(tx: Transaction, l10n: Localizer) -> str:
 def write_number(tx: Transaction, minutes: Minutes) -> str:
     """The number of published minutes; "" before."""
     record = tx.community.record
-    return minutes.number.write(record.series if record else "NFR") if minutes.number else ""
+    return minutes.number.to_text(record.series if record else "NFR") if minutes.number else ""
 
 
 def write_title(tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_number: bool = True) -> str:
@@ -73,14 +80,16 @@ def name_edition(which: Edition, l10n: Localizer) -> str:
     return l10n.words(_EDITIONS[which])
 
 
-def render_erasure(minutes: Minutes, version: Version | None, which: Edition, l10n: Localizer) -> list[Text]:
+def render_erasure(
+    minutes: Minutes, version: MinutesVersion | None, which: Edition, l10n: Localizer
+) -> list[Text]:
     """The notice in an edition of the published version that an erasure has changed."""
     if minutes.erased is None or version != minutes.latest:
         return []
-    if minutes.erased is Erased.PERSON and which is Edition.PUBLIC:
+    if minutes.erased is ErasureScope.PERSON and which is Edition.PUBLIC:
         return []
     spans = l10n.say("A name was erased from these minutes after they were published.")
-    if minutes.erased is Erased.TEXT:
+    if minutes.erased is ErasureScope.TEXT:
         spans += (
             " ",
             *l10n.say("The digital fingerprint of the minutes has changed because of the erasure."),
@@ -89,7 +98,7 @@ def render_erasure(minutes: Minutes, version: Version | None, which: Edition, l1
 
 
 def _list_facts(
-    tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer
+    tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer
 ) -> list[tuple[str, Spans]]:
     """Reference and state; for a stored version also its number and hash."""
     reference, state = write_number(tx, minutes), read_minutes_state(tx, minutes)
@@ -108,7 +117,7 @@ def render_edition(
     tx: Transaction,
     minutes: Minutes,
     content: Content,
-    version: Version | None,
+    version: MinutesVersion | None,
     which: Edition,
     l10n: Localizer,
     *,
@@ -129,7 +138,7 @@ def _render_sheet(
     tx: Transaction,
     minutes: Minutes,
     content: Content,
-    version: Version | None,
+    version: MinutesVersion | None,
     which: Edition,
     l10n: Localizer,
     *,
@@ -138,8 +147,8 @@ def _render_sheet(
     summary = read_summary(content.find_outcomes(l10n.language))
     if summary is None:
         return _render_by_part(tx, minutes, content, version, which, l10n)
-    parts = {part: content.part(part, l10n.language) for part in Part}
-    is_replaced = (Part.AGENDA, parts[Part.AGENDA].language) in content.replaced
+    parts = {part: content.part(part, l10n.language) for part in MinutesPart}
+    is_replaced = (MinutesPart.AGENDA, parts[MinutesPart.AGENDA].language) in content.replaced
     sheet = Sheet(tx, parts, summary, which, l10n, url, is_replaced)
     head = sheet.render_head(_say_state(tx, minutes, version, l10n))
     erasure = render_erasure(minutes, version, which, l10n)
@@ -149,7 +158,7 @@ def _render_sheet(
     return [*head, *_render_later_news(tx, minutes, version, l10n), *erasure, *sheet.render_body(), *end]
 
 
-def _say_state(tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer) -> Spans:
+def _say_state(tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer) -> Spans:
     state = read_minutes_state(tx, minutes)
     if state is MinutesState.DRAFT:
         return l10n.minutes.say("This is a draft.")
@@ -165,7 +174,7 @@ def _say_state(tx: Transaction, minutes: Minutes, version: Version | None, l10n:
 
 
 def _render_later_news(
-    tx: Transaction, minutes: Minutes, version: Version | None, l10n: Localizer
+    tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer
 ) -> list[Text]:
     """Says what has happened since a version that waits to be published, because its text cannot change."""
     is_waiting = read_minutes_state(tx, minutes) in (MinutesState.CIRCULATED, MinutesState.AGREED)
@@ -191,7 +200,9 @@ def _say_worth(tx: Transaction, l10n: Localizer) -> Spans:
     )
 
 
-def _say_fingerprint(minutes: Minutes, version: Version | None, l10n: Localizer, url: str | None) -> Spans:
+def _say_fingerprint(
+    minutes: Minutes, version: MinutesVersion | None, l10n: Localizer, url: str | None
+) -> Spans:
     if version is None:
         return ()
     if url is None:
@@ -212,7 +223,7 @@ def _render_by_part(
     tx: Transaction,
     minutes: Minutes,
     content: Content,
-    version: Version | None,
+    version: MinutesVersion | None,
     which: Edition,
     l10n: Localizer,
 ) -> list[Element]:

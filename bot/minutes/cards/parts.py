@@ -15,7 +15,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.agenda import Item, Source, SourceKind
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.facts.agenda import list_agenda_items
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
@@ -33,31 +33,31 @@ from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text
 
 TITLES = {
-    Part.MEETING: minutes_noop("The meeting"),
-    Part.ATTENDANCE: minutes_noop("Attendance"),
-    Part.AGENDA: minutes_noop("Agenda and discussion"),
-    Part.UPDATES: minutes_noop("More from the groups"),
-    Part.DECISIONS: minutes_noop("Decisions of the room"),
-    Part.VOTES: minutes_noop("Votes"),
-    Part.ELECTIONS: minutes_noop("Elections"),
-    Part.ACTIONS: minutes_noop("Actions"),
+    MinutesPart.MEETING: minutes_noop("The meeting"),
+    MinutesPart.ATTENDANCE: minutes_noop("Attendance"),
+    MinutesPart.AGENDA: minutes_noop("Agenda and discussion"),
+    MinutesPart.UPDATES: minutes_noop("More from the groups"),
+    MinutesPart.DECISIONS: minutes_noop("Decisions of the room"),
+    MinutesPart.VOTES: minutes_noop("Votes"),
+    MinutesPart.ELECTIONS: minutes_noop("Elections"),
+    MinutesPart.ACTIONS: minutes_noop("Actions"),
 }
 ORDER = (
-    Part.AGENDA,
-    Part.UPDATES,
-    Part.DECISIONS,
-    Part.ACTIONS,
-    Part.VOTES,
-    Part.ELECTIONS,
-    Part.ATTENDANCE,
-    Part.MEETING,
+    MinutesPart.AGENDA,
+    MinutesPart.UPDATES,
+    MinutesPart.DECISIONS,
+    MinutesPart.ACTIONS,
+    MinutesPart.VOTES,
+    MinutesPart.ELECTIONS,
+    MinutesPart.ATTENDANCE,
+    MinutesPart.MEETING,
 )
 """The order of the parts in a form, and in versions that were drafted without item numbers."""
 NO_ITEM = "–"
 
 
 def render_minutes_part(
-    tx: Transaction, meeting: Meeting, which: Part, texts: Texts, l10n: Localizer
+    tx: Transaction, meeting: Meeting, which: MinutesPart, texts: Texts, l10n: Localizer
 ) -> Card:
     """A part of the minutes from current data; it may be empty. People are stored by id."""
     l10n = l10n.minutes
@@ -250,15 +250,15 @@ def _say_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     return l10n.minutes.say("{who}, by {day}", who=who, day=day)
 
 
-_WORDED: Mapping[Part, Callable[[Transaction, Meeting, Texts, Localizer], Iterable[Element]]] = {
-    Part.AGENDA: _render_agenda,
-    Part.UPDATES: _render_other_reports,
-    Part.DECISIONS: _render_decisions,
-    Part.ACTIONS: _render_actions,
+_WORDED: Mapping[MinutesPart, Callable[[Transaction, Meeting, Texts, Localizer], Iterable[Element]]] = {
+    MinutesPart.AGENDA: _render_agenda,
+    MinutesPart.UPDATES: _render_other_reports,
+    MinutesPart.DECISIONS: _render_decisions,
+    MinutesPart.ACTIONS: _render_actions,
 }
-_FIXED: Mapping[Part, Callable[[Transaction, Meeting, Localizer], Iterable[Element]]] = {
-    Part.MEETING: render_meeting,
-    Part.ATTENDANCE: render_attendance,
-    Part.VOTES: render_votes,
-    Part.ELECTIONS: render_elections,
+_FIXED: Mapping[MinutesPart, Callable[[Transaction, Meeting, Localizer], Iterable[Element]]] = {
+    MinutesPart.MEETING: render_meeting,
+    MinutesPart.ATTENDANCE: render_attendance,
+    MinutesPart.VOTES: render_votes,
+    MinutesPart.ELECTIONS: render_elections,
 }

@@ -102,7 +102,7 @@ def _name_person(tx: Transaction, span: Span) -> Spans:
         name = ""
     if not name:
         return (span.name or "—",)
-    if tx.community.is_of_people or not span.name:
+    if tx.community.is_club or not span.name:
         return (Person(name),)
     return Person(name), f" ({span.name})"
 

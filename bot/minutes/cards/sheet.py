@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from unicodedata import bidirectional
 
-from bot.domain.meetings.minutes import Edition, Part
+from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.domain.prose import ProseLine, Run
 from bot.minutes.cards.attendance import render_participants
 from bot.minutes.cards.course import Day
@@ -66,7 +66,7 @@ class _Matter:
 @dataclass(frozen=True, slots=True)
 class Sheet:
     tx: Transaction
-    parts: Mapping[Part, Card]
+    parts: Mapping[MinutesPart, Card]
     summary: Summary
     edition: Edition
     l10n: Localizer
@@ -76,7 +76,7 @@ class Sheet:
     """whether one text replaces all items. The outcomes then come before it"""
 
     def render_head(self, state: Spans) -> list[Element]:
-        stored = self.parts[Part.MEETING].body
+        stored = self.parts[MinutesPart.MEETING].body
         sentences = [element.spans for element in stored if isinstance(element, Text)]
         if self.edition is Edition.MEMBERS:
             offices = (pair for element in stored if isinstance(element, Fields) for pair in element.pairs)
@@ -89,17 +89,17 @@ class Sheet:
         decided = [*self._list_votes(), *self._list_elections(), *self._list_decisions()]
         body = (
             *self._render_decisions(decided),
-            *self._render_part(self.parts[Part.ACTIONS]),
+            *self._render_part(self.parts[MinutesPart.ACTIONS]),
             *(self._render_one_text(decided) if self.has_replaced_agenda else self._render_items(decided)),
             *self._render_unreached(),
-            *self._render_part(self.parts[Part.UPDATES]),
+            *self._render_part(self.parts[MinutesPart.UPDATES]),
         )
         counts = show_persons(self.tx, self._render_counts(), self.edition)
         return [*show_persons(self.tx, body, self.edition), *self._render_participants(), *counts]
 
     def say_numbering(self) -> Spans:
         """Explains a gap between the numbers of the items."""
-        headings = (passage.heading for passage in _split_passages(self.parts[Part.AGENDA].body))
+        headings = (passage.heading for passage in _split_passages(self.parts[MinutesPart.AGENDA].body))
         numbers = {*filter(None, map(read_item_number, headings)), *self.summary.course.unreached}
         if all(str(place + 1) in numbers for place in range(len(numbers))):
             return ()
@@ -128,10 +128,10 @@ class Sheet:
     def _render_one_text(self, decided: Sequence[_Matter]) -> list[Element]:
         outcomes = (element for matter in decided for element in self._render_matter(matter, ""))
         first = self.l10n.card(self.l10n.minutes.words("Votes and decisions"), *outcomes)
-        return [*self._render_part(first), *self._render_part(self.parts[Part.AGENDA])]
+        return [*self._render_part(first), *self._render_part(self.parts[MinutesPart.AGENDA])]
 
     def _render_items(self, decided: Sequence[_Matter]) -> Iterator[Element]:
-        agenda = self.parts[Part.AGENDA]
+        agenda = self.parts[MinutesPart.AGENDA]
         waiting = [*decided, *self._list_actions()]
         for beginning, passage in self._order_by_day(_split_passages(agenda.body)):
             yield from beginning
@@ -181,7 +181,7 @@ class Sheet:
         return self.l10n.minutes.say("{label}: {text}", label=label, text=text) if text else (label,)
 
     def _list_votes(self) -> Iterator[_Matter]:
-        for passage, outcome in _pair_passages(self.parts[Part.VOTES], self.summary.votes):
+        for passage, outcome in _pair_passages(self.parts[MinutesPart.VOTES], self.summary.votes):
             name = plain(passage.heading)
             match passage.body:
                 case _ if outcome is None:
@@ -194,7 +194,7 @@ class Sheet:
                     yield _Matter(outcome.item, (*passage.body, *counted), (), outcome.result, name)
 
     def _list_elections(self) -> Iterator[_Matter]:
-        for passage, outcome in _pair_passages(self.parts[Part.ELECTIONS], self.summary.elections):
+        for passage, outcome in _pair_passages(self.parts[MinutesPart.ELECTIONS], self.summary.elections):
             title = plain(passage.heading)
             if outcome:
                 body = (*passage.body, *self._add_proof(self.l10n.paragraph(), outcome))
@@ -207,7 +207,7 @@ class Sheet:
 
     def _render_counts(self) -> Iterator[Element]:
         """Versions up to release 0.3.0 end with the arithmetic of their elections."""
-        for passage in _split_passages(self.parts[Part.ELECTIONS].body):
+        for passage in _split_passages(self.parts[MinutesPart.ELECTIONS].body):
             if plain(passage.heading) == self._name_counts():
                 yield self._render_heading(passage.heading)
                 yield from passage.body
@@ -222,7 +222,7 @@ class Sheet:
 
     def _list_decisions(self) -> Iterator[_Matter]:
         added = Outcome(NO_ITEM, self.l10n.minutes.say("Agreed in the room"))
-        for reference, text in read_decisions(self.parts[Part.DECISIONS]):
+        for reference, text in read_decisions(self.parts[MinutesPart.DECISIONS]):
             outcome = self.summary.decisions.get(reference, added)
             label = Strong(outcome.label or self.l10n.minutes.words("Decision"))
             lines = filter(None, (self._say_labelled(label, (text,)), outcome.numbers))
@@ -231,13 +231,15 @@ class Sheet:
 
     def _list_actions(self) -> Iterator[_Matter]:
         label = Strong(self.l10n.minutes.words("Action"))
-        for table in (element for element in self.parts[Part.ACTIONS].body if isinstance(element, Table)):
+        for table in (
+            element for element in self.parts[MinutesPart.ACTIONS].body if isinstance(element, Table)
+        ):
             for item, text, owner in table.rows:
                 line = self.l10n.paragraph(*self._say_labelled(label, (*text, " — ", *owner)))
                 yield _Matter(plain(item), (line,))
 
     def _render_participants(self) -> Iterator[Element]:
-        stored = self.parts[Part.ATTENDANCE].body
+        stored = self.parts[MinutesPart.ATTENDANCE].body
         if stored:
             yield self.l10n.minutes.text("Who took part", Style.HEADING)
         for element in stored:
@@ -281,5 +283,5 @@ def _run_in_leads(body: Sequence[Element]) -> list[Element]:
 
 def _is_plain(line: ProseLine) -> bool:
     """A bold line would also give its direction to a paragraph that runs from right to left."""
-    is_leftwards = bidirectional((line.words or " ")[0]) in ("R", "AL")
+    is_leftwards = bidirectional((line.plain_text or " ")[0]) in ("R", "AL")
     return not (line.marker or line.is_heading or line.is_row or is_leftwards)

@@ -6,7 +6,7 @@ from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Kind
-from bot.domain.votes.endorsements import Subject, SubjectKind, gives_endorsement
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind, gives_endorsement
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.elections.cards import elections
@@ -53,7 +53,7 @@ def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     question = write_question(vote, l10n)
     if not _seeks_endorsement(vote):
         return question
-    usual = endorsements.list_own_questions(tx, Subject.parse(vote.rule.subject), l10n)
+    usual = endorsements.list_own_questions(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
     is_usual = dict(vote.rule.question).get(l10n.language) in usual
     return name_topic(tx, vote, l10n) if is_usual else question
 
@@ -63,7 +63,7 @@ def _seeks_endorsement(vote: Vote) -> bool:
 
 
 def _name_subject(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
-    subject = Subject.parse(vote.rule.subject)
+    subject = EndorsementSubject.parse(vote.rule.subject)
     name = endorsements.name_subject(tx, subject, l10n)
     if subject.kind is SubjectKind.MANDATE:
         return l10n.minutes.words("the {mandate}", mandate=name)
@@ -91,7 +91,7 @@ def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Elemen
         if isinstance(figures, Contest):
             body.append(_render_options(vote, figures, l10n))
     if vote.rule.subject:
-        subject = endorsements.say_subject(tx, Subject.parse(vote.rule.subject), l10n)
+        subject = endorsements.say_subject(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
         body.append(l10n.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
     return keep_voters((*body, *render_history(tx, vote, l10n)), l10n)

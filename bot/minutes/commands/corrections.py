@@ -12,11 +12,11 @@ from bot.commands.job_forms import open_subcommand_form
 from bot.commands.params import build_translated_options, find_language, list_language_options
 from bot.commands.registry import Router
 from bot.domain.meetings.minute_texts import MinuteText
-from bot.domain.meetings.minutes import Part
+from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.policy import Action
-from bot.domain.prose import quote_plain
-from bot.domain.refusal import Refusal, name_parameter, phrase
-from bot.domain.text_limits import LIMIT
+from bot.domain.prose import escape_plain_text
+from bot.domain.refusal import Refusal, blame_parameter, phrase
+from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.titled_links import spell_out_lines
 from bot.facts.decisions import list_decisions
 from bot.minutes import earlier_versions
@@ -54,7 +54,7 @@ _KEYS = (
         "Section",
         optional=True,
         key=True,
-        options=build_translated_options("note part", Part),
+        options=build_translated_options("note part", MinutesPart),
     ),
     Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options),
 )
@@ -97,7 +97,7 @@ def correct(ctx: Context) -> Reply:
         return correct_parts(ctx)
     ctx.pinned_values["language"] = language
     text = ctx.text("text")
-    if part is Part.DECISIONS:
+    if part is MinutesPart.DECISIONS:
         text = spell_out_lines(ctx.l10n.prose(text).lines) if text != editors.AS_RECORDED else text
     return _save_parts(editing, {part: text})
 
@@ -107,9 +107,11 @@ def _open_minutes(ctx: Context) -> Editing:
     return open_editing(ctx)
 
 
-def _read_part(ctx: Context) -> Part | None:
+def _read_part(ctx: Context) -> MinutesPart | None:
     unknown = gettext_noop("The minutes have no section called “{word}”.")
-    return ctx.require_choice("note part", Part, ctx.text("part"), unknown) if ctx.text("part") else None
+    return (
+        ctx.require_choice("note part", MinutesPart, ctx.text("part"), unknown) if ctx.text("part") else None
+    )
 
 
 def _read_language(ctx: Context) -> str:
@@ -125,7 +127,7 @@ def _read_language(ctx: Context) -> str:
     )
 
 
-def _find_original(editing: Editing, part: Part) -> Original:
+def _find_original(editing: Editing, part: MinutesPart) -> Original:
     l10n = editing.ctx.localizers(_read_language(editing.ctx))
     drafted = render_minutes_part(editing.ctx.tx, editing.meeting, part, editing.texts, l10n)
     return find_part_text(editing.texts, part, drafted, l10n)
@@ -137,13 +139,13 @@ def _read_decisions(editing: Editing) -> dict[Original, str]:
     return {one: tidy_lines(editing.texts.read(one, _read_language(editing.ctx))) for one in originals}
 
 
-def _write_box(editing: Editing, part: Part) -> str:
-    if part is Part.DECISIONS:
+def _write_box(editing: Editing, part: MinutesPart) -> str:
+    if part is MinutesPart.DECISIONS:
         return "\n".join(f"{one.subject}. {text}" for one, text in _read_decisions(editing).items())
     return editing.texts.read(_find_original(editing, part), _read_language(editing.ctx))
 
 
-def _is_replaced_elsewhere(editing: Editing, part: Part | None) -> bool:
+def _is_replaced_elsewhere(editing: Editing, part: MinutesPart | None) -> bool:
     """Whether a part has its original in another language, so that a text is a translation by default."""
     original = part and editing.texts.find_part(part)
     return bool(original and original.language != _read_language(editing.ctx))
@@ -158,7 +160,7 @@ def _read_saved(ctx: Context) -> StoredValues:
     texts = {f"text-{which}": _write_box(editing, which) for which in ORDER}
     sent = ctx.request.args.fields
     return StoredValues(
-        {name: text for name, text in texts.items() if 0 < len(text) <= LIMIT or name in sent}
+        {name: text for name, text in texts.items() if 0 < len(text) <= MAX_TEXT_LENGTH or name in sent}
     )
 
 
@@ -173,9 +175,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             values[name],
             optional=True,
             limit=editors.find_limit(_find_original(editing, part)),
-            shaped=part is not Part.DECISIONS,
+            shaped=part is not MinutesPart.DECISIONS,
         )
-        for part in Part
+        for part in MinutesPart
         if (name := f"text-{part}") in values
     )
     mark = YES if _is_replaced_elsewhere(editing, _read_part(ctx)) else ""
@@ -205,20 +207,22 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def correct_parts(ctx: Context) -> Reply:
     fields = ctx.request.args.fields
-    sent = {part: ctx.text(name) or fields[name] for part in Part if (name := f"text-{part}") in fields}
+    sent = {
+        part: ctx.text(name) or fields[name] for part in MinutesPart if (name := f"text-{part}") in fields
+    }
     if not sent:
         return Reply(open_form(ctx, ctx.raw_values))
     editing = _open_minutes(ctx)
     changes = {part: text for part, text in sent.items() if _is_touched(editing, part)}
     if not changes:
-        with name_parameter(f"text-{next(iter(sent))}"):
+        with blame_parameter(f"text-{next(iter(sent))}"):
             raise Refusal(
                 "Nothing has changed since version {number}.", number=find_minutes(ctx).latest.number
             )
     return _save_parts(editing, changes)
 
 
-def _is_touched(editing: Editing, part: Part) -> bool:
+def _is_touched(editing: Editing, part: MinutesPart) -> bool:
     """A released form says in “PART-was” which text its box began with. It overwrites no newer one."""
     ctx = editing.ctx
     fields = ctx.request.args.fields
@@ -236,13 +240,13 @@ def _is_touched(editing: Editing, part: Part) -> bool:
     return True
 
 
-def _save_parts(editing: Editing, changes: Mapping[Part, str]) -> Reply:
+def _save_parts(editing: Editing, changes: Mapping[MinutesPart, str]) -> Reply:
     ctx = editing.ctx
     form = None
     for part, text in changes.items():
         default = YES if _is_replaced_elsewhere(editing, part) else ""
         is_translation = ctx.request.args.by_name.get(TRANSLATION.name, default) == YES
-        if part is not Part.DECISIONS:
+        if part is not MinutesPart.DECISIONS:
             _replace_part(editing, _find_original(editing, part), text, is_translation=is_translation)
         elif is_translation or text == editors.AS_RECORDED:
             _translate_decisions(editing, text)
@@ -281,7 +285,7 @@ def _translate_decisions(editing: Editing, text: str) -> None:
             "The translation must include each decision exactly once, with no extra decisions.",
             remedy="Begin each decision with its number.",
         )
-    editing.save_translation(_find_original(editing, Part.DECISIONS), language, "")
+    editing.save_translation(_find_original(editing, MinutesPart.DECISIONS), language, "")
     for original in present:
         own = dict(lines).get(str(original.subject), "")
         editing.save_translation(original, language, "" if own == tidy_lines(original.text) else own)
@@ -304,7 +308,7 @@ def _open_decision_form(editing: Editing, text: str) -> Form:
     notice = ctx.l10n.text(
         "Decisions can only be edited in the decision form, so this text was not saved:", Style.NOTICE
     )
-    return replace(form, intro=(notice, ctx.l10n.prose(quote_plain(text or "—")), *form.intro))
+    return replace(form, intro=(notice, ctx.l10n.prose(escape_plain_text(text or "—")), *form.intro))
 
 
 @router.command(
@@ -324,7 +328,7 @@ def correct_passage(ctx: Context) -> Reply:
     editing = _open_minutes(ctx)
     passage = next((one for one in editing.list_passages() if one.number == ctx.number("number") > 0), None)
     keys = {"meeting": str(editing.meeting.id)}
-    if editing.texts.find_part(Part.AGENDA):
+    if editing.texts.find_part(MinutesPart.AGENDA):
         return Reply(_open_replaced_agenda(editing, keys))
     if passage is None:
         refusal = Refusal("Item {number} was not found in the minutes.", number=ctx.text("number"))
@@ -345,7 +349,7 @@ def correct_passage(ctx: Context) -> Reply:
 def _open_replaced_agenda(editing: Editing, keys: Mapping[str, str]) -> Form:
     """Its one editor, with the text that was meant for an item above it."""
     ctx = editing.ctx
-    form = open_other_form(ctx, "edit-minutes", {**keys, "passage": Kind.PART.of(Part.AGENDA)})
+    form = open_other_form(ctx, "edit-minutes", {**keys, "passage": Kind.PART.of(MinutesPart.AGENDA)})
     if not ctx.text("text"):
         return form
     notice = ctx.l10n.text(

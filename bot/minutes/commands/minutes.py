@@ -131,7 +131,7 @@ def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
 def _offer_comments(ctx: Context, minutes: Minutes) -> list[Button]:
     """Leads to the latest round that has comments."""
     rounds = list_rounds(ctx.tx, minutes)
-    discussed = [vote for vote in rounds if any(one.stands for one in ctx.tx.remarks.of_vote(vote.id))]
+    discussed = [vote for vote in rounds if any(one.is_visible for one in ctx.tx.remarks.of_vote(vote.id))]
     return [ctx.button("Read comments", "comments", str(vote.id)) for vote in discussed[-1:]]
 
 

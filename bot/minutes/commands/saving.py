@@ -6,11 +6,11 @@ from dataclasses import dataclass
 
 from bot.commands.context import Context
 from bot.domain.expecting import expect
-from bot.domain.meetings.agenda import LONGEST_TITLE
+from bot.domain.meetings.agenda import MAX_ITEM_TITLE_LENGTH
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.meetings.minutes import Minutes
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.minutes import is_being_written
 from bot.minutes.cards import editors
@@ -127,8 +127,8 @@ def _check_length(original: Original, text: str) -> str:
     limit = editors.find_limit(original)
     if original.kind is Kind.TITLE:
         text = " ".join(text.split())
-        limit = max(LONGEST_TITLE, len(original.text))
-    with name_parameter(editors.name_box(original)):
+        limit = max(MAX_ITEM_TITLE_LENGTH, len(original.text))
+    with blame_parameter(editors.name_box(original)):
         return check_length(
             text, limit, phrase("The text is too long ({length} characters, and the limit is {limit}).")
         )

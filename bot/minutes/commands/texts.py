@@ -10,12 +10,12 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import list_language_options, read_language
 from bot.commands.registry import Router
-from bot.domain.meetings.agenda import LONGEST_TITLE, ItemKind, ItemState, is_under_way
-from bot.domain.meetings.minutes import Part
-from bot.domain.meetings.notes import LONGEST_NOTES
+from bot.domain.meetings.agenda import MAX_ITEM_TITLE_LENGTH, ItemKind, ItemState, is_under_way
+from bot.domain.meetings.minutes import MinutesPart
+from bot.domain.meetings.notes import MAX_NOTES_LENGTH
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
-from bot.domain.text_limits import check_title, check_words
+from bot.domain.refusal import Refusal, blame_parameter
+from bot.domain.text_limits import check_text_has_words, check_title
 from bot.minutes.cards import editors
 from bot.minutes.commands.minutes import MEETING
 from bot.minutes.commands.saving import Editing, open_editing, require_editable
@@ -35,10 +35,10 @@ PART_BOXES = tuple(
         Takes.TEXT,
         "Text",
         optional=True,
-        is_rich_text=part is not Part.DECISIONS,
+        is_rich_text=part is not MinutesPart.DECISIONS,
         limit=LONGEST_BOX,
     )
-    for part in Part
+    for part in MinutesPart
 )
 _BOXES = (
     Param("title", Takes.LINE, "Title", optional=True),
@@ -145,11 +145,11 @@ def edit_minutes(ctx: Context) -> Reply:
 def _add_item(editing: Editing) -> str:
     """Adds an item that the agenda did not have, and returns the key of its passage."""
     ctx = editing.ctx
-    with name_parameter("title"):
-        title = check_title(ctx.text("title"), LONGEST_TITLE, Refusal("Enter a title first."))
-    box = f"text-{Part.AGENDA}"
-    with name_parameter(box):
-        notes = check_words(ctx.text(box), LONGEST_NOTES)
+    with blame_parameter("title"):
+        title = check_title(ctx.text("title"), MAX_ITEM_TITLE_LENGTH, Refusal("Enter a title first."))
+    box = f"text-{MinutesPart.AGENDA}"
+    with blame_parameter(box):
+        notes = check_text_has_words(ctx.text(box), MAX_NOTES_LENGTH)
     item = ctx.tx.agenda.propose(editing.meeting.id, title, ItemKind.DISCUSSION, ctx.member.id)
     add_discussion(ctx.tx, ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED), notes, ctx.member.id)
     return f"item-{item.id}"

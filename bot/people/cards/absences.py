@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from bot.commands.context import Context
 from bot.domain.community import choose_name
-from bot.domain.people.delegations import Place, read_unit_id, seat_unit
+from bot.domain.people.delegations import VotingPosition, read_unit_id, seat_unit
 from bot.domain.people.people import Member
 from bot.facts.people import list_places
 from bot.notifications.notification import Notification, RenderContext
@@ -21,14 +21,14 @@ from bot.views import Card, Spans, Strong, Style, Text
 class Held:
     """Something in which a member votes, as text for the reader."""
 
-    place: Place
+    place: VotingPosition
     unit: str
     body: str
     alternate: Member | None
 
 
 def describe_mandates(tx: Transaction, member_id: int, l10n: Localizer) -> tuple[Held, ...]:
-    entries = {seat_unit(s.id): tx.community.seat(s.slug) for s in tx.seats.of_member(member_id)}
+    entries = {seat_unit(s.id): tx.community.find_seat(s.slug) for s in tx.seats.of_member(member_id)}
     return tuple(
         Held(
             place,

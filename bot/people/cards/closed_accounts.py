@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.commands.proposals import OPEN_FORM_FIELD
-from bot.domain.people.people import Member, Unreachable
+from bot.domain.people.people import Member, UnreachableReason
 from bot.domain.policy import Action
 from bot.facts.closed_accounts import has_way_in, is_in_question, list_closed_accounts
 from bot.facts.people import describe_member
@@ -74,7 +74,9 @@ def _offer_staying(tx: Transaction, person: Member, l10n: Localizer, *, mails: b
         return l10n.button("No, still a member", "keep-member", number)
     if not mails:
         return l10n.button("Invite with a code", "keep-member", number)
-    has_bounced = any(one.unreachable is Unreachable.BOUNCED for one in tx.accounts.of_member(person.id))
+    has_bounced = any(
+        one.unreachable is UnreachableReason.BOUNCED for one in tx.accounts.of_member(person.id)
+    )
     if not person.mail or has_bounced or person.has_stopped_mail:
         return l10n.button("Invite by email", "keep-member", *ask_for_address(person), form=True)
     return l10n.button("Invite by email", "keep-member", number)

@@ -12,7 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.mail import InvitationProgress
 from bot.domain.people.people import Identity, Member
 from bot.domain.policy import Action
-from bot.domain.refusal import to_type
+from bot.domain.refusal import command_hint
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member, find_tenant
 from bot.facts.second_accounts import CODE_MAIL
@@ -201,7 +201,7 @@ def render_code(code: str, l10n: Localizer) -> Card:
         l10n.words("Your email verification code"),
         l10n.text(
             "To receive messages at this email address, open Plenary and send {command} within one hour.",
-            command=to_type("mail", code),
+            command=command_hint("mail", code),
         ),
     )
 
@@ -239,17 +239,17 @@ MOST_NAMES = 20
 
 def render_progress(tx: Transaction, progress: InvitationProgress, l10n: Localizer) -> tuple[Element, ...]:
     pairs = (
-        (l10n.words("No email address"), _join_names(tx, progress.unaddressed, l10n)),
-        (l10n.words("Invitations being sent"), str(len(progress.on_the_way)) if progress.on_the_way else ""),
+        (l10n.words("No email address"), _join_names(tx, progress.without_email, l10n)),
+        (l10n.words("Invitations being sent"), str(len(progress.queued)) if progress.queued else ""),
         (l10n.words("Not delivered"), _join_names(tx, progress.failed, l10n)),
         (l10n.words("Invited, not joined yet"), _join_names(tx, progress.sent, l10n)),
-        (l10n.words("Joined"), str(len(progress.come)) if progress.come else ""),
+        (l10n.words("Joined"), str(len(progress.joined_ids)) if progress.joined_ids else ""),
     )
     filled = tuple((label, words) for label, words in pairs if words)
     if not filled:
         return () if progress.ready else (l10n.text("Everyone on the list has an account."),)
     fields = l10n.fields(filled)
-    if not progress.unaddressed:
+    if not progress.without_email:
         return (fields,)
     note = l10n.text(
         "If someone has no email address, invite them individually and give them their code.", Style.MUTED

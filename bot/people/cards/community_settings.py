@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from bot.domain.community import CalendarRule, Community, Setting, choose_name
 from bot.domain.meetings.meeting_days import read_meeting_days
 from bot.domain.profiles import Roll
-from bot.domain.rhythms import LAST, WEEKS
+from bot.domain.rhythms import LAST_IN_MONTH, WEEKS_BY_RHYTHM
 from bot.domain.settings import collect_periods, reminds_on_day_before
 from bot.facts.votes import list_plenary_units
 from bot.groups.cards.call_series import name_days
@@ -36,10 +36,10 @@ _PLACES = {
     2: gettext_noop("on the second {weekday}"),
     3: gettext_noop("on the third {weekday}"),
     4: gettext_noop("on the fourth {weekday}"),
-    LAST: gettext_noop("on the last {weekday}"),
+    LAST_IN_MONTH: gettext_noop("on the last {weekday}"),
 }
 _MOST_NAMED = 3
-_RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS.items()}
+_RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS_BY_RHYTHM.items()}
 
 
 def name_setting(setting: Setting, l10n: Localizer) -> str:
@@ -58,7 +58,7 @@ def name_rule(calendar: CalendarRule, l10n: Localizer) -> str:
         return l10n.words("on the dates listed in the community’s configuration file")
     if days.weeks:
         return name_days(_RHYTHMS[days.weeks], calendar.first, l10n)
-    day = l10n.words(_PLACES[days.place], weekday=l10n.vocabulary.weekdays[days.weekday])
+    day = l10n.words(_PLACES[days.week_of_month], weekday=l10n.vocabulary.weekdays[days.weekday])
     if days.months:
         return l10n.words("{day} in {months}", day=day, months=name_months(days.months, l10n))
     return l10n.words("{day} of each month", day=day)
@@ -131,7 +131,7 @@ def say_votes(tx: Transaction, l10n: Localizer) -> Spans:
 
 
 def has_club_votes(tx: Transaction) -> bool:
-    return tx.community.is_of_people and bool(tx.community.plenary_profiles)
+    return tx.community.is_club and bool(tx.community.plenary_profiles)
 
 
 def render_overview(tx: Transaction, l10n: Localizer) -> list[Text]:

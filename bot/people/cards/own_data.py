@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from bot.commands.access import find_actor
 from bot.domain.people.people import Member
-from bot.domain.people.retention import YEAR, Kept
+from bot.domain.people.retention import YEAR, PersonalDataKind
 from bot.domain.policy import Action
 from bot.facts.own_data import list_kept_files
 from bot.facts.people import name_organisation
@@ -18,43 +18,47 @@ from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Card, Element, Fields, Moment, Spans, Style, Text
 
-_TITLES: Mapping[Kept, str] = {
-    Kept.PEOPLE: gettext_noop("Your personal details"),
-    Kept.ROLES: gettext_noop("Your roles"),
-    Kept.VOTES: gettext_noop("Your votes"),
-    Kept.WORDS: gettext_noop("Your comments and reasons"),
-    Kept.WORK: gettext_noop("Your contributions"),
-    Kept.MESSAGES: gettext_noop("Messages sent to you"),
-    Kept.WORDINGS: gettext_noop("Earlier versions of texts"),
-    Kept.ABSENCES: gettext_noop("Your away dates"),
-    Kept.READS: gettext_noop("Your exports"),
+_TITLES: Mapping[PersonalDataKind, str] = {
+    PersonalDataKind.PEOPLE: gettext_noop("Your personal details"),
+    PersonalDataKind.ROLES: gettext_noop("Your roles"),
+    PersonalDataKind.VOTES: gettext_noop("Your votes"),
+    PersonalDataKind.WORDS: gettext_noop("Your comments and reasons"),
+    PersonalDataKind.WORK: gettext_noop("Your contributions"),
+    PersonalDataKind.MESSAGES: gettext_noop("Messages sent to you"),
+    PersonalDataKind.WORDINGS: gettext_noop("Earlier versions of texts"),
+    PersonalDataKind.ABSENCES: gettext_noop("Your away dates"),
+    PersonalDataKind.READS: gettext_noop("Your exports"),
 }
-_WHY: Mapping[Kept, str] = {
-    Kept.PEOPLE: gettext_noop("To identify you and contact you"),
-    Kept.ROLES: gettext_noop("To show others who represents an organisation or group"),
-    Kept.VOTES: gettext_noop("To count your organisation’s votes and allow results to be verified"),
-    Kept.WORDS: gettext_noop("So that others can respond to your comments"),
-    Kept.WORK: gettext_noop("To keep a record of the community’s work"),
-    Kept.MESSAGES: gettext_noop("So that you are not asked the same thing twice"),
-    Kept.WORDINGS: gettext_noop("To show everyone what was changed"),
-    Kept.ABSENCES: gettext_noop("So that your organisation is not marked as inactive while you are away"),
-    Kept.READS: gettext_noop("To let people see who has exported their data"),
+_WHY: Mapping[PersonalDataKind, str] = {
+    PersonalDataKind.PEOPLE: gettext_noop("To identify you and contact you"),
+    PersonalDataKind.ROLES: gettext_noop("To show others who represents an organisation or group"),
+    PersonalDataKind.VOTES: gettext_noop(
+        "To count your organisation’s votes and allow results to be verified"
+    ),
+    PersonalDataKind.WORDS: gettext_noop("So that others can respond to your comments"),
+    PersonalDataKind.WORK: gettext_noop("To keep a record of the community’s work"),
+    PersonalDataKind.MESSAGES: gettext_noop("So that you are not asked the same thing twice"),
+    PersonalDataKind.WORDINGS: gettext_noop("To show everyone what was changed"),
+    PersonalDataKind.ABSENCES: gettext_noop(
+        "So that your organisation is not marked as inactive while you are away"
+    ),
+    PersonalDataKind.READS: gettext_noop("To let people see who has exported their data"),
 }
 
 
-def name_kind(kept: Kept, l10n: Localizer) -> str:
+def name_kind(kept: PersonalDataKind, l10n: Localizer) -> str:
     return l10n.words(_TITLES[kept])
 
 
-def explain_kind(kept: Kept, l10n: Localizer) -> str:
+def explain_kind(kept: PersonalDataKind, l10n: Localizer) -> str:
     return l10n.words(_WHY[kept])
 
 
-def describe_period(tx: Transaction, kept: Kept, l10n: Localizer) -> Spans:
+def describe_period(tx: Transaction, kept: PersonalDataKind, l10n: Localizer) -> Spans:
     period = tx.community.keep.get(kept)
     if period is None:
         return (l10n.words("indefinitely, but without your name once your data has been erased"),)
-    if kept is Kept.PEOPLE:
+    if kept is PersonalDataKind.PEOPLE:
         return l10n.say("for {time} after your last activity", time=write_period(period, l10n))
     return l10n.say("for {time}", time=write_period(period, l10n))
 
@@ -67,7 +71,7 @@ def write_period(period: timedelta, l10n: Localizer) -> str:
 
 
 def summarise_data(
-    tx: Transaction, member: Member, stored: Mapping[Kept, Sequence[StoredRow]], l10n: Localizer
+    tx: Transaction, member: Member, stored: Mapping[PersonalDataKind, Sequence[StoredRow]], l10n: Localizer
 ) -> Fields:
     organisation = name_organisation(tx, member.organisation_id)
     known = ", ".join(filter(None, (member.name, organisation, member.mail)))
@@ -147,7 +151,7 @@ class ErasurePlanned(Notification):
         why = (
             l10n.text(
                 "You have not used Plenary for {time}.",
-                time=write_period(tx.community.keep[Kept.PEOPLE], l10n),
+                time=write_period(tx.community.keep[PersonalDataKind.PEOPLE], l10n),
             )
             if erasure.asked_by is None
             else l10n.text("{person} requested the erasure.", person=tx.people.member(erasure.asked_by).name)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bot.domain.people.people import Member, Unreachable
+from bot.domain.people.people import Member, UnreachableReason
 from bot.facts.organisations import list_mandates_held
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
@@ -14,23 +14,23 @@ from bot.views import Actions, Button, Element, Strong, Text
 
 MOST = 8
 """How many people to name at the same time."""
-WHY: Mapping[Unreachable, str] = {
-    Unreachable.CLOSED: gettext_noop("{person}’s account has been closed."),
-    Unreachable.BLOCKED: gettext_noop("{person} has removed or blocked the app."),
-    Unreachable.BOUNCED: gettext_noop("Emails to {person} are bouncing."),
-    Unreachable.REFUSED: gettext_noop("The chat platform is rejecting messages to {person}."),
-    Unreachable.CUT: gettext_noop("{person}’s workspace is disconnected."),
-    Unreachable.UNMAILED: gettext_noop("{person} cannot be reached because emails are not being sent."),
-    Unreachable.STOPPED: gettext_noop("{person} has unsubscribed from all emails."),
-    Unreachable.INVITED: gettext_noop("{person} has been invited but has not joined yet."),
-    Unreachable.NEW: gettext_noop("{person} has not joined yet."),
-    Unreachable.ADDRESSLESS: gettext_noop("{person} has no account or email address."),
+WHY: Mapping[UnreachableReason, str] = {
+    UnreachableReason.CLOSED: gettext_noop("{person}’s account has been closed."),
+    UnreachableReason.BLOCKED: gettext_noop("{person} has removed or blocked the app."),
+    UnreachableReason.BOUNCED: gettext_noop("Emails to {person} are bouncing."),
+    UnreachableReason.REFUSED: gettext_noop("The chat platform is rejecting messages to {person}."),
+    UnreachableReason.CUT: gettext_noop("{person}’s workspace is disconnected."),
+    UnreachableReason.UNMAILED: gettext_noop("{person} cannot be reached because emails are not being sent."),
+    UnreachableReason.STOPPED: gettext_noop("{person} has unsubscribed from all emails."),
+    UnreachableReason.INVITED: gettext_noop("{person} has been invited but has not joined yet."),
+    UnreachableReason.NEW: gettext_noop("{person} has not joined yet."),
+    UnreachableReason.ADDRESSLESS: gettext_noop("{person} has no account or email address."),
 }
-CUT_OFF = (Unreachable.CUT, Unreachable.UNMAILED)
+CUT_OFF = (UnreachableReason.CUT, UnreachableReason.UNMAILED)
 """Their messages wait, and are sent once the connection works."""
-AWAITED = (Unreachable.INVITED, Unreachable.NEW)
+AWAITED = (UnreachableReason.INVITED, UnreachableReason.NEW)
 """Nothing is wrong with these people. There may be many, so that they share one line."""
-Lost = Sequence[tuple[Member, Unreachable]]
+Lost = Sequence[tuple[Member, UnreachableReason]]
 """People who cannot be reached, and why."""
 
 
@@ -40,7 +40,7 @@ def list_remedies(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Elem
         yield _render_line(tx, member, why, l10n)
         if remedy := _suggest_remedy(tx, member, why, l10n):
             has_left = l10n.button("{person} has left", "left", f"#{member.id}", person=member.name)
-            may_have_left = why is Unreachable.CLOSED and list_secretary_ids(tx) != [member.id]
+            may_have_left = why is UnreachableReason.CLOSED and list_secretary_ids(tx) != [member.id]
             yield Actions((remedy, has_left) if may_have_left else (remedy,))
     yield from l10n.count_more(len(in_trouble) - MOST)
 
@@ -67,24 +67,26 @@ def _count_rest(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Text]:
         yield l10n.text("Not joined yet: {names}.", names=names)
 
 
-def _render_line(tx: Transaction, member: Member, why: Unreachable, l10n: Localizer) -> Text:
+def _render_line(tx: Transaction, member: Member, why: UnreachableReason, l10n: Localizer) -> Text:
     return l10n.text(WHY[why], person=Strong(describe_member(tx, member)))
 
 
-def _suggest_remedy(tx: Transaction, member: Member, why: Unreachable, l10n: Localizer) -> Button | None:
+def _suggest_remedy(
+    tx: Transaction, member: Member, why: UnreachableReason, l10n: Localizer
+) -> Button | None:
     """A button that helps. Somebody with a closed account has probably left; others get a new code."""
-    if member.organisation_id is None or why is Unreachable.STOPPED:
+    if member.organisation_id is None or why is UnreachableReason.STOPPED:
         return None
-    if tx.community.is_of_people:
+    if tx.community.is_club:
         return l10n.button("Invite {name}", "invite", f"#{member.id}", name=member.name)
     organisation = tx.organisations.get(member.organisation_id).name
-    if why is Unreachable.CLOSED and list_mandates_held(tx, member.id):
+    if why is UnreachableReason.CLOSED and list_mandates_held(tx, member.id):
         return l10n.button("Replace {name}", "delegate", organisation, name=member.name)
     return l10n.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 
 
 def invite_next(tx: Transaction, lost: Lost, l10n: Localizer) -> Button:
     """Invites the first of these people who has not come yet; otherwise it asks for a name."""
-    coming = (member for member, why in lost if why in (*AWAITED, Unreachable.ADDRESSLESS))
-    buttons = (_suggest_remedy(tx, member, Unreachable.NEW, l10n) for member in coming)
+    coming = (member for member, why in lost if why in (*AWAITED, UnreachableReason.ADDRESSLESS))
+    buttons = (_suggest_remedy(tx, member, UnreachableReason.NEW, l10n) for member in coming)
     return next(filter(None, buttons), l10n.button("Invite a person", "invite"))

@@ -15,7 +15,7 @@ from bot.domain.date_grammar import ISO_DATE
 from bot.domain.dates import find_dates
 from bot.domain.expecting import expect
 from bot.domain.groups.standing import Absence
-from bot.domain.instants import put_off, read_instant, to_local
+from bot.domain.instants import parse_instant, parse_postponement, to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import list_mandate_partners
@@ -97,7 +97,7 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
     """Begins an absence now, or plans it if it has a first day."""
     zone = ctx.member.zone
     since = _read_first_day(ctx)
-    until = _read_last_day(ctx, words, since) if since else read_instant(words, ctx.now, zone)
+    until = _read_last_day(ctx, words, since) if since else parse_instant(words, ctx.now, zone)
     ctx.pinned_values["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
     ctx.propose(
         ctx.l10n.words("Mark yourself as away?"),
@@ -131,9 +131,9 @@ def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
     """A length counts from the first day, and a weekday is the one after it: “from Monday until Friday”."""
     zone = ctx.member.zone
     known = ctx.l10n.vocabulary
-    until = put_off(words, since, ctx.now, zone)
+    until = parse_postponement(words, since, ctx.now, zone)
     later = find_dates(ctx.raw_values.get("until", ""), since, zone, known) if until <= since else ()
-    if later and (meant := read_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
+    if later and (meant := parse_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
         until = meant
     if until <= since:
         raise Refusal("The end date is before the start date.")
@@ -145,7 +145,7 @@ def _read_first_day(ctx: Context) -> datetime | None:
     words, zone = ctx.text("since"), ctx.member.zone
     if not words or (ISO_DATE.match(words) and words <= to_local(ctx.now, zone).date().isoformat()):
         return None
-    return read_instant(words, ctx.now, zone, time.min)
+    return parse_instant(words, ctx.now, zone, time.min)
 
 
 def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) -> Reply:

@@ -33,7 +33,7 @@ SHOWN = "offered"
 
 
 def _require_club(ctx: Context) -> None:
-    if not ctx.tx.community.is_of_people:
+    if not ctx.tx.community.is_club:
         raise Refusal("This feature is not available in this community.")
 
 

@@ -10,7 +10,7 @@ from bot.commands.params import PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.mail import check_address
+from bot.domain.people.mail import check_email_address
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -53,7 +53,7 @@ def keep_person(ctx: Context) -> Reply:
         return _end_question(ctx, person)
     ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Invite"))
     if ctx.text("mail"):
-        person = _replace_address(ctx, person, check_address(ctx.text("mail")))
+        person = _replace_address(ctx, person, check_email_address(ctx.text("mail")))
     organisation = ctx.tx.organisations.get(expect(person.organisation_id))
     return issue_invitation(ctx, organisation, person, (person.name, person.mail), is_known=True)
 

@@ -11,11 +11,11 @@ from bot.commands.forms import open_form
 from bot.commands.params import CONFIRM_PARAM, PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import Key, join_key
-from bot.domain.people.mail import check_address
+from bot.domain.people.mail import check_email_address
 from bot.domain.people.people import Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.zones import read_zone
+from bot.domain.zones import parse_zone
 from bot.facts.merging import find_merging_obstacle
 from bot.facts.second_accounts import KEPT_APART, SecondAccount, list_second_accounts
 from bot.people.cards import corrections as cards
@@ -75,7 +75,7 @@ def correct_entry(ctx: Context) -> Reply:
 
 
 def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
-    read = {"name": check_name, "mail": check_address, "zone": read_zone}
+    read = {"name": check_name, "mail": check_email_address, "zone": parse_zone}
     return {field: read[field](words) for field, words in given.items()}
 
 

@@ -10,7 +10,7 @@ from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.text_limits import check_text
 from bot.facts.prompts import list_secretary_ids
 from bot.people.cards.enquiries import EnquiryAnswered, EnquiryReceived
@@ -38,7 +38,7 @@ def _require_secretary(ctx: Context) -> None:
     requires=_require_secretary,
 )
 def contact(ctx: Context) -> Reply:
-    with name_parameter("text"):
+    with blame_parameter("text"):
         text = check_text(ctx.text("text"))
     secretaries = list_secretary_ids(ctx.tx)
     recent = ctx.tx.enquiries.list_since(ctx.member.id, ctx.now - timedelta(days=1))
@@ -90,7 +90,7 @@ def _require_unanswered(ctx: Context) -> None:
 )
 def reply(ctx: Context) -> Reply:
     enquiry = expect(ctx.tx.enquiries.get(ctx.number("message")))
-    with name_parameter("text"):
+    with blame_parameter("text"):
         text = check_text(ctx.text("text"))
     writer = ctx.tx.people.member(enquiry.member_id)
     title = ctx.l10n.words("Send this reply to {person}?", person=writer.name)

@@ -12,14 +12,14 @@ from bot.commands.params import ORGANISATION_PARAM, suggest_example
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.people.codes import INVITATION
-from bot.domain.people.mail import check_address, split_address
+from bot.domain.people.codes import INVITATION_LIFETIME
+from bot.domain.people.mail import check_email_address, split_name_and_email
 from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.facts.closed_accounts import has_way_in, list_closed_accounts
 from bot.facts.people import find_account_owner
 from bot.people.cards.closed_accounts import ask_for_address
@@ -79,7 +79,7 @@ def issue_invitation(
         "member": listed.id if listed else None,
     }
     is_again = ctx.tx.codes.revoke("invitation", partial(_is_same_person, payload))
-    ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION)
+    ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION_LIFETIME)
     if listed:
         ctx.tx.accounts.give_up_closed(listed.id)
     ctx.log("invited", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
@@ -145,11 +145,11 @@ def _read_name(ctx: Context, organisation: Organisation) -> tuple[str, str]:
 
 
 def read_name_and_address(ctx: Context, words: str) -> tuple[str, str]:
-    name, mail = split_address(words)
+    name, mail = split_name_and_email(words)
     if "@" in name:
-        check_address(name)
+        check_email_address(name)
     before, _, after = words.partition(mail) if mail else ("", "", "")
-    if split_texts(before) and split_texts(after):  # “Tom Weber tom@example.org as delegate”
+    if split_normalised(before) and split_normalised(after):  # “Tom Weber tom@example.org as delegate”
         raise Refusal(
             "“{words}” was not recognised.", words=after.strip(" >)],"), remedy=suggest_example(ctx)
         )

@@ -9,7 +9,7 @@ from bot.commands.context import Context
 from bot.commands.params import CONFIRM_PARAM, PERSON_PARAM
 from bot.commands.registry import Router
 from bot.domain.people.people import Member, Platform
-from bot.domain.people.retention import COOLING
+from bot.domain.people.retention import ERASURE_DELAY
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.own_data import collect_own_data
@@ -118,7 +118,8 @@ def _confirm_erasure(ctx: Context, person: Member) -> None:
         *cards.render_file_consequences(ctx.tx, person, ctx.l10n),
         ctx.l10n.fields(ends) if ends else None,
         ctx.muted(
-            "The data will be erased on {at}. You can cancel the erasure until then.", at=ctx.now + COOLING
+            "The data will be erased on {at}. You can cancel the erasure until then.",
+            at=ctx.now + ERASURE_DELAY,
         ),
         ctx.button("View my data", "my data"),
         yes=ctx.l10n.words("Yes, erase data"),

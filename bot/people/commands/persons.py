@@ -6,7 +6,7 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import suggest_example
 from bot.commands.registry import Router
-from bot.domain.people.organisations import Unlisted
+from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
@@ -27,7 +27,7 @@ def ask_to_join(ctx: Context) -> Reply:
     """Asks the secretariat. Anybody may, because a single person needs no admitted workspace."""
     if ctx.member.organisation_id is not None:
         return ctx.done("You are already a member.", ctx.button("See groups", "groups"))
-    return Reply(make_claim(ctx, find_or_add_own(ctx.tx, ctx.member, Unlisted.NAMED)))
+    return Reply(make_claim(ctx, find_or_add_own(ctx.tx, ctx.member, UnlistedReason.NAMED)))
 
 
 @router.command(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.people.people import Platform
-from bot.domain.prompts.desk import Need
+from bot.domain.prompts.desk import TaskKind
 from bot.facts.organisations import has_organisations
 from bot.facts.tasks import Task
 from bot.groups.cards.joining import list_open_groups
@@ -22,10 +22,10 @@ def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         yield task
     if lacks_groups(tx) and tx.meetings.last() is None:  # after a meeting, it is their choice to have none
         create = l10n.button("Create a group", "new group", form=True)
-        yield Task(Need.GROUP, l10n.words("No groups have been created yet"), buttons=(create,))
+        yield Task(TaskKind.GROUP, l10n.words("No groups have been created yet"), buttons=(create,))
     if tx.meetings.next() is None:
         plan = l10n.button("Schedule a meeting", "plan-meeting", form=True)
-        yield Task(Need.CALENDAR, l10n.words("No meeting is scheduled"), buttons=(plan,))
+        yield Task(TaskKind.CALENDAR, l10n.words("No meeting is scheduled"), buttons=(plan,))
 
 
 def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
@@ -34,11 +34,11 @@ def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
     if has_organisations(tx) and not tx.organisations.all():
         add = l10n.button("Add an organisation", "add organisation", form=True)
         about = l10n.say("An imported list can also include each organisation’s members.")
-        return Task(Need.PEOPLE, l10n.words("Add your member organisations"), about, buttons=(load, add))
+        return Task(TaskKind.PEOPLE, l10n.words("Add your member organisations"), about, buttons=(load, add))
     if _has_workspace(tx) or _has_members(tx):
         return None
     invite = l10n.button("Invite a person", "invite")
-    return Task(Need.PEOPLE, l10n.words("Add your members"), buttons=(load, invite))
+    return Task(TaskKind.PEOPLE, l10n.words("Add your members"), buttons=(load, invite))
 
 
 def _has_workspace(tx: Transaction) -> bool:

@@ -9,7 +9,7 @@ from functools import partial
 from bot.commands.context import Context
 from bot.commands.forms import describe_values
 from bot.domain.people.people import Member
-from bot.domain.votes.stamps import parse_vote_number, stamp_number
+from bot.domain.votes.stamps import format_stamped_number, parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.page_parts import render_part
 from bot.meetings.cards import meetings
@@ -98,7 +98,7 @@ def _render_ballot(
         else button
         for button in ballots.build_ballot_buttons(tx, vote, l10n).buttons
     ]
-    if pressed.args[0] != stamp_number(vote):
+    if pressed.args[0] != format_stamped_number(vote):
         return
     own = own_ballots.render_own_view(tx, vote, acting[0], member, l10n, url)
     texts = (part for part in own.body if not isinstance(part, Actions))

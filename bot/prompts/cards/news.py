@@ -9,9 +9,9 @@ from typing import TypeVar
 from bot.domain.groups.outputs import Output
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.decisions import Entry
-from bot.domain.meetings.meetings import Move
+from bot.domain.meetings.meetings import MeetingMove
 from bot.domain.people.people import Member
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import News, Week, collect_news
@@ -118,7 +118,7 @@ def _render_lines(
     return body
 
 
-def _describe_move(tx: Transaction, move: Move, l10n: Localizer) -> Spans:
+def _describe_move(tx: Transaction, move: MeetingMove, l10n: Localizer) -> Spans:
     title = l10n.title(read_meeting(tx, move.meeting_id))
     return describe_moved(title, move.was, move.becomes, l10n).spans
 
@@ -146,7 +146,7 @@ def _name_vote(vote: Vote, l10n: Localizer) -> Spans:
 
 
 def _describe_decision(_: Transaction, decision: Entry, l10n: Localizer) -> Spans:
-    markdown = decision.text if decision.is_markdown(decision.version) else quote_plain(decision.text)
+    markdown = decision.text if decision.is_markdown(decision.version) else escape_plain_text(decision.text)
     excerpt = l10n.prose(markdown).excerpt(LONGEST)
     return (f"{decision.reference} ", *label_with_outcome(decision, (excerpt,), l10n))
 
@@ -167,4 +167,4 @@ def _describe_output(_: Transaction, output: Output, l10n: Localizer) -> Spans:
 
 
 def _shorten(words: str, l10n: Localizer) -> str:
-    return l10n.prose(quote_plain(words)).excerpt(LONGEST)
+    return l10n.prose(escape_plain_text(words)).excerpt(LONGEST)

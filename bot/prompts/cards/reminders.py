@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.domain.people.people import Member
-from bot.domain.prompts.arrivals import Arrival, Stage
+from bot.domain.prompts.arrivals import DeliveryStage, DeliveryStatus
 from bot.people.cards import unreachable
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -54,9 +54,9 @@ def _build_menu(l10n: Localizer) -> tuple[Button, ...]:
 
 
 def render_sent(
-    tx: Transaction, arrivals: Collection[Arrival], lost: unreachable.Lost, l10n: Localizer
+    tx: Transaction, arrivals: Collection[DeliveryStatus], lost: unreachable.Lost, l10n: Localizer
 ) -> Card:
-    count, waiting = len(arrivals), sum(arrival.stage is Stage.WAITS for arrival in arrivals)
+    count, waiting = len(arrivals), sum(arrival.stage is DeliveryStage.POSTPONED for arrival in arrivals)
     body: list[Element] = [
         l10n.count_text(
             "{count} person will receive a reminder.", "{count} people will receive a reminder.", count

@@ -8,11 +8,17 @@ from functools import partial
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.domain.groups.mandates import EXPIRES_SOON
+from bot.domain.groups.mandates import RENEWAL_LEAD_TIME
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.people.people import Member, Unreachable
-from bot.domain.prompts.desk import CLOSING_SOON, LONG, NEAR, Need, rank_need
-from bot.domain.tools.tokens import SHOWN
+from bot.domain.people.people import Member, UnreachableReason
+from bot.domain.prompts.desk import (
+    DEFAULT_RESPONSE_TIME,
+    LOW_TURNOUT_NOTICE,
+    MEETING_PREPARATION_PERIOD,
+    TaskKind,
+    rank_task,
+)
+from bot.domain.tools.tokens import EXPIRED_DISPLAY_PERIOD
 from bot.domain.votes.votes import Vote, VoteState
 from bot.elections.cards.tasks import list_seat_tasks
 from bot.facts import votes as facts
@@ -70,7 +76,7 @@ def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
     ]
     parts += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))
     tasks = [task for part in parts for task in render_part(lambda part=part: [*part()], [])]  # type: ignore[misc]
-    return sorted(tasks, key=lambda task: rank_need(task.need, task.until, tx.now))
+    return sorted(tasks, key=lambda task: rank_task(task.need, task.until, tx.now))
 
 
 def _list_meetings(tx: Transaction) -> list[Meeting]:
@@ -78,7 +84,12 @@ def _list_meetings(tx: Transaction) -> list[Meeting]:
     begun = (
         read_meeting(tx, minutes.meeting_id) for minutes in tx.minutes.list_latest() if not minutes.number
     )
-    meetings = (*begun, *tx.meetings.list_ended(tx.now - LONG), tx.meetings.last(), *tx.meetings.upcoming())
+    meetings = (
+        *begun,
+        *tx.meetings.list_ended(tx.now - DEFAULT_RESPONSE_TIME),
+        tx.meetings.last(),
+        *tx.meetings.upcoming(),
+    )
     return list({meeting.id: meeting for meeting in meetings if meeting and not meeting.dropped_at}.values())
 
 
@@ -95,7 +106,7 @@ def _name_votes(votes: Iterable[Vote], l10n: Localizer) -> Spans:
 
 def _list_short_votes(tx: Transaction, voting: Sequence[Vote], l10n: Localizer) -> Iterator[Task]:
     """Open votes that close soon with too few ballots."""
-    soon = [vote for vote in voting if vote.closes_at <= tx.now + CLOSING_SOON]
+    soon = [vote for vote in voting if vote.closes_at <= tx.now + LOW_TURNOUT_NOTICE]
     short = [vote for vote in soon if facts.count_missing_ballots(tx, vote)]
     remind = l10n.button("Send reminder", "nudge", "for", "vote")
     for meeting_id, votes in _group_by_meeting(short).items():
@@ -105,7 +116,7 @@ def _list_short_votes(tx: Transaction, voting: Sequence[Vote], l10n: Localizer) 
             len(votes),
         )
         names = _name_votes(votes, l10n)
-        yield Task(Need.VOTES, line, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
+        yield Task(TaskKind.VOTES, line, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
 
 
 def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -122,13 +133,13 @@ def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         )
         everybody = l10n.button("Review pending requests", "claims")
         buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
-        yield Task(Need.ADMISSION, line, buttons=buttons, more=entries)
+        yield Task(TaskKind.ADMISSION, line, buttons=buttons, more=entries)
     for tenant in tx.tenants.list_waiting():
         name = workspaces.name_workspace(tenant, tenant.platform, l10n)
         admit = l10n.button("Connect {tenant}", "admit", tenant.key, tenant=name)
         who = l10n.button("View workspace", "workspace", tenant.key)
         asks = l10n.words("{tenant} has asked to connect", tenant=name)
-        yield Task(Need.ADMISSION, asks, buttons=(admit, who))
+        yield Task(TaskKind.ADMISSION, asks, buttons=(admit, who))
 
 
 def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
@@ -140,7 +151,7 @@ def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> I
         shown = pairs[:MOST_CLAIMS]
         entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
         more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
-        yield Task(Need.ADMISSION, line, second_accounts.advise_asking(l10n).spans, more=more)
+        yield Task(TaskKind.ADMISSION, line, second_accounts.advise_asking(l10n).spans, more=more)
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
@@ -148,7 +159,7 @@ def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> I
         line = l10n.count_words("{count} person may have left", "{count} people may have left", len(people))
         shown = people[: unreachable.MOST]
         entries = [part for one in shown for part in closed_accounts.render_entry(tx, one, l10n, mails=mails)]
-        yield Task(Need.CLOSED, line, more=(*entries, *l10n.count_more(len(people) - len(shown))))
+        yield Task(TaskKind.CLOSED, line, more=(*entries, *l10n.count_more(len(people) - len(shown))))
 
 
 def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -156,7 +167,7 @@ def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     cut = dict(tx.senders.list_broken())
     if mail := cut.pop(BY_MAIL, None):
         more = workspaces.explain_repair(BY_MAIL, mail, l10n)
-        yield Task(Need.UNREACHED, l10n.words("Emails are not being sent"), more=more)
+        yield Task(TaskKind.UNREACHED, l10n.words("Emails are not being sent"), more=more)
     if cut:
         line = l10n.count_words(
             "{count} workspace is disconnected", "{count} workspaces are disconnected", len(cut)
@@ -166,13 +177,13 @@ def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         ]
         names = join_names(titles, l10n)
         more = workspaces.explain_repair(*next(iter(cut.items())), l10n)
-        yield Task(Need.UNREACHED, line, names, more=more)
+        yield Task(TaskKind.UNREACHED, line, names, more=more)
 
 
 def _list_expiring_secrets(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for secret in list_expiring_secrets(tx):
         yield Task(
-            Need.UNREACHED,
+            TaskKind.UNREACHED,
             workspaces.describe_expiry(tx, secret, l10n),
             more=(workspaces.explain_renewal(l10n),),
         )
@@ -183,7 +194,7 @@ def _list_unreached(
 ) -> Iterator[Task]:
     """People who act for others and cannot be reached, or have not come yet."""
     # In a club the question whether somebody has left says it all. An organisation also needs a new voter.
-    asked_about = {member.id for member in list_in_question(tx)} if tx.community.is_of_people else set()
+    asked_about = {member.id for member in list_in_question(tx)} if tx.community.is_club else set()
     lost = [(member, why) for member, why in list_unreached(tx) if member.id not in asked_about]
     meeting = tx.meetings.next()
     ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
@@ -195,9 +206,9 @@ def _list_unreached(
             len(troubled),
         )
         remedies = tuple(unreachable.list_remedies(tx, lost, l10n))
-        yield Task(Need.UNREACHED, line, until=until, more=remedies)
-    are_needed = any(at - NEAR <= tx.now for at in ends)
-    uninvited = [(member, why) for member, why in lost if why is not Unreachable.INVITED]
+        yield Task(TaskKind.UNREACHED, line, until=until, more=remedies)
+    are_needed = any(at - MEETING_PREPARATION_PERIOD <= tx.now for at in ends)
+    uninvited = [(member, why) for member, why in lost if why is not UnreachableReason.INVITED]
     if absent := unreachable.select_awaited(lost if are_needed else uninvited):
         yield _build_inviting_task(tx, absent, l10n, mails=mails)
 
@@ -210,12 +221,12 @@ def _build_inviting_task(tx: Transaction, absent: Sequence[Member], l10n: Locali
     )
     names = join_names([describe_member(tx, member) for member in absent], l10n)
     if mails:
-        return Task(Need.ABSENT, line, names, buttons=(l10n.button("Invite everyone", "invitations"),))
+        return Task(TaskKind.ABSENT, line, names, buttons=(l10n.button("Invite everyone", "invitations"),))
     alone = l10n.say(
         "You cannot invite everyone at once because no email server is set up. Ask the operator to add one."
     )
     invite = l10n.button("Invite a person", "invite")
-    return Task(Need.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
+    return Task(TaskKind.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
 
 
 def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -225,7 +236,7 @@ def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         switch, keep = build_choice_buttons(tx, vote, l10n)
         obstacle = find_content_obstacle(tx, vote)
         yield Task(
-            Need.VERSIONS,
+            TaskKind.VERSIONS,
             name_choice(tx, vote, l10n),
             join_sentences(news.spans, l10n.explain(obstacle).spans if obstacle else ()),
             buttons=(keep,) if obstacle else (replace(switch, style=Style.NORMAL), keep),
@@ -243,7 +254,7 @@ def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         else:
             about = l10n.say("The challenge must be decided by a chair who did not propose the vote.")
             button = l10n.button("Appoint chair", "office", form=True)
-        yield Task(Need.RESULTS, line, about, buttons=(button,), meeting_id=vote.meeting_id)
+        yield Task(TaskKind.RESULTS, line, about, buttons=(button,), meeting_id=vote.meeting_id)
 
 
 def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -257,23 +268,25 @@ def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
             len(votes),
         )
         certify = l10n.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
-        yield Task(Need.RESULTS, line, _name_votes(votes, l10n), buttons=(certify,), meeting_id=meeting_id)
+        yield Task(
+            TaskKind.RESULTS, line, _name_votes(votes, l10n), buttons=(certify,), meeting_id=meeting_id
+        )
 
 
 def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
         line = l10n.words("{host} is no longer receiving events", host=webhook.host)
         trouble = tools.explain_trouble(webhook, l10n)
-        yield Task(Need.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
-    tokens = tx.tokens.list_since(tx.now - SHOWN)
+        yield Task(TaskKind.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
+    tokens = tx.tokens.list_since(tx.now - EXPIRED_DISPLAY_PERIOD)
     see = l10n.button("See integrations", "tools")
-    if ending := [token for token in tokens if token.needs_successor(tx.now)]:
+    if ending := [token for token in tokens if token.needs_replacement(tx.now)]:
         line = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(ending))
         names = join_names([token.name for token in ending], l10n)
-        yield Task(Need.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
+        yield Task(TaskKind.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
     if orphaned := [token.name for token in tokens if tools.has_left(tx, token)]:
         line = l10n.words("Someone who created an API token has left the secretariat")
-        yield Task(Need.TOOLS, line, join_names(orphaned, l10n), buttons=(see,))
+        yield Task(TaskKind.TOOLS, line, join_names(orphaned, l10n), buttons=(see,))
 
 
 def _list_missing_leads(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -286,7 +299,7 @@ def _list_missing_leads(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     names = plain(join_names([group.name_in(l10n.language) for group in others], l10n)) if others else ""
     about = l10n.say("Other groups without a lead: {groups}", groups=names) if others else ()
     name = l10n.button("Appoint lead", "role", first.slug, "as", Role.LEAD.value, form=True)
-    yield Task(Need.ROLES, l10n.words("Who leads {group}?", group=first), about, buttons=(name,))
+    yield Task(TaskKind.ROLES, l10n.words("Who leads {group}?", group=first), about, buttons=(name,))
 
 
 def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -298,12 +311,12 @@ def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
             len(groups),
         )
         names = join_names([group.name_in(l10n.language) for group in groups], l10n)
-        year = (tx.now + EXPIRES_SOON).year
+        year = (tx.now + RENEWAL_LEAD_TIME).year
         extend = l10n.button(
             "Extend to the end of {year}", "prolong", "until", f"{year}-12-31", year=str(year)
         )
         about = (*names, ". ", *l10n.say("In the meantime, these groups can continue working as usual."))
-        yield Task(Need.ROLES, line, about, buttons=(extend,))
+        yield Task(TaskKind.ROLES, line, about, buttons=(extend,))
 
 
 def _list_late_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -313,7 +326,7 @@ def _list_late_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
             "{count} action item is overdue", "{count} action items are overdue", len(late)
         )
         texts = join_names([action.text for action in late], l10n, 2)
-        yield Task(Need.ACTIONS, line, texts, buttons=(l10n.button("Action items", "actions"),))
+        yield Task(TaskKind.ACTIONS, line, texts, buttons=(l10n.button("Action items", "actions"),))
 
 
 def _list_ownerless_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -323,4 +336,4 @@ def _list_ownerless_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         )
         texts = join_names([action.text for action in actions], l10n, 2)
         give = l10n.button("Reassign", "reassign", str(actions[0].id), form=True)
-        yield Task(Need.ACTIONS, line, texts, buttons=(give,))
+        yield Task(TaskKind.ACTIONS, line, texts, buttons=(give,))

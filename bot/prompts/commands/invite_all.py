@@ -9,8 +9,8 @@ from bot.commands.context import Context
 from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import Key
-from bot.domain.people.codes import INVITATION
-from bot.domain.people.mail import InvitationProgress, sort_invitations
+from bot.domain.people.codes import INVITATION_LIFETIME
+from bot.domain.people.mail import InvitationProgress, build_invitation_progress
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.people.cards import code_mails as mail_cards
@@ -46,9 +46,9 @@ def invitations(ctx: Context) -> Reply:
         _confirm_invitations(ctx, progress)
         _send_invitations(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
         progress = _find_progress(ctx)
-    look = (ctx.button("Refresh", "invitations"),) if progress.on_the_way or progress.sent else ()
+    look = (ctx.button("Refresh", "invitations"),) if progress.queued or progress.sent else ()
     cut = ctx.tx.senders.list_broken().get(BY_MAIL)
-    trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.l10n) if cut and progress.on_the_way else ()
+    trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.l10n) if cut and progress.queued else ()
     return ctx.done(
         "Invite everyone", *mail_cards.render_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
     )
@@ -56,7 +56,7 @@ def invitations(ctx: Context) -> Reply:
 
 def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
     title = ctx.l10n.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
-    until, first = ctx.now + INVITATION, progress.ready[0]
+    until, first = ctx.now + INVITATION_LIFETIME, progress.ready[0]
     invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.l10n)
     messages = [previews.Message(invitation, tuple(member.id for member in progress.ready))]
     ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
@@ -66,7 +66,7 @@ def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
 
 def _find_progress(ctx: Context) -> InvitationProgress:
     invited = ctx.tx.deliveries.latest_by_member(InvitationMail.name)
-    return sort_invitations(ctx.tx.people.list_without_account(), invited, ctx.now)
+    return build_invitation_progress(ctx.tx.people.list_without_account(), invited, ctx.now)
 
 
 def _send_invitations(ctx: Context, chosen: Collection[int]) -> None:

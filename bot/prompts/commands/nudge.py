@@ -11,7 +11,7 @@ from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.policy import Action
-from bot.domain.prompts.arrivals import Arrival
+from bot.domain.prompts.arrivals import DeliveryStatus
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.facts.votes import list_open_votes
@@ -104,7 +104,7 @@ def _calculate_nudge(ctx: Context) -> Nudge:
         return Nudge(ctx.done("Nobody to remind", why, ctx.button("See what is missing", "desk")))
     arriving = previews.select_arriving(ctx, prompts)
     reached = {
-        member: arrival for member, arrival in _foresee_arrivals(ctx, arriving).items() if not arrival.why
+        member: arrival for member, arrival in _foresee_arrivals(ctx, arriving).items() if not arrival.reason
     }
     others = {expect(prompt.member_id) for prompt in prompts} - reached.keys()
     lost = select_unreached(ctx.tx, ctx.tx.people.list_by_ids(others))
@@ -119,13 +119,13 @@ def _calculate_nudge(ctx: Context) -> Nudge:
     return Nudge(Reply(card), [prompt for prompt in arriving if prompt.member_id in reminded], len(chosen))
 
 
-def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, Arrival]:
+def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, DeliveryStatus]:
     readers = {prompt.member_id: prompt for prompt in prompts if prompt.member_id is not None}
     return find_arrivals(ctx.tx, {member: PlannedPrompt(prompt) for member, prompt in readers.items()})
 
 
 def _confirm_reminders(
-    ctx: Context, prompts: list[Prompt], reached: Mapping[int, Arrival], lost: Lost
+    ctx: Context, prompts: list[Prompt], reached: Mapping[int, DeliveryStatus], lost: Lost
 ) -> None:
     title = ctx.l10n.count("Remind {count} person?", "Remind {count} people?", len(reached))
     messages = previews.preview_messages(ctx, prompts)

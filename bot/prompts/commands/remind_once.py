@@ -11,7 +11,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Secrecy
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.domain.votes.rights import MAY_OPEN
+from bot.domain.votes.rights import OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.groups import list_polled_ids
 from bot.facts.votes import lock_vote
@@ -103,7 +103,7 @@ def _find_vote(ctx: Context) -> Vote:
     Action.OPEN_GROUP_VOTE,
     summary="Remind people who have not voted yet in your group’s vote",
     example="remindvote 12",
-    params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN),),
+    params=(choose_vote(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),),
     title="Send reminders",
     hidden=True,
     never_asks=True,

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from bot.domain.community import choose_name
-from bot.domain.people.mail import is_address
+from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Member, Platform
 from bot.facts.addresses import build_mail_address, find_private_address
 from bot.home.cards.trial import render_trial
@@ -60,7 +60,7 @@ def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
 def _list_mailboxes(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[Address]:
     """Yields the member's email address with the footer for a test message, if they have a valid one."""
     email = tx.mailboxes.get(member.id).address or member.mail
-    if is_address(email):
+    if is_email_address(email):
         reason = l10n.text(
             "You are receiving this message because you are a member of the secretariat and "
             "someone is testing Plenary."

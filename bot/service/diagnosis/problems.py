@@ -14,7 +14,7 @@ from itertools import chain
 
 from bot.domain.keys import Key, join_key
 from bot.domain.profiles import Secrecy
-from bot.domain.tools.tokens import SHOWN
+from bot.domain.tools.tokens import EXPIRED_DISPLAY_PERIOD
 from bot.domain.votes.votes import VoteState
 from bot.facts.groups import list_outdated_groups
 from bot.people.cards.unreachable import WHY
@@ -252,7 +252,11 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
             f"({webhook.trouble}); {retry_state}.",
             "Ask the person who runs that tool. Then press “Try again” on the secretariat to-do list.",
         )
-    for token in (token for token in tx.tokens.list_since(tx.now - SHOWN) if token.needs_successor(tx.now)):
+    for token in (
+        token
+        for token in tx.tokens.list_since(tx.now - EXPIRED_DISPLAY_PERIOD)
+        if token.needs_replacement(tx.now)
+    ):
         yield Problem(
             "token",
             Key.TOKEN.of(token.id),

@@ -40,7 +40,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.files.attaching import list_offered_ids, write_file_ids
 from bot.notifications.notification import MessageEdit
 from bot.notifications.reach import render_reach
@@ -128,7 +128,7 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     other_buttons = [part for part in proposal.body if isinstance(part, Button)]
     body = (*texts, *_render_foreign_times(ctx), *_render_recipients(ctx, proposal))
     size = sum(map(len, values.values())) + len(agreement.get(LEFT_OUT_FIELD, ""))
-    if proposal.inputs or size > LONGEST_ARGUMENT:
+    if proposal.inputs or size > MAX_BUTTON_ARGUMENT_LENGTH:
         return Reply(_build_question_form(ctx, proposal, {**values, **agreement}, body), is_question=True)
     # The button carries a digest of the question, so that `_find_changed_question` notices if it no longer
     # holds when the button is pressed.

@@ -21,7 +21,7 @@ from bot.commands.seen_values import (
     compare_with_seen,
     format_seen_digests,
 )
-from bot.domain.prose import quote_plain
+from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import keep_other_version_button
@@ -95,7 +95,7 @@ def _show_both_versions(
 
 def _truncate_version(ctx: Context, element: Element) -> Element:
     if isinstance(element, Text) and len(text := plain(element.spans)) > MAX_OTHER_VERSION_LENGTH:
-        element = ctx.l10n.prose(quote_plain(text))
+        element = ctx.l10n.prose(escape_plain_text(text))
     return element.cut(characters=MAX_OTHER_VERSION_LENGTH) if isinstance(element, Prose) else element
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import logging
 import secrets
 
-from bot.domain.prose import read_plain
+from bot.domain.prose import parse_plain_text
 from bot.phrases import Localizer, Localizers
 from bot.requests import Reply
 from bot.views import Card, Prose
@@ -42,5 +42,5 @@ def _render_unsaved(texts: tuple[str, ...], reference: str, l10n: Localizer) -> 
     )
     if not texts:
         return l10n.card(l10n.words("Something went wrong"), advice)
-    quotes = [Prose(read_plain(text), l10n.language) for text in texts]
+    quotes = [Prose(parse_plain_text(text), l10n.language) for text in texts]
     return l10n.card(l10n.words("Your change could not be saved"), advice, l10n.text("You wrote:"), *quotes)

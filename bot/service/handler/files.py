@@ -12,7 +12,13 @@ from dataclasses import replace
 from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.domain.expecting import expect
-from bot.domain.files import MOST_FILES, FileProblem, StoredFile, clean_name, predict_problem
+from bot.domain.files import (
+    MAX_ATTACHED_FILES,
+    FileProblem,
+    StoredFile,
+    clean_file_name,
+    predict_file_problem,
+)
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.facts.people import find_account
@@ -71,7 +77,7 @@ def _add_rows(ctx: Context, downloads: Sequence[Download]) -> tuple[int, ...]:
     files = ctx.tx.files.list_by_origin(owner.id, origin)
     for download in downloads:
         if download.id not in files:
-            has_room = sum(file.is_kept_or_waiting for file in files.values()) < MOST_FILES
+            has_room = sum(file.is_kept_or_waiting for file in files.values()) < MAX_ATTACHED_FILES
             files[download.id] = _add_row(ctx, owner, origin, download, has_room=has_room)
     return tuple(files[download.id].id for download in downloads)
 
@@ -96,7 +102,7 @@ def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, ha
     """
     conversation_key = ctx.request.conversation
     conversation = ctx.tx.conversations.get(conversation_key)
-    name = "" if download.file.text == download.file.url else clean_name(download.file.text)
+    name = "" if download.file.text == download.file.url else clean_file_name(download.file.text)
     file = ctx.tx.files.add(
         owner.id,
         name,
@@ -107,7 +113,7 @@ def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, ha
         external=download.id,
     )
     # The name and size may already rule the file out. Otherwise the message may have too many files.
-    if problem := predict_problem(name, download.size) or (None if has_room else FileProblem.TOO_MANY):
+    if problem := predict_file_problem(name, download.size) or (None if has_room else FileProblem.TOO_MANY):
         ctx.tx.files.refuse(file.id, problem)
     else:
         ctx.tx.file_downloads.add(

@@ -15,7 +15,7 @@ from bot.commands.left_out import add_left_out_notes
 from bot.commands.proposals import CONFIRMATION_FIELDS, OPEN_FORM_FIELD, SENTENCE_FIELD
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.commands.values import replace_mentions, resolve_values
-from bot.domain.prose import LONGEST_SHAPE
+from bot.domain.prose import MAX_RICH_TEXT_LENGTH
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.files.attaching import carry_files
 from bot.requests import Args, Reply
@@ -77,7 +77,7 @@ def show_refused_form(ctx: Context, refusal: Refusal) -> Reply | None:
         return None
     l10n = ctx.l10n
     remedy = l10n.phrase(refusal.remedy) if refusal.remedy else ()
-    choices = join_facts(*((label,) for label in refusal.choices))
+    choices = join_facts(*((label,) for label in refusal.choice_labels))
     reason = join_sentences(l10n.phrase(refusal.phrase), remedy, choices)
     buttons = tuple(
         button for button in list_refusal_buttons(refusal, l10n) if button.command != form.command
@@ -127,7 +127,7 @@ def ask_to_shorten(ctx: Context, words: Mapping[str, str], too_long: Refusal) ->
     Raises `too_long` instead if the request is not a form in a chat, or the text is too long even to show.
     """
     fields = ctx.request.args.fields
-    if not (ctx.in_chat and fields) or len(words[too_long.about]) > LONGEST_SHAPE:
+    if not (ctx.in_chat and fields) or len(words[too_long.about]) > MAX_RICH_TEXT_LENGTH:
         raise too_long
     require_any_right(ctx)
     notice = ctx.l10n.paragraph(*ctx.l10n.phrase(too_long.phrase), style=Style.NOTICE)

@@ -198,7 +198,9 @@ def _split_passage(lines: Lines) -> Iterator[Lines]:
 
 def _split_text(lines: Lines) -> list[Lines]:
     """Splits lines as plain text, even if they are table rows. A heading goes with the lines below it."""
-    text_lines = (replace(line, runs=line.inline, is_row=False) if line.is_row else line for line in lines)
+    text_lines = (
+        replace(line, runs=line.inline_runs, is_row=False) if line.is_row else line for line in lines
+    )
     pieces = _pack_by_weight((piece for line in text_lines for piece in _split_line(line)), _weigh_line)
     # Detach a heading at the end of a piece. `split_body` then joins it to the piece that follows.
     split_pieces = ((chunk[:-1], chunk[-1:]) if chunk[-1].is_heading else (chunk,) for chunk in pieces)

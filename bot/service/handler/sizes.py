@@ -11,7 +11,12 @@ from dataclasses import dataclass, replace
 from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Registry
-from bot.domain.text_limits import LONGEST_VALUE, ROOM, build_length_refusal, cut_text
+from bot.domain.text_limits import (
+    LENGTH_ALLOWANCE,
+    MAX_VALUE_LENGTH,
+    build_length_refusal,
+    truncate_refused_text,
+)
 from bot.requests import Args, Reply, Request, split_command
 from bot.service.handler.error_replies import build_refusal_reply
 from bot.service.handler.unsaved_texts import list_quotable_texts, quote_texts
@@ -36,7 +41,7 @@ class OversizedValue:
 def find_oversized_value(registry: Registry, request: Request) -> OversizedValue | None:
     args = request.args
     values = {**args.by_name, _WHOLE_LINE: args.line or args.source}
-    lengths = {name: len(text) for name, text in values.items() if len(text) > LONGEST_VALUE}
+    lengths = {name: len(text) for name, text in values.items() if len(text) > MAX_VALUE_LENGTH}
     if not lengths:
         return None
     command = _find_command(registry, request)
@@ -68,8 +73,8 @@ def _list_params(command: Command | None, name: str) -> tuple[Param, ...]:
 
 def _find_limit(command: Command | None, name: str) -> int:
     """Returns the greatest length for the value `name`, with a margin for spaces and the command's name."""
-    default_limit = LONGEST_VALUE + ROOM if name == _WHOLE_LINE else LONGEST_VALUE
-    return max([default_limit, *(param.limit + ROOM for param in _list_params(command, name))])
+    default_limit = MAX_VALUE_LENGTH + LENGTH_ALLOWANCE if name == _WHOLE_LINE else MAX_VALUE_LENGTH
+    return max([default_limit, *(param.limit + LENGTH_ALLOWANCE for param in _list_params(command, name))])
 
 
 def build_oversized_reply(ctx: Context, oversized: OversizedValue) -> Reply:
@@ -84,7 +89,7 @@ def build_oversized_reply(ctx: Context, oversized: OversizedValue) -> Reply:
     if text_param and text_param.explain_length:
         refusal = text_param.explain_length(ctx, oversized.length)
     else:
-        refusal = build_length_refusal(oversized.length, text_param.limit if text_param else LONGEST_VALUE)
+        refusal = build_length_refusal(oversized.length, text_param.limit if text_param else MAX_VALUE_LENGTH)
     refusal.about = oversized.name
     reply = build_refusal_reply(refusal, ctx.l10n)
     # `present` quotes a line or a form, but not these values.
@@ -94,7 +99,7 @@ def build_oversized_reply(ctx: Context, oversized: OversizedValue) -> Reply:
 def truncate_oversized_values(command: Command | None, values: Mapping[str, str]) -> dict[str, str]:
     """Returns the values of a form, with only the beginning of each one that is too long."""
     return {
-        name: cut_text(text) if len(text) > _find_limit(command, name) else text
+        name: truncate_refused_text(text) if len(text) > _find_limit(command, name) else text
         for name, text in values.items()
     }
 
@@ -104,7 +109,7 @@ def truncate_overheard(request: Request) -> Request:
 
     Such a message is never refused. Only its beginning can become a comment or a reply.
     """
-    if not request.unasked or len(request.args.line) <= LONGEST_VALUE:
+    if not request.unasked or len(request.args.line) <= MAX_VALUE_LENGTH:
         return request
-    command, args = split_command(request.args.line[:LONGEST_VALUE])
+    command, args = split_command(request.args.line[:MAX_VALUE_LENGTH])
     return replace(request, command=command, args=args)

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from bot.commands.context import Context
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.domain.votes import stamps
 from bot.meetings.course import lead_on
 from bot.meetings.room_questions import carries_question
@@ -73,7 +73,7 @@ def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
 
 def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:
     """Whether a line that was not understood may contain a voter's choice."""
-    is_about_vote = not l10n.vocabulary.words("vote").isdisjoint(split_texts(line))
+    is_about_vote = not l10n.vocabulary.words("vote").isdisjoint(split_normalised(line))
     return is_about_vote or any(button.command == "vote" for button in reply.view.buttons)
 
 

@@ -34,7 +34,7 @@ def _post(service: Service, tx: Transaction, request: Request) -> Reply:
     token_use = expect(request.token)
     token = tx.tokens.lock(token_use.token_id)
     ctx = service.build_context(tx, request, service.registry.commands[request.command])
-    if token is None or not token.posts_for(ctx.member):
+    if token is None or not token.can_post_for(ctx.member):
         raise TokenEnded
 
     recent_posts = tx.tokens.list_recent_posts(token.id)

@@ -16,9 +16,9 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.commands.proposals import AGREEMENT_FIELD, LEFT_OUT_FIELD
-from bot.domain.prose import quote_plain
-from bot.domain.spelling import replace_ids
-from bot.domain.text_limits import cut_line, cut_text
+from bot.domain.prose import escape_plain_text
+from bot.domain.spelling import spell_out_markup
+from bot.domain.text_limits import truncate_refused_line, truncate_refused_text
 from bot.domain.titled_links import spell_out_links
 from bot.phrases import Localizer
 from bot.requests import Reply, Request
@@ -75,7 +75,7 @@ def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None
 
 def _find_quotable_line(request: Request, reply: Reply, command: Command | None, l10n: Localizer) -> str:
     """Returns the typed line; "" if it is too short to be worth showing, or may contain a secret."""
-    line = cut_line(request.args.line)
+    line = truncate_refused_line(request.args.line)
     takes_text = command is not None and any(map(_is_free_text, command.params))
     has_text = takes_text and (_count_words(line) > _MIN_TEXT_WORDS or "://" in line)
     is_sentence = len(line.split()) >= _MIN_SENTENCE_WORDS
@@ -99,7 +99,7 @@ def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[st
     params = {param.name: param for param in command.params} if command else {}
     texts = {}
     for name, full_value in values.items():
-        value = cut_text(full_value)
+        value = truncate_refused_text(full_value)
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE_TEXT_TYPES)
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
@@ -147,10 +147,14 @@ def _list_form_texts(ctx: Context) -> Iterator[str]:
         return
     for param in ctx.command.params:
         is_written = _is_free_text(param) or param.takes is Takes.LINK
-        if is_written and not param.key and (text := cut_text(ctx.raw_values.get(param.name, ""))):
+        if (
+            is_written
+            and not param.key
+            and (text := truncate_refused_text(ctx.raw_values.get(param.name, "")))
+        ):
             yield text if param.is_rich_text else _plain_to_markdown(text)
     if ctx.leftover_text:
-        yield _plain_to_markdown(cut_text(ctx.leftover_text))
+        yield _plain_to_markdown(truncate_refused_text(ctx.leftover_text))
 
 
 def _may_have_secret(line: str, reply: Reply, command: Command | None, l10n: Localizer) -> bool:
@@ -169,12 +173,12 @@ def _is_ballot(command: Command | None) -> bool:
 
 
 def _plain_to_markdown(text: str) -> str:
-    return quote_plain(_make_readable(text))
+    return escape_plain_text(_make_readable(text))
 
 
 def _make_readable(text: str) -> str:
     """Writes out links and mentions, and masks secrets."""
-    return replace_ids(spell_out_links(_SECRET.sub("…", text)))
+    return spell_out_markup(spell_out_links(_SECRET.sub("…", text)))
 
 
 def _list_words(part: object) -> Iterator[str]:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.keys import join_key
-from bot.domain.people.codes import INVITATION
+from bot.domain.people.codes import INVITATION_LIFETIME
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.notifications.notification import RenderContext
@@ -70,7 +70,7 @@ def build_fresh_invitation(
     for due_prompt in sorted(prompts, key=_rank_card):
         ctx = RenderContext.of(tx, due_prompt, member, l10n, f"{link}&to=")
         cards.append(load_notification(due_prompt).render_for_invited(ctx))
-    expires_at = tx.now + INVITATION
+    expires_at = tx.now + INVITATION_LIFETIME
     card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], expires_at, l10n)
     key = join_key(InvitationMail.name, member.id, tx.now)
     prompt = Prompt(key, InvitationMail.name, member.id, tx.now, expires_at, "", member.id)

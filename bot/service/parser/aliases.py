@@ -157,7 +157,9 @@ def _read_new_group(rest: Args, line: Line) -> Understood | None:
         return None
     is_quoted = rest.is_quoted(0)
     first = rest.tokens[0]
-    is_common = first.islower() and (line.vocabulary.is_word(fold_text(first)) or len(rest.tokens) > 2)
+    is_common = first.islower() and (
+        line.vocabulary.is_ordinary_word(fold_text(first)) or len(rest.tokens) > 2
+    )
     if not is_quoted and (is_common or line.has_quotes or begins_with_bot_term(rest, line.fitter.registry)):
         return None
     routes = list_usable(line.ctx, NOUNS["group"][Verb.NEW])

@@ -15,7 +15,7 @@ from bot.commands.forms import format_form_title, format_submit_label
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.profiles import Secrecy
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.votes import list_open_votes
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizers
@@ -88,7 +88,7 @@ def offer_literal_command(preferred: Intent, message: Message, match: ParseAttem
     ctx = message.ctx
     line = _restore_formatting(message, match)
     is_available = match.command.is_open_to(ctx.actor) and is_in_use(ctx.tx, match.command)
-    if not is_available or len(line) > LONGEST_ARGUMENT:
+    if not is_available or len(line) > MAX_BUTTON_ARGUMENT_LENGTH:
         return replace(preferred, is_certain=False)
     button = Button(_choose_button_label(match.command, ctx), PROPOSE_LINE_COMMAND, (line,))
     return replace(preferred, is_certain=False, others=(button, *preferred.others))

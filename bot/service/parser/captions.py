@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
-from bot.domain.files import read_ids
+from bot.domain.files import parse_file_ids
 from bot.domain.policy import Action
 from bot.domain.spelling import read_number
 from bot.facts.questions import Question
@@ -29,7 +29,7 @@ def list_pending_file_ids(question: Question) -> tuple[int, ...]:
     """Returns the ids of files that came without text, if Plenary has just asked where they should go."""
     if question.text is None or not question.awaits_confirmation:
         return ()
-    return read_ids(dict(question.text.args).get(FILE_IDS_FIELD, ""))
+    return parse_file_ids(dict(question.text.args).get(FILE_IDS_FIELD, ""))
 
 
 def read_files_alone(ctx: Context) -> Intent:

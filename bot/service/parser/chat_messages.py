@@ -16,7 +16,7 @@ from bot.commands.registry import Registry
 from bot.commands.rich_text import build_edit_refusal
 from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
-from bot.domain.votes.remarks import is_discussed
+from bot.domain.votes.remarks import accepts_comments
 from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY
 from bot.groups.commands.thread_remarks import SHARE
@@ -128,10 +128,10 @@ def _is_remark(line: Line) -> bool:
     ctx = line.ctx
     kind, number = split_key(find_discussed(ctx) if ctx.request.message else "")
     vote = ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
-    if vote is None or not is_discussed(vote):
+    if vote is None or not accepts_comments(vote):
         return kind == Key.UPDATE
     reader = build_ballot_reader(ctx, vote.rule)
-    return not (len(line.words) <= _MAX_CHOICE_WORDS and reader.read(line.ballot, mended=False).choice)
+    return not (len(line.words) <= _MAX_CHOICE_WORDS and reader.read(line.ballot, correct_typos=False).choice)
 
 
 def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Understood | None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.groups.cards.replies import REPLY
 from bot.meetings.reading import read_note
 from bot.reading.intents import Intent
@@ -42,6 +42,6 @@ def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:
     """
     text = convert_to_markdown(ctx, typed)
     reply = read_awaited_reply(text, ctx)
-    if reply is None or len(text) > LONGEST_ARGUMENT:
+    if reply is None or len(text) > MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
     return (ctx.button("Send as reply", REPLY, *reply.args.to_button()),)

@@ -17,7 +17,7 @@ from bot.commands.context import Context
 from bot.commands.preconditions import predict_refusal
 from bot.domain.policy import Action
 from bot.domain.spelling import fold_text, read_number
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.home.cards.help import render_noun_help
 from bot.home.grammar import NOUNS, Route, Verb, list_things, list_usable
 from bot.reading import wishes
@@ -156,8 +156,8 @@ def _list_matching_things(route: Route, rest: Args, ctx: Context) -> list[str]:
         return [value for value, _ in things if value == str(number)]
     if "?" in rest.source and not rest.is_quoted(0):  # “vote end the lease?” may be a new question
         return [value for value, label in things if fold_text(label) == fold_text(f"{value}: {rest.source}")]
-    words = set(split_texts(rest.source))
-    matches = [value for value, label in things if words.issubset(split_texts(label))]
+    words = set(split_normalised(rest.source))
+    matches = [value for value, label in things if words.issubset(split_normalised(label))]
     if len(matches) < 2:
         return matches
     return [value for value in matches if not predict_refusal(trial_ctx, {command.params[0].name: value})]

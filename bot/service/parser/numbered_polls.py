@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.dates import shorten_units
-from bot.domain.instants import is_by, shift, spell_minutes, write_moment
+from bot.domain.instants import expand_minutes_unit, format_local_time, is_shift, parse_new_time
 from bot.domain.spelling import fold_text, read_number
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.reading.forms import read_as_form
@@ -100,17 +100,19 @@ def _format_deadline(text: str, extended_poll: QuickPoll | None, line: Line) -> 
     ctx = line.ctx
     first, _, after_first = text.partition(" ")
     is_keyword = line.fitter.registry.keywords.get(fold_text(first)) == "closes"
-    time_text = spell_minutes(after_first if is_keyword else text)
+    time_text = expand_minutes_unit(after_first if is_keyword else text)
     duration = _normalise_duration(time_text, line)
     if not duration:
         return time_text if line.fitter.is_date(time_text) else ""
     if extended_poll is None:
         return duration.replace("by", "in", 1)
-    return write_moment(shift(duration, extended_poll.closes_at, ctx.now, ctx.member.zone), ctx.member.zone)
+    return format_local_time(
+        parse_new_time(duration, extended_poll.closes_at, ctx.now, ctx.member.zone), ctx.member.zone
+    )
 
 
 def _normalise_duration(time_text: str, line: Line) -> str:
     """Turns “2 days” or « de deux jours » into “by 2d”. Returns "" for a date, and for “in 2 days”."""
     short = shorten_units(time_text, line.vocabulary)
     candidates = (short, f"by {short}", *line.fitter.find_dates(time_text, moves=True))
-    return next(filter(is_by, candidates), "").casefold()
+    return next(filter(is_shift, candidates), "").casefold()

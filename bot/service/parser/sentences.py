@@ -14,7 +14,7 @@ from dataclasses import replace
 from bot.commands.command import Takes
 from bot.commands.fitting import ParseAttempt
 from bot.commands.rich_text import convert_to_markdown
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.groups.reading import read_under_update
 from bot.home.cards.impossible import explain_impossible
 from bot.home.listed_commands import is_in_use
@@ -225,7 +225,7 @@ def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
     if not has_unknown_group:
         return intent
     text = convert_to_markdown(line.ctx, attempt.args.source)
-    if len(text) > LONGEST_ARGUMENT:
+    if len(text) > MAX_BUTTON_ARGUMENT_LENGTH:
         return intent
     args = Args.from_names({"text": text}).to_button()
     button_command = "preview-update" if intent.command in POSTING_COMMANDS else intent.command
@@ -289,7 +289,7 @@ def _read_by_classifier(message: Message) -> Understood:
 def _read_unknown_command(message: Message) -> Intent | None:
     """Takes one or two unknown words as a mistyped command, whose refusal suggests similar ones."""
     line = message.line
-    has_known_word = line.attempt or line.people or any(map(line.vocabulary.is_word, line.texts))
+    has_known_word = line.attempt or line.people or any(map(line.vocabulary.is_ordinary_word, line.texts))
     if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_unclear:
         return None
     return Intent(*split_command(message.text))

@@ -5,7 +5,7 @@ sender's own last line), `question.proposed` is the button that accepts it, and 
 declines it. `question.no` is None once the proposal has expired. Earlier notifications may still have open
 questions too.
 
-Strings such as "agreeing" name word classes in `bot/locales/*.toml`. `blank_phrases` replaces the words of a
+Strings such as "agreeing" name word classes in `bot/locales/*.toml`. `mask_phrases` replaces the words of a
 class with None, so `None in …` means that the line has such a phrase.
 """
 
@@ -18,7 +18,7 @@ from itertools import dropwhile
 
 from bot.commands.command import Takes
 from bot.commands.context import Context
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.facts.questions import NEVER_MIND, Question, find_question
 from bot.prompts.kinds import list_open_questions
 from bot.reading.intents import Intent, Understood, answer_proposal, read_as_press
@@ -58,7 +58,7 @@ def read_courtesy(line: Line) -> Understood | None:
         return _read_yes_or_no(line, "yes")
     if not words and ctx.last_question.takes_yes and (yes_or_no := _find_yes_or_no(line)):  # 👍 or 👎
         return _read_yes_or_no(line, yes_or_no)
-    greets = None in vocabulary.blank_phrases("greeting", line.texts)
+    greets = None in vocabulary.mask_phrases("greeting", line.texts)
     if greets or not _WORD_OR_EMOJI.search(line.text):
         return Intent("home", Args())
     return Intent("thanks", Args(), others=offer_awaited_reply(line.text, ctx))
@@ -67,7 +67,7 @@ def read_courtesy(line: Line) -> Understood | None:
 def _are_addressees(line: Line, words: Sequence[str]) -> bool:
     """Whether the words after a greeting only say whom it is for: “good morning all”."""
     vocabulary = line.vocabulary
-    greets = None in vocabulary.blank_phrases("greeting", line.texts)
+    greets = None in vocabulary.mask_phrases("greeting", line.texts)
     return greets and vocabulary.words("everything").issuperset(words)
 
 
@@ -78,7 +78,7 @@ def read_thanks(line: Line) -> Intent | None:
         len(first_word) > 4 and word.startswith(first_word)
         for word in line.ctx.list_spellings("verb", "thanks")
     )
-    is_request = "?" in line.text or None in line.vocabulary.blank_phrases("request", line.texts)
+    is_request = "?" in line.text or None in line.vocabulary.mask_phrases("request", line.texts)
     is_short = sum(map(bool, line.plain)) <= _MAX_THANKS_WORDS and not (
         line.groups or line.numbers or line.votes
     )
@@ -111,7 +111,7 @@ def _find_yes_or_no(line: Line) -> str:
         return ""
     if line.vocabulary.is_phrase("agreeing", [*filter(None, line.plain)]):
         return "yes"
-    choice = build_motion_reader(line.ctx).read(line.answer, plain=True, mended=False).choice
+    choice = build_motion_reader(line.ctx).read(line.answer, must_be_plain=True, correct_typos=False).choice
     return choice if choice in ("yes", "no") else ""
 
 
@@ -214,8 +214,10 @@ def _is_older_command(line: Line) -> bool:
     """Whether the line is a command's name that a button has only got by being reworded: “cancel call”."""
     if line.attempt is None or line.attempt.args.tokens:
         return False
-    typed = split_texts(line.text)
-    labels = (button.label for button in line.ctx.last_question.buttons if split_texts(button.label) == typed)
+    typed = split_normalised(line.text)
+    labels = (
+        button.label for button in line.ctx.last_question.buttons if split_normalised(button.label) == typed
+    )
     return any(len(line.ctx.l10n.list_wordings(label)) > 1 for label in labels)
 
 
@@ -247,7 +249,7 @@ def _names_button(clause: str, button: Button, line: Line) -> bool:
     """
     vocabulary = line.vocabulary
     opening_words = vocabulary.words("agreeing", "ourselves") | line.ctx.list_spellings("choice", "yes")
-    all_words = split_texts(clause)
+    all_words = split_normalised(clause)
     words = tuple(dropwhile(opening_words.__contains__, all_words))
     has_object = words != all_words and len(words) > 2 and words[-2] in vocabulary.words("it")
     return (words[:-2] if has_object else words) in _list_button_names(button, line.ctx)
@@ -268,7 +270,7 @@ def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
 def _list_named_buttons(line: Line, question: Question) -> list[Button]:
     """Returns the question's buttons that the line names by their label, or by the letter of a date."""
     words = tuple(filter(None, line.plain))
-    spellings = {words, split_texts(line.text)}
+    spellings = {words, split_normalised(line.text)}
     buttons = [
         button
         for button in question.buttons
@@ -287,7 +289,7 @@ def _find_no_update_button(line: Line) -> Button | None:
 
 def _is_no_update_button(button: Button, line: Line) -> bool:
     """Whether the button's label is one of the ways to say that there is nothing to report."""
-    return line.vocabulary.is_phrase("nothing", split_texts(button.label))
+    return line.vocabulary.is_phrase("nothing", split_normalised(button.label))
 
 
 def _list_button_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
@@ -297,7 +299,7 @@ def _list_button_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]
     """
     ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
     names = (*ctx.l10n.list_wordings(button.label), *ways)
-    return {split_texts(name) for name in names} - {("no",), ("in",)}
+    return {split_normalised(name) for name in names} - {("no",), ("in",)}
 
 
 def read_text_answer(typed: str, line: Line) -> Intent | None:

@@ -70,7 +70,7 @@ def _has_word_instead_of_subject(attempt: ParseAttempt, line: Line) -> bool:
     word = fold_text(attempt.args.tokens[0])
     if first.takes is Takes.GROUP:  # its refusal lists the groups, which helps with a wrong name
         return not (attempt.takes_text or line.groups) and word in line.vocabulary.words("personal")
-    is_number = line.vocabulary.write_digits([word])[0].isdecimal()
+    is_number = line.vocabulary.convert_number_words([word])[0].isdecimal()
     if first.takes not in (Takes.NUMBER, Takes.MEETING) or is_number:
         return False
     # “attend online” leaves out the meeting, and gives the next value.
@@ -147,7 +147,7 @@ def _is_doubtful(attempt: ParseAttempt, line: Line) -> bool:
     rest = slice_words(args, 1)
     if line.opens_sentence(word):
         return word in line.vocabulary.words("personal") and begins_with_bot_term(rest, registry)
-    may_be_verb = len(args.tokens) == 2 or (_starts_new_text(rest) and line.vocabulary.is_word(word))
+    may_be_verb = len(args.tokens) == 2 or (_starts_new_text(rest) and line.vocabulary.is_ordinary_word(word))
     return may_be_verb or begins_with_bot_term(args, registry)
 
 

@@ -12,7 +12,7 @@ from bot.commands.preconditions import predict_refusal
 from bot.domain.policy import Action
 from bot.domain.refusal import NotAllowed
 from bot.domain.spelling import fold_text
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.home.aliases import DESTINATIONS, Alias
 from bot.home.cards.unknown_commands import refuse_command, suggest_command
 from bot.home.listed_commands import is_in_use, is_listed
@@ -41,7 +41,7 @@ def read_misspelt_command(message: Message) -> Reply | None:
     if (
         line.attempt
         or begins_with_bot_term(words, line.fitter.registry)
-        or len(line.text) > LONGEST_ARGUMENT // 2
+        or len(line.text) > MAX_BUTTON_ARGUMENT_LENGTH // 2
     ):
         return None
     word = fold_text(words.tokens[0])
@@ -50,7 +50,10 @@ def read_misspelt_command(message: Message) -> Reply | None:
         name: target for name, target in _list_names(ctx, has_rest=bool(rest)) if name[:1] == word[:1]
     }
     closest_names = get_close_matches(
-        word, candidates, 1, _MIN_KNOWN_WORD_SIMILARITY if line.vocabulary.is_word(word) else _MIN_SIMILARITY
+        word,
+        candidates,
+        1,
+        _MIN_KNOWN_WORD_SIMILARITY if line.vocabulary.is_ordinary_word(word) else _MIN_SIMILARITY,
     )
     if not closest_names:
         return None

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.instants import to_local
-from bot.domain.tools.tokens import SHOWN, Token, TokenScope
-from bot.domain.tools.webhooks import Trouble, Webhook
+from bot.domain.tools.tokens import EXPIRED_DISPLAY_PERIOD, Token, TokenScope
+from bot.domain.tools.webhooks import Webhook, WebhookFailure
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Person, Strong, Style
@@ -16,25 +16,25 @@ SEES = {
     TokenScope.MEMBERS: gettext_noop("All information visible to members"),
 }
 _WHY = {
-    Trouble.MALFORMED: gettext_noop("The webhook’s URL is not valid."),
-    Trouble.INSECURE: gettext_noop("The webhook’s URL does not start with https."),
-    Trouble.UNLISTED: gettext_noop("The operator no longer allows webhooks to this host."),
-    Trouble.INSIDE: gettext_noop(
+    WebhookFailure.MALFORMED: gettext_noop("The webhook’s URL is not valid."),
+    WebhookFailure.INSECURE: gettext_noop("The webhook’s URL does not start with https."),
+    WebhookFailure.UNLISTED: gettext_noop("The operator no longer allows webhooks to this host."),
+    WebhookFailure.INSIDE: gettext_noop(
         "This URL points to a network that is blocked by Plenary’s server settings."
     ),
-    Trouble.UNKNOWN: gettext_noop("The server at this URL was not found."),
-    Trouble.UNREACHABLE: gettext_noop("The server could not be reached."),
-    Trouble.CERTIFICATE: gettext_noop("The secure connection to the server could not be verified."),
-    Trouble.SILENT: gettext_noop("The server did not respond in time."),
-    Trouble.LOCKED: gettext_noop("This webhook’s secret can no longer be read. Create a new webhook."),
-    Trouble.LEFT: gettext_noop(
+    WebhookFailure.UNKNOWN: gettext_noop("The server at this URL was not found."),
+    WebhookFailure.UNREACHABLE: gettext_noop("The server could not be reached."),
+    WebhookFailure.CERTIFICATE: gettext_noop("The secure connection to the server could not be verified."),
+    WebhookFailure.SILENT: gettext_noop("The server did not respond in time."),
+    WebhookFailure.LOCKED: gettext_noop("This webhook’s secret can no longer be read. Create a new webhook."),
+    WebhookFailure.LEFT: gettext_noop(
         "The person who created this webhook has left. If you try again, you will become its owner."
     ),
 }
 
 
 def list_tools(tx: Transaction, l10n: Localizer) -> Iterator[Element]:
-    for token in tx.tokens.list_since(tx.now - SHOWN):
+    for token in tx.tokens.list_since(tx.now - EXPIRED_DISPLAY_PERIOD):
         yield from _render_token(tx, token, l10n)
     for webhook in tx.webhooks.all():
         yield from _render_webhook(webhook, l10n)
@@ -43,7 +43,7 @@ def list_tools(tx: Transaction, l10n: Localizer) -> Iterator[Element]:
 def explain_trouble(webhook: Webhook, l10n: Localizer) -> str:
     if webhook.trouble.isdecimal():
         return l10n.words("The server responded with error {status}.", status=webhook.trouble)
-    trouble = Trouble(webhook.trouble)
+    trouble = WebhookFailure(webhook.trouble)
     return l10n.words(_WHY[trouble])
 
 

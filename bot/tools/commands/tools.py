@@ -13,13 +13,27 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
 from bot.domain.expecting import expect
-from bot.domain.instants import read_instant
+from bot.domain.instants import parse_instant
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.domain.tools.tokens import LONGEST_LIFE, LONGEST_NAME, MOST_POSTS, POSTING, USUAL, TokenScope
-from bot.domain.tools.webhooks import SECRET, SECRET_BYTES, TRIED, News, Trouble, find_objection
+from bot.domain.tools.tokens import (
+    DEFAULT_TOKEN_LIFETIME,
+    MAX_POSTS_PER_DAY,
+    MAX_TOKEN_LIFETIME,
+    MAX_TOKEN_NAME_LENGTH,
+    POSTING_SCOPE,
+    TokenScope,
+)
+from bot.domain.tools.webhooks import (
+    SECRET_BYTES,
+    SECRET_PREFIX,
+    WEBHOOK_TEST_EVENT,
+    WebhookFailure,
+    WebhookTopic,
+    find_url_problem,
+)
 from bot.facts.usage import uses_mandates
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -127,7 +141,7 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
     if webhook.trouble:
         headline = ctx.l10n.text("All pending events are being sent to {host}.", host=host)
         return ctx.done("Retrying delivery", headline, see)
-    ctx.log(TRIED, Key.WEBHOOK.of(webhook.id))
+    ctx.log(WEBHOOK_TEST_EVENT, Key.WEBHOOK.of(webhook.id))
     headline = ctx.l10n.text(
         "A test event is being sent to {host}. "
         "The list of integrations will soon show whether it was delivered.",
@@ -148,7 +162,7 @@ PREFIX = "plenary_"
 
 def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
     reading = [(scope.value, ctx.l10n.words(SEES[scope])) for scope in TokenScope]
-    return [*reading, (POSTING, ctx.l10n.words("Read everything that all members can see, and post"))]
+    return [*reading, (POSTING_SCOPE, ctx.l10n.words("Read everything that all members can see, and post"))]
 
 
 @router.command(
@@ -184,7 +198,7 @@ def token(ctx: Context) -> Reply:
     name = _read_token_name(ctx)
     scope = _read_scope(ctx)
     ends_at = _read_end(ctx)
-    can_post = scope == POSTING
+    can_post = scope == POSTING_SCOPE
     sees = TokenScope.MEMBERS if can_post else TokenScope(scope)
     ctx.has_secret_reply, secret = True, PREFIX + secrets.token_urlsafe(32)
     added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at, can_post=can_post)
@@ -192,7 +206,7 @@ def token(ctx: Context) -> Reply:
     posts = ctx.l10n.text(
         "This token can post updates, announcements and polls in your name, up to {most} a day. "
         "It will stop working if you leave the secretariat.",
-        most=MOST_POSTS,
+        most=MAX_POSTS_PER_DAY,
     )
     return ctx.done(
         "New token",
@@ -206,28 +220,28 @@ def token(ctx: Context) -> Reply:
     )
 
 
-@name_parameter("name")
+@blame_parameter("name")
 def _read_token_name(ctx: Context) -> str:
     name = " ".join(ctx.text("name").split())
-    if len(name) > LONGEST_NAME:
-        shorter = phrase("Use {most} characters or fewer.", most=LONGEST_NAME)
+    if len(name) > MAX_TOKEN_NAME_LENGTH:
+        shorter = phrase("Use {most} characters or fewer.", most=MAX_TOKEN_NAME_LENGTH)
         raise Refusal("The name is too long.", remedy=shorter)
     return name
 
 
-@name_parameter("sees")
+@blame_parameter("sees")
 def _read_scope(ctx: Context) -> str:
     word = fold_text(ctx.text("sees"))
     unknown = gettext_noop("“{word}” is not one of the available options.")
     return str(
-        ctx.require_choice("sees", (*TokenScope, POSTING), word, unknown) if word else TokenScope.PUBLIC
+        ctx.require_choice("sees", (*TokenScope, POSTING_SCOPE), word, unknown) if word else TokenScope.PUBLIC
     )
 
 
-@name_parameter("until")
+@blame_parameter("until")
 def _read_end(ctx: Context) -> datetime:
-    words, latest = ctx.text("until"), ctx.now + LONGEST_LIFE
-    ends_at = read_instant(words, ctx.now, ctx.member.zone) if words else ctx.now + USUAL
+    words, latest = ctx.text("until"), ctx.now + MAX_TOKEN_LIFETIME
+    ends_at = parse_instant(words, ctx.now, ctx.member.zone) if words else ctx.now + DEFAULT_TOKEN_LIFETIME
     if ends_at > latest:
         raise Refusal(
             "A token can be valid for up to one year.", remedy=phrase("Choose a date before {at}.", at=latest)
@@ -236,7 +250,7 @@ def _read_end(ctx: Context) -> datetime:
 
 
 def _list_news(ctx: Context) -> list[tuple[str, str]]:
-    offered = (news for news in News if news is not News.ENDORSED or uses_mandates(ctx.tx))
+    offered = (news for news in WebhookTopic if news is not WebhookTopic.ENDORSED or uses_mandates(ctx.tx))
     return [(news.value, ctx.l10n.name("news", news.value).capitalize()) for news in offered]
 
 
@@ -262,7 +276,7 @@ def _list_news(ctx: Context) -> list[tuple[str, str]]:
 )
 def webhook(ctx: Context) -> Reply:
     address, news = _read_address(ctx), _read_news(ctx)
-    ctx.has_secret_reply, secret = True, SECRET + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
+    ctx.has_secret_reply, secret = True, SECRET_PREFIX + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
     added = ctx.tx.webhooks.add(
         address, news, expect(ctx.webhook_caller).seal(secret, address), ctx.member.id
     )
@@ -277,14 +291,14 @@ def webhook(ctx: Context) -> Reply:
     )
 
 
-@name_parameter("address")
+@blame_parameter("address")
 def _read_address(ctx: Context) -> str:
     address = ctx.text("address").strip("<>")
     hosts = ctx.webhook_caller.hosts if ctx.webhook_caller else ()
-    match find_objection(address, hosts):
+    match find_url_problem(address, hosts):
         case None:
             pass
-        case Trouble.UNLISTED:
+        case WebhookFailure.UNLISTED:
             operator = choose_name(ctx.tx.community.operator, ctx.language)
             raise Refusal(
                 "Webhooks to {host} are not allowed.",
@@ -301,8 +315,8 @@ def _read_address(ctx: Context) -> str:
     return address
 
 
-@name_parameter("news")
-def _read_news(ctx: Context) -> list[News]:
+@blame_parameter("news")
+def _read_news(ctx: Context) -> list[WebhookTopic]:
     words = filter(None, re.split(r"[,;\s]+", fold_text(ctx.text("news"))))
     unknown = gettext_noop("“{word}” is not one of the available options.")
-    return [ctx.require_choice("news", News, word, unknown) for word in words] or list(News)
+    return [ctx.require_choice("news", WebhookTopic, word, unknown) for word in words] or list(WebhookTopic)

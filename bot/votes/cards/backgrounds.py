@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bot.domain.backgrounds import About, Background, Paper
+from bot.domain.backgrounds import Background, BackgroundSubject, Paper
 from bot.domain.votes.votes import Vote, VoteState
 from bot.files.cards import join_names, render_file_links, render_files
 from bot.phrases import Localizer
@@ -31,12 +31,12 @@ def render_papers(papers: Iterable[Paper], l10n: Localizer) -> list[Text]:
 
 
 def render_whole(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
-    return render_background(tx.backgrounds.get(About.VOTE, vote.id), l10n, url)
+    return render_background(tx.backgrounds.get(BackgroundSubject.VOTE, vote.id), l10n, url)
 
 
 def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
     """The beginning of a vote's background, and a link to the rest."""
-    background = tx.backgrounds.get(About.VOTE, vote.id)
+    background = tx.backgrounds.get(BackgroundSubject.VOTE, vote.id)
     if not background:
         return []
     text = l10n.prose(background.text)
@@ -50,6 +50,6 @@ def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> li
 
 def warn_of_lost_files(tx: Transaction, draft: Vote, l10n: Localizer) -> list[Text]:
     """Names the files that go with a discarded draft. The vote that it repeats keeps its own."""
-    files = tx.backgrounds.get(About.VOTE, draft.id).files
+    files = tx.backgrounds.get(BackgroundSubject.VOTE, draft.id).files
     lost = [file for file in files if file.is_kept_or_waiting and len(tx.files.list_subjects(file.id)) == 1]
     return [l10n.text("These files will be deleted: {names}", names=join_names(lost, l10n))] if lost else []

@@ -68,7 +68,7 @@ def build_ballot_form(
         tuple(inputs),
         l10n.words("Submit vote"),
         l10n.language,
-        args=((stamps.FIELD, " ".join(stamps.stamp_number(vote) for vote, _, _ in ballots)),),
+        args=((stamps.STAMP_FIELD, " ".join(stamps.format_stamped_number(vote) for vote, _, _ in ballots)),),
         intro=tuple(intro),
         instead=f"{l10n.name('verb', 'vote')} {ballots[0][0].id}",
     )
@@ -154,7 +154,7 @@ def build_veto_form(facts: CastingFacts, l10n: Localizer) -> views.Form:
     args = (
         ("vote", str(vote.id)),
         ("choice", NO),
-        (stamps.FIELD, stamps.stamp_number(vote)),
+        (stamps.STAMP_FIELD, stamps.format_stamped_number(vote)),
     )
     return views.Form(
         name_vote(vote, l10n), "vote", (reason,), l10n.words("Submit vote"), l10n.language, args, intro

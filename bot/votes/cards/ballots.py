@@ -9,7 +9,7 @@ from bot.domain.counting.choices import read_ranking
 from bot.domain.counting.motion import ABSTAIN, NO
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.rule import Rule
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts.elections import list_withdrawn
 from bot.phrases import Localizer
@@ -109,7 +109,7 @@ def _write_example_choice(rule: Rule, l10n: Localizer) -> str:
 
 def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Actions:
     """The buttons to vote. They contain the option's number, never the choice in words."""
-    rule, number = vote.rule, stamp_number(vote)
+    rule, number = vote.rule, format_stamped_number(vote)
     if rule.kind.ballot_form is BallotForm.NOTHING:
         return Actions((*offer_suggestion(tx, vote, l10n), build_object_button(vote, l10n)))
     if _has_option_buttons(rule):
@@ -128,11 +128,11 @@ def offer_suggestion(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Butt
     """The button that comes before *Object* in a call about minutes. A typo needs only a comment."""
     if tx.minutes.find_by_call(vote.id) is None:
         return ()
-    return (l10n.button("Suggest a correction", "comment", stamp_number(vote), form=True),)
+    return (l10n.button("Suggest a correction", "comment", format_stamped_number(vote), form=True),)
 
 
 def build_object_button(vote: Vote, l10n: Localizer) -> Button:
-    return l10n.button("Object", "object", stamp_number(vote), style=Style.DANGER, form=True)
+    return l10n.button("Object", "object", format_stamped_number(vote), style=Style.DANGER, form=True)
 
 
 def _name_fill_button(rule: Rule, l10n: Localizer) -> str:

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from bot.domain.community import choose_name
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.votes.endorsements import is_under_way
+from bot.domain.votes.endorsements import is_undecided
 from bot.domain.votes.history import is_final
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.early_close import closes_when_all_voted
@@ -35,7 +35,7 @@ def render_notice(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Car
         questions.name_question(vote.rule, l10n),
         tuple(_render_open(tx, vote, l10n, url)),
         l10n.language,
-        Own("own", (stamp_number(vote),), readers),
+        Own("own", (format_stamped_number(vote),), readers),
     )
 
 
@@ -86,7 +86,7 @@ def _render_counted(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> I
 
 def _say_pending(vote: Vote, l10n: Localizer) -> Spans:
     """An endorsement has words of its own for this."""
-    is_said = vote.rule.endorses and is_under_way(vote)
+    is_said = vote.rule.endorses and is_undecided(vote)
     return () if is_final(vote) or vote.rule.straw or is_said else l10n.say("Not final yet")
 
 
@@ -122,7 +122,7 @@ def render_result(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Car
 def _name_news(tx: Transaction, vote: Vote, ended: Result, l10n: Localizer) -> str:
     if settled := endorsements.name_endorsement(tx, vote, l10n):
         return settled
-    if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_under_way(vote):
+    if vote.rule.subject and ended is Result.PASSED and vote.rule.endorses and is_undecided(vote):
         return l10n.words("Vote {number} passed but is not final yet", number=vote.id)
     return l10n.words(_ENDED[ended], number=vote.id)
 

@@ -5,7 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from fractions import Fraction
 
-from bot.domain.counting.count import Count, Pairs, SettledBy, Stage, Tie, TieOver, TransferReason
+from bot.domain.counting.count import (
+    Count,
+    PairwiseResults,
+    SettledBy,
+    Stage,
+    Tie,
+    TieSubject,
+    TransferReason,
+)
 from bot.domain.counting.figures import Contest
 from bot.domain.votes.rule import Rule
 from bot.phrases import Localizer
@@ -20,8 +28,8 @@ def render_count(rule: Rule, contest: Contest, l10n: Localizer) -> list[Element]
     """The whole count. Text comes before tables, because a message that is too long loses its end."""
     count = contest.count
     elements: list[Element] = [*_render_quota(contest, l10n)]
-    if contest.kept:
-        kept = name_options(rule, contest.kept, l10n)
+    if contest.protected_winners:
+        kept = name_options(rule, contest.protected_winners, l10n)
         elements.append(l10n.text("Already elected and not affected by the recount: {names}.", names=kept))
     staged = len(count.stages) > 1
     if staged:
@@ -66,7 +74,7 @@ def _describe_transfer(rule: Rule, stage: Stage, l10n: Localizer) -> str:
         return l10n.words("first preferences.")
     option = name_options(rule, [transfer.candidate], l10n)
     votes = _write_votes(transfer.votes, l10n)
-    if transfer.why is TransferReason.SURPLUS:
+    if transfer.reason is TransferReason.SURPLUS:
         return l10n.words(
             "the surplus votes for {option} ({votes}) are transferred.", option=option, votes=votes
         )
@@ -83,7 +91,7 @@ def _describe_tie(rule: Rule, tie: Tie, l10n: Localizer) -> str:
                 options=tied,
                 by=tie.by_stage or 0,
             )
-        case SettledBy.LOT if tie.over is TieOver.EXCLUSION:
+        case SettledBy.LOT if tie.over is TieSubject.EXCLUSION:
             return l10n.words(
                 "The tie between {options} at stage {stage} was broken by a random draw, which "
                 "eliminated {chosen}.",
@@ -116,7 +124,9 @@ def _render_totals(rule: Rule, count: Count, l10n: Localizer) -> list[Table]:
     return _split_table(header, [*rows, (l10n.words("Non-transferable"), *nobody)], l10n)
 
 
-def _render_pairs(rule: Rule, ranking: tuple[str, ...], pairs: Pairs, l10n: Localizer) -> list[Table]:
+def _render_pairs(
+    rule: Rule, ranking: tuple[str, ...], pairs: PairwiseResults, l10n: Localizer
+) -> list[Table]:
     """How many ballots prefer the option of the row to that of the column."""
     header = (
         l10n.words("Ballots ranking the row’s option above the column’s"),

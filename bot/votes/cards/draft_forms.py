@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from bot.domain.counting.motion import NO, YES
 from bot.domain.groups.groups import Group
 from bot.domain.spelling import fold_text
-from bot.domain.votes.drafts import LONGEST_QUESTION
-from bot.domain.votes.quick_polls import OPEN_FOR
+from bot.domain.votes.drafts import MAX_QUESTION_LENGTH
+from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION
 from bot.phrases import Localizer
 from bot.views import Choice, Form, Input, Line, Paragraph, Several, Style, plain
 
@@ -75,7 +75,10 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
             _build_options(values, l10n),
             _build_closes(
                 plain(
-                    l10n.say("If you leave this blank, the poll will stay open for {time}.", time=OPEN_FOR)
+                    l10n.say(
+                        "If you leave this blank, the poll will stay open for {time}.",
+                        time=DEFAULT_POLL_DURATION,
+                    )
                 ),
                 values,
                 l10n,
@@ -101,7 +104,9 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
 
 def _build_question(values: Mapping[str, str], l10n: Localizer) -> Input:
     question = values.get("question", "")
-    limit = max(LONGEST_QUESTION, len(question))  # a typed question comes whole, so that it can be shortened
+    limit = max(
+        MAX_QUESTION_LENGTH, len(question)
+    )  # a typed question comes whole, so that it can be shortened
     return Paragraph("question", l10n.words("Question"), question, limit=limit)
 
 
@@ -146,7 +151,7 @@ def _build_endorsement(subjects: Pairs, values: Mapping[str, str], l10n: Localiz
 
 def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]], l10n: Localizer) -> Form:
     """Asks how to put a message to a vote. The message is the question, and the link leads back to it."""
-    room = LONGEST_QUESTION - len(link) - 1
+    room = MAX_QUESTION_LENGTH - len(link) - 1
     text = question if len(question) <= room else l10n.excerpt(question, room - len(" …"))
     options = "\n".join(l10n.name("choice", key).capitalize() for key in (YES, NO))
     return Form(

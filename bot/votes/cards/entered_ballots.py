@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.domain.expecting import expect
 from bot.domain.policy import Action, Actor, is_allowed
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as facts
 from bot.facts.entered_ballots import read_entry_limit
@@ -27,7 +27,7 @@ def offer_entering(tx: Transaction, votes: Iterable[Vote], actor: Actor, l10n: L
     possible = [vote for vote in votes if _can_enter(tx, vote, actor)]
     if not possible:
         return []
-    args = [stamp_number(possible[0])] if len(possible) == 1 else []
+    args = [format_stamped_number(possible[0])] if len(possible) == 1 else []
     return [l10n.button("Enter a ballot", "ballot", *args, form=True)]
 
 

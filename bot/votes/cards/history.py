@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.domain.counting.figures import Contest
-from bot.domain.counting.lots import hash_commitment
 from bot.domain.counting.motion import NO
+from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.expecting import expect
 from bot.domain.votes import history
-from bot.domain.votes.consensus import follows_outage, is_lapse
+from bot.domain.votes.consensus import is_lapse, is_outage_extension
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
 from bot.phrases import Localizer, gettext_noop
@@ -91,20 +91,20 @@ def _say_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         at = max(step.at for step in steps if step.kind is history.StepKind.CERTIFIED)
         return l10n.say("The result became final on {at}.", at=at)
     decides_until, until = history.find_chair_deadline(vote), history.find_challenge_deadline(vote, steps)
-    match history.determine_certificate(vote, steps, tx.now):
-        case history.Certificate.NOT_NEEDED:
+    match history.determine_certification_state(vote, steps, tx.now):
+        case history.CertificationState.NOT_NEEDED:
             return ()
-        case history.Certificate.UNSETTLED if decides_until and history.awaits_chair(vote):
+        case history.CertificationState.UNSETTLED if decides_until and history.awaits_chair(vote):
             return l10n.say(
                 "The chair must decide by {at}, or the proposal will be rejected.", at=decides_until
             )
-        case history.Certificate.UNSETTLED if decides_until:
+        case history.CertificationState.UNSETTLED if decides_until:
             return _say_lot(tx, vote, decides_until, l10n)
-        case history.Certificate.CHALLENGED:
+        case history.CertificationState.CHALLENGED:
             return l10n.say(
                 "The result has been challenged. It cannot become final until the challenge has been decided."
             )
-        case history.Certificate.CHALLENGEABLE if until:
+        case history.CertificationState.CHALLENGEABLE if until:
             return l10n.say(
                 "The result can be challenged until {at}. After that, it will become final.", at=until
             )
@@ -113,7 +113,7 @@ def _say_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 
 
 def _say_why_void(steps: Sequence[history.Step], l10n: Localizer) -> Spans:
-    ended = history.find_last_step(steps, history.VOIDING)
+    ended = history.find_last_step(steps, history.VOIDING_STEPS)
     if ended is None or ended.member_id is None:
         return ()
     if ended.kind is history.StepKind.UPHELD:
@@ -160,7 +160,7 @@ def _render_step(
     if is_lapse(step):
         what = l10n.words("objection from {unit} considered resolved (no response)", unit=names[step.unit])
     why = (step.reason,) if step.reason else ()
-    if follows_outage(step):
+    if is_outage_extension(step):
         why = (l10n.words("after an outage"),)
     return l10n.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
 

@@ -8,7 +8,7 @@ from itertools import groupby
 from operator import attrgetter
 
 from bot.domain.instants import to_local
-from bot.domain.meetings.corrections import Change, Correction
+from bot.domain.meetings.corrections import Correction, CorrectionKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.facts.meetings import read_meeting
@@ -21,20 +21,20 @@ from bot.views import Card, Spans, Style, join_sentences, plain
 from bot.votes.cards import remarks
 
 _CHANGES = {
-    Change.TITLE: gettext_noop("the title"),
-    Change.REPORT: gettext_noop("a group’s report"),
-    Change.DISCUSSION: gettext_noop("the discussion"),
-    Change.NEW_DECISION: gettext_noop("a new decision"),
-    Change.DECISION: gettext_noop("an edited decision"),
-    Change.WITHDRAWN_DECISION: gettext_noop("a withdrawn decision"),
-    Change.NEW_ACTION: gettext_noop("a new action item"),
-    Change.ACTION: gettext_noop("an edited action item"),
-    Change.WITHDRAWN_ACTION: gettext_noop("a withdrawn action item"),
-    Change.RESULTS: gettext_noop("the votes and elections"),
-    Change.ATTENDANCE: gettext_noop("the list of participants"),
-    Change.CHAIR: gettext_noop("the name of the chair"),
-    Change.MEETING: gettext_noop("the date or venue"),
-    Change.LAYOUT: gettext_noop("the layout and the order of the items"),
+    CorrectionKind.TITLE: gettext_noop("the title"),
+    CorrectionKind.REPORT: gettext_noop("a group’s report"),
+    CorrectionKind.DISCUSSION: gettext_noop("the discussion"),
+    CorrectionKind.NEW_DECISION: gettext_noop("a new decision"),
+    CorrectionKind.DECISION: gettext_noop("an edited decision"),
+    CorrectionKind.WITHDRAWN_DECISION: gettext_noop("a withdrawn decision"),
+    CorrectionKind.NEW_ACTION: gettext_noop("a new action item"),
+    CorrectionKind.ACTION: gettext_noop("an edited action item"),
+    CorrectionKind.WITHDRAWN_ACTION: gettext_noop("a withdrawn action item"),
+    CorrectionKind.RESULTS: gettext_noop("the votes and elections"),
+    CorrectionKind.ATTENDANCE: gettext_noop("the list of participants"),
+    CorrectionKind.CHAIR: gettext_noop("the name of the chair"),
+    CorrectionKind.MEETING: gettext_noop("the date or venue"),
+    CorrectionKind.LAYOUT: gettext_noop("the layout and the order of the items"),
 }
 
 
@@ -77,7 +77,7 @@ class MinutesCommented(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         remark = tx.remarks.get(self.remark_id)
-        if remark is None or remark.vote_id is None or not remark.stands:
+        if remark is None or remark.vote_id is None or not remark.is_visible:
             return None
         minutes = find_minutes_of(tx, read_vote(tx, remark.vote_id))
         if minutes is None:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.domain.expecting import expect
-from bot.domain.votes.consensus import follows_outage
-from bot.domain.votes.history import RULINGS, StepKind, find_last_step
-from bot.domain.votes.remarks import is_discussed
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.consensus import is_outage_extension
+from bot.domain.votes.history import RULING_STEPS, StepKind, find_last_step
+from bot.domain.votes.remarks import accepts_comments
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import LIVE_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.notifications.notification import Notification, RenderContext
@@ -45,7 +45,7 @@ class AlternateVoted(VoteNotice):
                 "The alternate for {organisation} has also voted, but your vote is the one that counts.",
                 organisation=organisation,
             )
-            body = (counts, l10n.button("Change", "change", stamp_number(vote)))
+            body = (counts, l10n.button("Change", "change", format_stamped_number(vote)))
         else:
             replaces = l10n.text(
                 "The alternate for {organisation} has voted. "
@@ -79,7 +79,7 @@ class VoteExtended(ExpiringVoteNotice):
         if vote is None or not steps:
             return None
         step = steps[(self.extension_number or 0) - 1]
-        if follows_outage(step):
+        if is_outage_extension(step):
             return render_second_deadline(tx, vote, ctx.reader, l10n)
         if facts.find_call(tx, vote).objections:
             return None
@@ -126,7 +126,7 @@ class ChallengeDecided(VoteNotice):
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None:
             return None
-        step = expect(find_last_step(ctx.tx.vote_history.steps(vote.id), RULINGS))
+        step = expect(find_last_step(ctx.tx.vote_history.steps(vote.id), RULING_STEPS))
         upheld = step.kind is StepKind.UPHELD
         title = (
             l10n.words("Vote {number} was cancelled after a successful challenge", number=vote.id)
@@ -220,9 +220,9 @@ class VoteQuestionUnclear(ExpiringVoteNotice):
         l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
         remark = tx.remarks.get(self.remark_id)
-        if vote is None or remark is None or not remark.stands or not is_discussed(vote):
+        if vote is None or remark is None or not remark.is_visible or not accepts_comments(vote):
             return None
-        buttons = [l10n.button("Write a reply", "comment", stamp_number(vote), form=True)]
+        buttons = [l10n.button("Write a reply", "comment", format_stamped_number(vote), form=True)]
         if vote.state in LIVE_STATES and facts.find_opener(tx, vote) == ctx.reader.id:
             cancel = l10n.words("Cancel vote")
             buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))

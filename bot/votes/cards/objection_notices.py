@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.votes.consensus import ANSWERING, AnsweredObjection, Reaction
+from bot.domain.votes.consensus import REACTION_PERIOD, AnsweredObjection, Reaction
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
@@ -98,7 +98,7 @@ def _say_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
     address = find_private_address(ctx.tx, ctx.reader, mails=ctx.has_mail_server)
     if answer.lapses_at is None and not (address and is_notifying(address.connection)):
         return ()
-    deadline = answer.lapses_at or ctx.sent_at + ANSWERING
+    deadline = answer.lapses_at or ctx.sent_at + REACTION_PERIOD
     return ctx.l10n.say(
         "If you do not respond by {at}, your objection will be considered resolved.", at=deadline
     )

@@ -9,15 +9,15 @@ from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import Deadline
 from bot.domain.votes.history import (
-    WITHOUT_RESULT,
+    INCONCLUSIVE_RESULTS,
     Step,
     StepKind,
     awaits_chair,
-    awaits_lot,
+    awaits_random_draw,
     find_challenge_deadline,
     list_open_challenges,
 )
-from bot.domain.votes.quorum import Past, list_usual_voters
+from bot.domain.votes.quorum import PastTurnout, list_regular_voters
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.hall import is_show_of_hands
@@ -66,7 +66,11 @@ class VoteNeedsLot(OfficerRequest, ExpiringVoteNotice):
 
     def render(self, ctx: RenderContext) -> Card | None:
         vote = ctx.tx.votes.get(self.vote_id)
-        if vote is None or not awaits_lot(vote) or not is_among(ctx.reader, list_lot_drawers(ctx.tx, vote)):
+        if (
+            vote is None
+            or not awaits_random_draw(vote)
+            or not is_among(ctx.reader, list_lot_drawers(ctx.tx, vote))
+        ):
             return None
         button = ctx.l10n.button("Enter a number", "lot", str(vote.id), style=Style.PRIMARY)
         title = ctx.l10n.words("Enter a number for the random draw in vote {number}", number=vote.id)
@@ -82,7 +86,11 @@ class VoteWithoutResult(OfficerRequest, ExpiringVoteNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
-        if vote is None or vote.result not in WITHOUT_RESULT or tx.vote_history.rerun_as(vote.id) is not None:
+        if (
+            vote is None
+            or vote.result not in INCONCLUSIVE_RESULTS
+            or tx.vote_history.rerun_as(vote.id) is not None
+        ):
             return None
         title = l10n.words("Vote {number} ended without a result", number=vote.id)
         buttons = [l10n.button("View result", "result", str(vote.id))]
@@ -237,7 +245,7 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
         if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
             return None
         cast = tx.ballots.turnout(vote.id).cast
-        likely = list_usual_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
+        likely = list_regular_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
         usual = l10n.count(
             "{count} regular voter has not voted yet.",
             "{count} regular voters have not voted yet.",
@@ -293,7 +301,7 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
         )
 
 
-def _list_past_votes(tx: Transaction) -> list[Past]:
+def _list_past_votes(tx: Transaction) -> list[PastTurnout]:
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True)
     return [(frozenset(vote.rule.units), tx.ballots.units_that_voted(vote.id)) for vote in closed]
 

@@ -18,8 +18,8 @@ MOST_BUTTONS = 10
 
 def name_options(poll: QuickPoll, l10n: Localizer, zone: str) -> Mapping[int, str]:
     """The options by their numbers, for places that only take plain text. Dates name their zone."""
-    dates = {number: l10n.day_and_hour(at, zone) for number, at in poll.instants.items()}
-    return {**poll.by_number, **dates}
+    dates = {number: l10n.day_and_hour(at, zone) for number, at in poll.times_by_number.items()}
+    return {**poll.options_by_number, **dates}
 
 
 def name_addition(tx: Transaction, option: str, member_id: int | None, l10n: Localizer) -> str:
@@ -31,7 +31,7 @@ def name_addition(tx: Transaction, option: str, member_id: int | None, l10n: Loc
 
 def join_options(poll: QuickPoll, numbers: Iterable[int], between: str) -> views.Spans:
     """These options in bold type. Each reader sees a date in their own zone."""
-    dates = poll.instants
+    dates = poll.times_by_number
     spans = (views.Moment(dates[n]) if n in dates else views.Strong(poll.options[n - 1]) for n in numbers)
     return join_spans(spans, between)
 
@@ -45,12 +45,12 @@ def render_rows(
 ) -> list[views.Element]:
     """A row for each option, and a menu if they are too many for buttons. Without a tally: no bars."""
     labels = name_options(poll, l10n, zone)
-    possible = poll.list_possible(tx.now) if poll.is_open(tx.now) else ()
-    buttons = {n: views.Button(labels[n], "answer", poll.write_answer(n)) for n in possible}
+    possible = poll.list_available_options(tx.now) if poll.is_open(tx.now) else ()
+    buttons = {n: views.Button(labels[n], "answer", poll.build_answer_args(n)) for n in possible}
     has_menu = len(labels) > MOST_BUTTONS
-    dates = poll.instants
+    dates = poll.times_by_number
     rows = []
-    for number, text in poll.by_number.items():
+    for number, text in poll.options_by_number.items():
         label = views.Moment(dates[number]) if number in dates else text
         count = tally.counts[number - 1] if tally else None
         names = ""
@@ -73,7 +73,9 @@ def render_choice(
     buttons = []
     for number in numbers:
         option = _name_briefly(poll, number, reader, l10n)
-        buttons.append(l10n.button("Remove {option}", "unanswer", *poll.write_answer(number), option=option))
+        buttons.append(
+            l10n.button("Remove {option}", "unanswer", *poll.build_answer_args(number), option=option)
+        )
     return l10n.text("You chose {options}.", options=chosen), views.Actions(tuple(buttons))
 
 
@@ -94,7 +96,7 @@ def render_note(
 
 def _name_briefly(poll: QuickPoll, number: int, reader: Member, l10n: Localizer) -> str:
     """A date is in the reader's zone, without the zone's name."""
-    at = poll.instants.get(number)
+    at = poll.times_by_number.get(number)
     if at is None:
         return poll.options[number - 1]
     local = to_local(at, reader.zone)

@@ -10,7 +10,7 @@ from bot.commands.access import MemberActor
 from bot.domain.community import choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.dates import find_dates
-from bot.domain.instants import read_instant
+from bot.domain.instants import parse_instant
 from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.drafts import split_link
@@ -84,7 +84,7 @@ def offer_call_after_poll(
 ) -> list[views.Button]:
     names = name_options(poll, l10n, zone)
     winners = poll.list_winners(tally.counts, tx.now)
-    best = {names[number]: at for number, at in poll.instants.items() if number in winners}
+    best = {names[number]: at for number, at in poll.times_by_number.items() if number in winners}
     return _offer_call(tx, poll.group_id, best, l10n)
 
 
@@ -99,7 +99,7 @@ def offer_call_after_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> list[
         name = choose_name(option.names, l10n.language)
         dates = find_dates(name, vote.drafted_at, zone, l10n.vocabulary)
         if len(dates) == 1 and ":" in dates[0]:
-            best[name] = read_instant(dates[0], BEGINNING_OF_TIME, zone)
+            best[name] = parse_instant(dates[0], BEGINNING_OF_TIME, zone)
     buttons = _offer_call(tx, vote.group_id, best, l10n)
     return [views.Actions(tuple(buttons))] if buttons else []
 

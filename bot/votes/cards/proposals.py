@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from bot.commands.context import Context
 from bot.domain.profiles import Secrecy
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.remarks import takes_reasons
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_counting_ballot
 from bot.requests import Reply
@@ -34,10 +34,10 @@ def propose_ballot(ctx: Context, vote: Vote, choice: str, reason: str = "") -> R
         )
     else:
         title = l10n.words("Vote {choice}?", choice=new)
-    is_repeated = ctx.last_question.no is not None and ctx.last_question.vote == stamp_number(vote)
+    is_repeated = ctx.last_question.no is not None and ctx.last_question.vote == format_stamped_number(vote)
     typed = f"{l10n.name('verb', 'vote')} {vote.id} {new.lower()}"
-    is_kept = bool(reason) and takes_reasons(vote.rule) and len(reason) <= LONGEST_ARGUMENT
-    args = (stamp_number(vote), choice)
+    is_kept = bool(reason) and takes_reasons(vote.rule) and len(reason) <= MAX_BUTTON_ARGUMENT_LENGTH
+    args = (format_stamped_number(vote), choice)
     card = l10n.card(
         title,
         l10n.paragraph(*say_question(vote.rule, l10n)),
@@ -59,7 +59,7 @@ def propose_ballots(ctx: Context, choices: Sequence[tuple[Vote, str]], reason: s
     for vote, choice in choices:
         question = plain(say_question(vote.rule, l10n))
         label = f"{name_choice(vote.rule, choice, l10n)}{l10n.words(': ')}{question}"
-        buttons.append(Button(label, "vote", (stamp_number(vote), choice)))
+        buttons.append(Button(label, "vote", (format_stamped_number(vote), choice)))
     return Reply(l10n.card(l10n.words("Which vote do you mean?"), *buttons), refused=True)
 
 

@@ -127,7 +127,7 @@ def render_room_end(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text,
 
 
 def is_for_whole_club(tx: Transaction, vote: Vote) -> bool:
-    return vote.rule.roll is Roll.EVERYBODY and tx.community.is_of_people
+    return vote.rule.roll is Roll.EVERYBODY and tx.community.is_club
 
 
 def say_who_decides(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:

@@ -10,7 +10,13 @@ from bot.commands.access import MemberActor
 from bot.domain.groups.groups import ACTIVE_STATES
 from bot.domain.people.people import Member
 from bot.domain.votes.drafts import split_link
-from bot.domain.votes.quick_polls import MOST_OPTIONS, POLL_OPENED_KIND, POLL_REMINDER_KIND, QuickPoll, Tally
+from bot.domain.votes.quick_polls import (
+    MAX_POLL_OPTIONS,
+    POLL_OPENED_KIND,
+    POLL_REMINDER_KIND,
+    QuickPoll,
+    Tally,
+)
 from bot.facts.people import add_via, say_via
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -44,7 +50,7 @@ def _render_open(
     yield from render_rows(tx, poll, tally, (reader or asker).zone, l10n)
     yield _render_footer(tx, poll, asker, tally.people if tally else 0, l10n)
     buttons = _build_menu(tx, poll, reader, l10n)
-    if poll.allows_additions and len(poll.by_number) < MOST_OPTIONS:
+    if poll.allows_additions and len(poll.options_by_number) < MAX_POLL_OPTIONS:
         buttons = (l10n.button("Add an option", "addoption", str(poll.id), form=True), *buttons)
     yield views.Actions(buttons)
     if reader and (numbers := tx.quick_polls.get_answer(poll.id, reader.id)):
@@ -92,8 +98,8 @@ def render_wording(poll: QuickPoll, l10n: Localizer) -> views.Card:
 
 
 def render_options(poll: QuickPoll, l10n: Localizer) -> views.Text:
-    dates = poll.instants
-    options = (views.Moment(dates[n]) if n in dates else text for n, text in poll.by_number.items())
+    dates = poll.times_by_number
+    options = (views.Moment(dates[n]) if n in dates else text for n, text in poll.options_by_number.items())
     return l10n.paragraph(*join_spans(options, " · "))
 
 
@@ -192,8 +198,8 @@ def _say_answers(people: int, l10n: Localizer) -> views.Spans:
 
 
 def _say_how_many(poll: QuickPoll, l10n: Localizer) -> views.Spans:
-    if poll.limit:
-        return l10n.say("Choose up to {most}", most=poll.limit)
+    if poll.choice_limit:
+        return l10n.say("Choose up to {most}", most=poll.choice_limit)
     return l10n.say("Select all that apply") if poll.several else ()
 
 

@@ -7,7 +7,7 @@ import json
 from bot.domain.keys import split_key
 from bot.domain.people.people import Member
 from bot.domain.profiles import Secrecy
-from bot.domain.votes.receipts import read_receipt, write_receipt
+from bot.domain.votes.receipts import format_receipt, parse_receipt
 from bot.domain.votes.votes import Ballot, Vote
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -22,7 +22,7 @@ KEY_SHOWN = 20
 def render_receipt(ballot: Ballot, l10n: Localizer) -> tuple[Text, ...]:
     if not ballot.nonce:
         return ()
-    return (l10n.text("Receipt: {code}", Style.MUTED, code=Code(write_receipt(ballot.nonce))),)
+    return (l10n.text("Receipt: {code}", Style.MUTED, code=Code(format_receipt(ballot.nonce))),)
 
 
 def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text, ...]:
@@ -44,7 +44,7 @@ def render_record_link(tx: Transaction, vote_id: int, l10n: Localizer, url: str)
 
 
 def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
-    beginning = read_receipt(code)
+    beginning = parse_receipt(code)
     entry = tx.record.find_by_nonce(beginning) if beginning else None
     vote = tx.votes.get(int(split_key(entry.subject)[1])) if entry else None
     return (vote, entry) if vote and entry else None

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark, RemarkKind
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.phrases import Localizer
 from bot.views import Element, Form, Paragraph
@@ -11,7 +11,7 @@ from bot.views import Element, Form, Paragraph
 
 def build_reason_field(l10n: Localizer) -> Paragraph:
     label = l10n.words("Add a reason")
-    limit = LONGEST[RemarkKind.REASON]
+    limit = MAX_REMARK_LENGTH[RemarkKind.REASON]
     return Paragraph("reason", label, "", _explain_reason(l10n), optional=True, limit=limit, shaped=True)
 
 
@@ -48,8 +48,10 @@ def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str 
         if doubts
         else ""
     )
-    field = Paragraph("text", label, value, hint or _explain_reason(l10n), limit=LONGEST[kind], shaped=True)
-    args = (("vote", stamp_number(vote)),)
+    field = Paragraph(
+        "text", label, value, hint or _explain_reason(l10n), limit=MAX_REMARK_LENGTH[kind], shaped=True
+    )
+    args = (("vote", format_stamped_number(vote)),)
     return Form(title, command, (field,), submit, l10n.language, args)
 
 
@@ -57,6 +59,6 @@ def build_rewording_form(remark: Remark, subject: Element, l10n: Localizer, valu
     """`subject` says which vote or update the remark is about."""
     label = l10n.words("Your text")
     hint = "" if remark.update_id else _explain_reason(l10n)
-    field = Paragraph("text", label, value, hint, limit=LONGEST[remark.kind], shaped=True)
+    field = Paragraph("text", label, value, hint, limit=MAX_REMARK_LENGTH[remark.kind], shaped=True)
     args = (("remark", str(remark.id)),)
     return Form(label, "reword", (field,), l10n.words("Save text"), l10n.language, args, (subject,))

@@ -10,14 +10,14 @@ from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.prose import ProseLine, Run
 from bot.domain.votes.remarks import (
-    LONGEST,
+    MAX_REMARK_LENGTH,
     Remark,
     RemarkKind,
+    accepts_comments,
     find_right_to_hide,
-    is_discussed,
     select_counting_reasons,
 )
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
@@ -55,7 +55,7 @@ def render_remark(tx: Transaction, remark: Remark, l10n: Localizer) -> Card:
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
         return render_gone(l10n)
-    has_label = remark.stands and remark.kind in _LABELS
+    has_label = remark.is_visible and remark.kind in _LABELS
     label = l10n.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
     return l10n.card(name_author(tx, remark), label, render_text(remark, l10n))
 
@@ -95,13 +95,13 @@ def add_label(text: Prose, kind: RemarkKind, l10n: Localizer) -> Prose:
 
 
 def quote_doubt(remark: Remark, l10n: Localizer) -> str:
-    return l10n.prose(remark.markdown).excerpt(LONGEST[RemarkKind.UNCLEAR])
+    return l10n.prose(remark.markdown).excerpt(MAX_REMARK_LENGTH[RemarkKind.UNCLEAR])
 
 
 def render_doubts(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
-    if not is_discussed(vote):
+    if not accepts_comments(vote):
         return ()
-    doubts = [r for r in tx.remarks.of_vote(vote.id) if r.kind is RemarkKind.UNCLEAR and r.stands]
+    doubts = [r for r in tx.remarks.of_vote(vote.id) if r.kind is RemarkKind.UNCLEAR and r.is_visible]
     if not doubts:
         return ()
     return (
@@ -180,15 +180,15 @@ def render_buttons(
             l10n.button("Edit", "reword", number, form=True),
             l10n.button("Withdraw", "unsay", number),
         )
-    elif remark.stands and is_allowed(actor, *find_right_to_hide(group_id)):
+    elif remark.is_visible and is_allowed(actor, *find_right_to_hide(group_id)):
         buttons = (l10n.button("Hide", "hide", number, form=True),)
     return (Actions(buttons),) if buttons else ()
 
 
 def build_comment_buttons(vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
-    if not is_discussed(vote):
+    if not accepts_comments(vote):
         return ()
-    number = (stamp_number(vote),)
+    number = (format_stamped_number(vote),)
     return (
         l10n.button("Comment", "comment", *number, form=True),
         l10n.button("Flag as unclear", "unclear", *number, form=True),

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.domain.counting.figures import Contest
-from bot.domain.counting.lots import hash_commitment
+from bot.domain.counting.random_draw import hash_commitment
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Secrecy
-from bot.domain.votes.history import awaits_lot
+from bot.domain.votes.history import awaits_random_draw
 from bot.domain.votes.votes import Ballot, Vote
 from bot.facts import votes as facts
 from bot.phrases import Cell, Localizer
@@ -104,7 +104,7 @@ def _render_record(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element
         words = l10n.say("{root} (after {size} entries)", root=Code(witness.root), size=str(witness.size))
         pairs.append((l10n.words("Root hash of the record when voting closed"), words))
     lot = tx.vote_history.lot(vote.id)
-    if lot and not awaits_lot(vote):
+    if lot and not awaits_random_draw(vote):
         numbers = ", ".join(map(str, lot.numbers))
         pairs.append((l10n.words("Numbers used in the random draw"), Code(numbers)))
         pairs.append(

@@ -8,7 +8,7 @@ from bot.commands.access import MemberActor
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
 from bot.domain.policy import Action, Actor, Target, is_allowed
-from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import find_item_time, list_agenda_items
 from bot.facts.endorsements import find_subject_file
@@ -63,13 +63,13 @@ def may_choose(tx: Transaction, actor: Actor, vote: Vote) -> bool:
     """The group's leads and the secretariat choose. A private draft is left to its mover."""
     if is_private(tx, vote):
         return vote.mover_id == actor.member_id
-    group = find_subject_group(tx, Subject.parse(vote.rule.subject))
+    group = find_subject_group(tx, EndorsementSubject.parse(vote.rule.subject))
     return is_allowed(actor, Action.RUN_GROUP, Target(group_id=group.id))
 
 
 def name_choice(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     """“The vote on 20 October is about version 1”. A vote that is on no agenda is named by its number."""
-    version = Subject.parse(vote.rule.subject).version
+    version = EndorsementSubject.parse(vote.rule.subject).version
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
     item = find_vote_item(list_agenda_items(tx, meeting), vote) if meeting else None
     if meeting is None or item is None:
@@ -85,7 +85,7 @@ def name_choice(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     )
 
 
-def _render_news(ctx: RenderContext, newer: Subject) -> Text:
+def _render_news(ctx: RenderContext, newer: EndorsementSubject) -> Text:
     l10n = ctx.l10n
     if newer.kind is SubjectKind.MANDATE:
         return render_latest(ctx.tx, newer, l10n)
@@ -97,7 +97,7 @@ def _render_news(ctx: RenderContext, newer: Subject) -> Text:
     )
 
 
-def render_latest(tx: Transaction, latest: Subject, l10n: Localizer) -> Text:
+def render_latest(tx: Transaction, latest: EndorsementSubject, l10n: Localizer) -> Text:
     group = find_subject_group(tx, latest)
     if latest.kind is SubjectKind.MANDATE:
         return l10n.text(
@@ -127,7 +127,7 @@ def render_choice(tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer) ->
 
 def build_choice_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, Button]:
     """Both carry the newer version, so that an old button decides nothing about a still newer one."""
-    own = Subject.parse(vote.rule.subject).version
+    own = EndorsementSubject.parse(vote.rule.subject).version
     newer = expect(find_newer_version(tx, vote)).version
     args = (str(vote.id), str(newer))
     return (
@@ -138,7 +138,9 @@ def build_choice_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[
 
 def _warn_of_missing_file(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Text]:
     newer = expect(find_newer_version(tx, vote))
-    if find_subject_file(tx, Subject.parse(vote.rule.subject)) and not find_subject_file(tx, newer):
+    if find_subject_file(tx, EndorsementSubject.parse(vote.rule.subject)) and not find_subject_file(
+        tx, newer
+    ):
         yield l10n.text(
             "Version {version} has no attachment. "
             "Once you switch the vote to this version, no one will be able to attach a file to it.",
@@ -149,7 +151,7 @@ def _warn_of_missing_file(tx: Transaction, vote: Vote, l10n: Localizer) -> Itera
 
 def render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
     """What has become of the question."""
-    version = Subject.parse(vote.rule.subject).version
+    version = EndorsementSubject.parse(vote.rule.subject).version
     if vote.opened_at is not None:
         return l10n.text(
             "Vote {number} has already opened with version {version}.", number=vote.id, version=version

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
-from bot.domain.votes.endorsements import Subject, SubjectKind
+from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import Vote
 from bot.facts.endorsements import find_endorsement, find_subject_file
 from bot.facts.vote_files import find_voted_file, list_vote_files
@@ -17,7 +17,7 @@ from bot.views import Code, Element, Style, Text
 
 
 def render_version_file(
-    tx: Transaction, subject: Subject, l10n: Localizer, url: str, *, is_public: bool = False
+    tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str, *, is_public: bool = False
 ) -> list[Text]:
     """The file, or else the links to files that were not kept. Visitors only get an endorsed file."""
     if subject.kind is not SubjectKind.OUTPUT:
@@ -36,7 +36,7 @@ def render_removal(l10n: Localizer) -> Text:
     return l10n.text("The file for this version has been removed.", Style.NOTICE)
 
 
-def find_reading_url(tx: Transaction, subject: Subject, url: str) -> str:
+def find_reading_url(tx: Transaction, subject: EndorsementSubject, url: str) -> str:
     """Where members read a version of an output: its file, or else a link. It is empty without both."""
     file = find_subject_file(tx, subject)
     if file and file.is_kept_or_waiting:
@@ -79,7 +79,7 @@ def hide_members_files(
     own: list[Text] = []
     public: list[Text] = []
     if vote.rule.subject:
-        subject = Subject.parse(vote.rule.subject)
+        subject = EndorsementSubject.parse(vote.rule.subject)
         own = render_version_file(tx, subject, l10n, url)
         public = render_version_file(tx, subject, l10n, url, is_public=True)
     if public and (voted := find_voted_file(tx, vote)):

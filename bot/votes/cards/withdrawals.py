@@ -7,8 +7,8 @@ from dataclasses import replace
 from bot.domain.community import choose_name
 from bot.domain.profiles import BallotForm, Secrecy
 from bot.domain.votes.quorum import count_ballots_to_quorum
-from bot.domain.votes.rule import QUESTION, Option
-from bot.domain.votes.votes import FULL_FROM, Vote
+from bot.domain.votes.rule import QUESTION_KEY, Option
+from bot.domain.votes.votes import MIN_BALLOTS_FOR_FULL_RESULT, Vote
 from bot.facts import elections as facts
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -42,9 +42,9 @@ def say_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     has_next = (
         rule.kind.ballot_form is BallotForm.ORDER and not rule.is_choice_of_two and count < len(rule.options)
     )
-    if not has_next or (is_secret and voters < FULL_FROM):
+    if not has_next or (is_secret and voters < MIN_BALLOTS_FOR_FULL_RESULT):
         return l10n.count("{names} has withdrawn.", "{names} have withdrawn.", count, names=names)
-    if not is_secret or count_ballots_to_quorum(rule.quorum, voters, 0) >= FULL_FROM:
+    if not is_secret or count_ballots_to_quorum(rule.quorum, voters, 0) >= MIN_BALLOTS_FOR_FULL_RESULT:
         return l10n.count(
             "{names} has withdrawn. Votes for this candidate will be transferred to each "
             "voter’s next choice.",
@@ -60,12 +60,14 @@ def say_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         "choice, provided that at least {least} votes are cast in total.",
         count,
         names=names,
-        least=FULL_FROM,
+        least=MIN_BALLOTS_FOR_FULL_RESULT,
     )
 
 
 def _list_names(tx: Transaction, vote: Vote, l10n: Localizer) -> list[str]:
-    if any(veil.over == QUESTION for veil in vote.rule.veils):  # the question names an unopposed candidate
+    if any(
+        veil.over == QUESTION_KEY for veil in vote.rule.veils
+    ):  # the question names an unopposed candidate
         candidate = tx.elections.confirmed_candidate(vote.id)
         return (
             [facts.name_candidate(tx, candidate)] if candidate and facts.has_withdrawn(tx, candidate) else []

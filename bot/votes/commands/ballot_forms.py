@@ -16,7 +16,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
-from bot.domain.votes.stamps import FIELD
+from bot.domain.votes.stamps import STAMP_FIELD
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.votes import list_open_votes, stays_out
 from bot.ports.votes import CastingFacts
@@ -93,7 +93,7 @@ def cast_(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     choices = _read_ballots(ctx)
     if not choices:
-        numbers = ctx.request.args.fields.get(FIELD, "").split()
+        numbers = ctx.request.args.fields.get(STAMP_FIELD, "").split()
         again = numbers if len(numbers) == 1 else ()  # otherwise all that wait
         raise Refusal("You have not chosen anything yet.").offer("Try again", "fill", *again)
     if cards.LOOK in ctx.request.args.fields:

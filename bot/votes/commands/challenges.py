@@ -189,8 +189,8 @@ def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None
 def _require_certifiable(ctx: Context) -> None:
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
     vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    ready = history.determine_certificate(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
-    if ready is not history.Certificate.READY:
+    ready = history.determine_certification_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
+    if ready is not history.CertificationState.READY:
         raise _build_not_ready_refusal(ready, vote, ctx.tx)
 
 
@@ -218,17 +218,17 @@ def certify(ctx: Context) -> Reply:
     return show_outcome(ctx, vote)
 
 
-def _build_not_ready_refusal(why: history.Certificate, vote: Vote, tx: Transaction) -> Refusal:
+def _build_not_ready_refusal(why: history.CertificationState, vote: Vote, tx: Transaction) -> Refusal:
     match why:
-        case history.Certificate.UNSETTLED:
+        case history.CertificationState.UNSETTLED:
             return Refusal("Vote {number} has no final result yet.", number=vote.id)
-        case history.Certificate.CHALLENGED:
+        case history.CertificationState.CHALLENGED:
             return Refusal(
                 "Vote {number} has a pending challenge.",
                 number=vote.id,
                 remedy="The result can be made final once the challenge has been decided.",
             )
-        case history.Certificate.CHALLENGEABLE:
+        case history.CertificationState.CHALLENGEABLE:
             until = history.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
             return Refusal(
                 "The result of vote {number} cannot be made final yet. It can be challenged until {at}. "

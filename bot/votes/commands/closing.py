@@ -7,14 +7,14 @@ from dataclasses import replace
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
-from bot.domain.backgrounds import About
+from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
-from bot.domain.votes.rights import MAY_OPEN, OPENING
-from bot.domain.votes.votes import LIVE_STATES, OPEN_AT_LEAST, Vote, VoteState, may_close_early
+from bot.domain.votes.rights import OPEN_ACTION_BY_BODY, OPEN_VOTE_ACTIONS
+from bot.domain.votes.votes import LIVE_STATES, MIN_TIME_BEFORE_EARLY_CLOSE, Vote, VoteState, may_close_early
 from bot.facts.agenda import list_agenda_items, suggest_items
 from bot.facts.early_close import (
     LAST_MINUTE,
@@ -95,10 +95,10 @@ def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusa
 
 @router.command(
     "close",
-    *OPENING,
+    *OPEN_VOTE_ACTIONS,
     summary="Close a vote early, if its rules allow it",
     example="close 12 Everybody has voted.",
-    params=(choose_vote(VoteState.OPEN, rights=MAY_OPEN), REASON),
+    params=(choose_vote(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY), REASON),
     title="Close a vote early",
     submit="Close voting",
     requires=_require_closable,
@@ -166,7 +166,7 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
         "Vote {number} cannot be closed yet. You can close it from {at}, once every delegate has voted. "
         "Votes outstanding: {count}.",
         number=vote.id,
-        at=expect(vote.opened_at) + OPEN_AT_LEAST,
+        at=expect(vote.opened_at) + MIN_TIME_BEFORE_EARLY_CLOSE,
         count=missing,
     )
 
@@ -185,10 +185,13 @@ def _require_cancellable(ctx: Context) -> None:
 
 @router.command(
     "void",
-    *OPENING,
+    *OPEN_VOTE_ACTIONS,
     summary="Cancel a vote that is still open or whose result is not yet final",
     example="void 12 The question names the wrong version.",
-    params=(choose_vote(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=MAY_OPEN), REASON),
+    params=(
+        choose_vote(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=OPEN_ACTION_BY_BODY),
+        REASON,
+    ),
     title="Cancel a vote",
     submit="Cancel vote",
     requires=_require_cancellable,
@@ -235,10 +238,10 @@ def _require_repeatable(ctx: Context) -> None:
 
 @router.command(
     "rerun",
-    *OPENING,
+    *OPEN_VOTE_ACTIONS,
     summary="Rerun a vote that was cancelled or had too few votes",
     example="rerun 12 Too few had voted.",
-    params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=MAY_OPEN), REASON),
+    params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=OPEN_ACTION_BY_BODY), REASON),
     title="Rerun a vote",
     submit="Rerun vote",
     requires=_require_repeatable,
@@ -262,8 +265,8 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
     )
     tx.vote_history.run_again(vote.id, drafted.id)
     drafted = _keep_item(tx, vote, drafted)
-    if background := tx.backgrounds.get(About.VOTE, vote.id):
-        tx.backgrounds.set(About.VOTE, drafted.id, background, by)
+    if background := tx.backgrounds.get(BackgroundSubject.VOTE, vote.id):
+        tx.backgrounds.set(BackgroundSubject.VOTE, drafted.id, background, by)
     tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN, by, reason=reason)
     tx.vote_history.add_step(drafted.id, StepKind.DRAFTED, by)
     if vote.meeting_id is not None:

@@ -12,7 +12,7 @@ from bot.commands.params import EVERYTHING_PARAM, GROUP_PARAM, VOTE_PARAM
 from bot.commands.registry import Router
 from bot.commands.values import read_new_time
 from bot.domain.expecting import expect
-from bot.domain.instants import is_by, shift, write_moment
+from bot.domain.instants import format_local_time, is_shift, parse_new_time
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.meetings.meetings import Meeting
@@ -21,9 +21,14 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.votes.drafts import keep_translations
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import StepKind
-from bot.domain.votes.rights import DRAFTING, MAY_DRAFT, MAY_OPEN, OPENING
+from bot.domain.votes.rights import (
+    DRAFT_ACTION_BY_BODY,
+    DRAFT_VOTE_ACTIONS,
+    OPEN_ACTION_BY_BODY,
+    OPEN_VOTE_ACTIONS,
+)
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
@@ -53,7 +58,7 @@ router = Router()
 
 MOST_SENT = 3
 """How many questions from one member may wait for a lead."""
-CHANGING = (*DRAFTING, *OPENING)
+CHANGING = (*DRAFT_VOTE_ACTIONS, *OPEN_VOTE_ACTIONS)
 
 
 @router.command(
@@ -200,7 +205,7 @@ def redraft(ctx: Context) -> Reply:
     group = ctx.tx.groups.get(vote.group_id)
     changed = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
     profile = motions.find_profile(changed, group)
-    ctx.authorise(MAY_DRAFT[profile.body], Target(group_id=group.id))
+    ctx.authorise(DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
     rule = keep_translations(vote.rule, motions.read_rule(changed, group, profile))
     plan = plan_draft(changed, group, profile, rule)
     rule = _follow_version(ctx, vote, plan.rule)
@@ -249,8 +254,10 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
     values = {**kept, **{name: ctx.text(name) for name in ctx.values}}
     if "closes" in ctx.values:
         values["closes"] = read_new_time(ctx, "closes", vote.closes_at, zone)
-    if is_by(values.get("closes", "")):
-        values["closes"] = write_moment(shift(values["closes"], vote.closes_at, ctx.now, zone), zone)
+    if is_shift(values.get("closes", "")):
+        values["closes"] = format_local_time(
+            parse_new_time(values["closes"], vote.closes_at, ctx.now, zone), zone
+        )
     return values
 
 
@@ -262,7 +269,7 @@ def _require_place_on_agenda(ctx: Context) -> None:
             "Either it is not linked to a meeting, or the agenda is closed.",
             number=vote.id,
         ).offer("View draft", "drafts", str(vote.id))
-    is_second = vote.rule.subject and is_handed_in(ctx.tx, Subject.parse(vote.rule.subject))
+    is_second = vote.rule.subject and is_handed_in(ctx.tx, EndorsementSubject.parse(vote.rule.subject))
     if is_second and not was_on_agenda(ctx.tx, vote):
         raise Refusal("A vote on this version is already on the agenda.").offer("Agenda", "agenda")
 
@@ -297,7 +304,7 @@ def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
     item = find_vote_item(list_agenda_items(ctx.tx, meeting), vote)
     news = (
         ctx.l10n.words("The vote has been proposed for the agenda of {meeting}.", meeting=meeting)
-        if item and item.is_waiting
+        if item and item.is_pending
         else ctx.l10n.words("The vote is on the agenda of {meeting}.", meeting=meeting)
     )
     card = reply.view
@@ -344,7 +351,7 @@ def discard(ctx: Context) -> Reply:
 def _build_form_from_template(ctx: Context) -> Form:
     """Refuses if the sender cannot start a vote like the named one."""
     vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_DRAFT, vote)
+    authorise_vote(ctx, DRAFT_ACTION_BY_BODY, vote)
     fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.l10n)
     build = new_votes.build_poll_form if vote.rule.straw else new_votes.build_start_form
     form = build(ctx.tx, ctx.actor, fields, ctx.l10n)
@@ -359,11 +366,11 @@ def _build_form_from_template(ctx: Context) -> Form:
 
 @router.command(
     "reuse",
-    *DRAFTING,
+    *DRAFT_VOTE_ACTIONS,
     effect=Effect.READS,
     summary="Start a new vote based on an earlier one",
     example="reuse 12",
-    params=(choose_vote(*COUNTED_STATES, rights=MAY_DRAFT, key=False),),
+    params=(choose_vote(*COUNTED_STATES, rights=DRAFT_ACTION_BY_BODY, key=False),),
     title="Start a similar vote",
     submit="Continue",
     requires=_build_form_from_template,
@@ -374,7 +381,7 @@ def reuse(ctx: Context) -> Reply:
 
 def _find_draft(ctx: Context) -> Vote:
     vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_DRAFT if vote.mover_id == ctx.member.id else MAY_OPEN, vote)
+    authorise_vote(ctx, DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY, vote)
     find_visible_vote(ctx)  # refuses a private draft, also to those who may open it
     _refuse_begun(ctx, vote)
     return vote

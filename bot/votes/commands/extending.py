@@ -8,11 +8,11 @@ from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.commands.values import read_new_time
-from bot.domain.instants import find_end_of_day, put_off, write_moment
+from bot.domain.instants import find_end_of_day, format_local_time, parse_postponement
 from bot.domain.keys import Key, join_key
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.history import StepKind, check_reason
-from bot.domain.votes.rights import MAY_OPEN, OPENING
+from bot.domain.votes.rights import OPEN_ACTION_BY_BODY, OPEN_VOTE_ACTIONS
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.ports.timers import TimerKind
@@ -27,9 +27,9 @@ router = Router()
 
 def _read_close(ctx: Context) -> StoredValues:
     vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_OPEN, vote)
+    authorise_vote(ctx, OPEN_ACTION_BY_BODY, vote)
     _refuse_stopped(ctx, vote)
-    return StoredValues({"until": write_moment(vote.closes_at, ctx.member.zone)})
+    return StoredValues({"until": format_local_time(vote.closes_at, ctx.member.zone)})
 
 
 def _require_running(ctx: Context) -> None:
@@ -38,11 +38,11 @@ def _require_running(ctx: Context) -> None:
 
 @router.command(
     "extend",
-    *OPENING,
+    *OPEN_VOTE_ACTIONS,
     summary="Extend the deadline of an open vote",
     example="extend 12 by 2 days because Two delegates are travelling.",
     params=(
-        choose_vote(VoteState.OPEN, rights=MAY_OPEN),
+        choose_vote(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),
         Param(
             "until",
             Takes.MOMENT,
@@ -60,7 +60,9 @@ def extend(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     zone = ctx.member.zone
-    closes_at = put_off(read_new_time(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone)
+    closes_at = parse_postponement(
+        read_new_time(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone
+    )
     _refuse_close(ctx, vote, closes_at)
     readers = facts.list_asked(ctx.tx, vote) - {ctx.member.id}
     _postpone_close(ctx, vote, closes_at, reason, readers)
@@ -102,7 +104,7 @@ def _refuse_stopped(ctx: Context, vote: Vote) -> None:
         )
 
 
-@name_parameter("until")
+@blame_parameter("until")
 def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
     if closes_at <= vote.closes_at:
         raise Refusal(

@@ -12,9 +12,9 @@ from bot.commands.registry import Router
 from bot.commands.values import replace_mentions
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.spelling import replace_ids
-from bot.domain.typed_words import split_texts
-from bot.domain.votes.rights import DRAFTING
+from bot.domain.spelling import spell_out_markup
+from bot.domain.typed_words import split_normalised
+from bot.domain.votes.rights import DRAFT_VOTE_ACTIONS
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote
 from bot.requests import Reply
 from bot.views import Button
@@ -39,7 +39,7 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
 @router.command(
     "putvote",
     Action.BASICS,
-    *DRAFTING,
+    *DRAFT_VOTE_ACTIONS,
     summary="Turn a message into a poll or a vote",
     example="putvote Should we share the warehouse?",
     params=(
@@ -75,7 +75,7 @@ def put_vote(ctx: Context) -> Reply:
 
 def _read_message(ctx: Context) -> str:
     """The message on one line, with names instead of mentions."""
-    named = replace_ids(replace_mentions(ctx, ctx.raw_values.get("question", "")))
+    named = spell_out_markup(replace_mentions(ctx, ctx.raw_values.get("question", "")))
     return " ".join(_UNNAMED.sub("…", named).split())
 
 
@@ -104,7 +104,7 @@ def _list_ways(ctx: Context) -> list[tuple[str, str]]:
 )
 def search_votes(ctx: Context) -> Reply:
     """Votes by their number or the words of their question: open ones first, then the latest results."""
-    wanted = split_texts(ctx.text("text"))
+    wanted = split_normalised(ctx.text("text"))
     votes = [
         *ctx.tx.votes.list_in_state(states=LIVE_STATES),
         *ctx.tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_THROUGH, latest=True),
@@ -120,5 +120,5 @@ def search_votes(ctx: Context) -> Reply:
 
 def _matches(vote: Vote, wanted: Collection[str]) -> bool:
     """Whether each word is the number of the vote or begins a word of its question."""
-    asked = {word for _, text in vote.rule.question for word in split_texts(text)}
+    asked = {word for _, text in vote.rule.question for word in split_normalised(text)}
     return all(word == str(vote.id) or any(other.startswith(word) for other in asked) for word in wanted)

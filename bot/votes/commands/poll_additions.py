@@ -12,7 +12,7 @@ from bot.commands.registry import Router
 from bot.domain.groups.groups import require_active
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.quick_polls import QuickPoll, add_options
 from bot.requests import Reply
 from bot.views import Form, Strong
@@ -83,7 +83,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def add_option(ctx: Context) -> Reply:
     before = _find_extendable(ctx)
-    with name_parameter("option"):
+    with blame_parameter("option"):
         poll = add_typed_options(ctx, before, [ctx.text("option")])
         if poll == before:
             raise Refusal("The poll already has this option.")

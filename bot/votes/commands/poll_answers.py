@@ -11,7 +11,7 @@ from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.votes.quick_polls import LONGEST, QuickPoll, change_answer
+from bot.domain.votes.quick_polls import MAX_POLL_DURATION, QuickPoll, change_answer
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.views import Card
@@ -262,13 +262,13 @@ def repoll(ctx: Context) -> Reply:
         check_may_ask(ctx, ctx.tx.groups.get(before.group_id))
     here = find_conversation(ctx)
     for earlier in list_just_asked(ctx):
-        if earlier.id != before.id and earlier.conversation_id == here and earlier.repeats(before):
+        if earlier.id != before.id and earlier.conversation_id == here and earlier.is_duplicate_of(before):
             return Reply(render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         before.question,
-        [*before.by_number.values()],
-        ctx.now + min(before.closes_at - before.opened_at, LONGEST),
+        [*before.options_by_number.values()],
+        ctx.now + min(before.closes_at - before.opened_at, MAX_POLL_DURATION),
         conversation_id=here,
         several=before.several,
         most_choices=before.most_choices,

@@ -9,11 +9,11 @@ from bot.commands.command import Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.registry import Router
-from bot.domain.instants import write_moment
+from bot.domain.instants import format_local_time
 from bot.domain.item_lists import split_items
 from bot.domain.keys import Key
 from bot.domain.policy import Action
-from bot.domain.refusal import Refusal, name_parameter, phrase
+from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import read_number
 from bot.domain.votes.quick_polls import QuickPoll, check_options, remove_options
 from bot.requests import Reply
@@ -83,14 +83,14 @@ def _was_mailed(ctx: Context, poll: QuickPoll) -> bool:
 
 def _write_options(ctx: Context, poll: QuickPoll) -> tuple[str, ...]:
     """The options as the author would type them."""
-    dates = {number: write_moment(at, ctx.member.zone) for number, at in poll.instants.items()}
-    return tuple(dates.get(number, option) for number, option in poll.by_number.items())
+    dates = {number: format_local_time(at, ctx.member.zone) for number, at in poll.times_by_number.items()}
+    return tuple(dates.get(number, option) for number, option in poll.options_by_number.items())
 
 
 def _read_saved(ctx: Context) -> StoredValues:
     poll = find_editable_poll(ctx)
     options = "\n".join(_write_options(ctx, poll))
-    closes = write_moment(poll.closes_at, ctx.member.zone)
+    closes = format_local_time(poll.closes_at, ctx.member.zone)
     additions = ADDITIONS.keyword if poll.allows_additions else ""
     return StoredValues(
         {"question": poll.question, "options": options, "closes": closes, "additions": additions}
@@ -147,7 +147,7 @@ def edit_poll(ctx: Context) -> Reply:
     poll = _add_options(ctx, poll)
     if ctx.text("additions") or ctx.request.args.fields:  # only a form can switch it off
         poll = replace(poll, allows_additions=bool(ctx.text("additions")))
-    if ctx.text("closes") not in ("", write_moment(before.closes_at, ctx.member.zone)):
+    if ctx.text("closes") not in ("", format_local_time(before.closes_at, ctx.member.zone)):
         poll = replace(poll, closes_at=read_close(ctx, ()))
     has_lost_answer = _move_own_answer(ctx, before, poll)
     ctx.tx.quick_polls.change(poll)
@@ -167,7 +167,7 @@ def edit_poll(ctx: Context) -> Reply:
     return ctx.show(ctx.l10n.words("Poll updated"), *body, *correction, quotes=Key.POLL.of(poll.id))
 
 
-@name_parameter("options")
+@blame_parameter("options")
 def _replace_options(ctx: Context, poll: QuickPoll, options: tuple[str, ...]) -> QuickPoll:
     if not options or ctx.text("options") == "\n".join(_write_options(ctx, poll)):
         return poll
@@ -175,16 +175,16 @@ def _replace_options(ctx: Context, poll: QuickPoll, options: tuple[str, ...]) ->
     return replace(poll, options=check_options(dates or options), dates=bool(dates))
 
 
-@name_parameter("removals")
+@blame_parameter("removals")
 def _remove_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
     numbers = {read_number(word) for word in ctx.text("removals").split(",") if word}
     removable = ctx.tx.quick_polls.list_additions(poll.id)
-    if any(number not in removable for number in numbers & poll.by_number.keys()):
+    if any(number not in removable for number in numbers & poll.options_by_number.keys()):
         raise Refusal("You can only remove options that other people have added.")
     return remove_options(poll, numbers)
 
 
-@name_parameter("added")
+@blame_parameter("added")
 def _add_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
     added = split_items(ctx.text("added"))
     if not added:
@@ -203,7 +203,7 @@ def _is_reworded(before: QuickPoll, poll: QuickPoll) -> bool:
     return poll.question != before.question or not _keeps_options(before, poll)
 
 
-@name_parameter("options")
+@blame_parameter("options")
 def _refuse_late_rewording(ctx: Context, before: QuickPoll, poll: QuickPoll) -> None:
     if _is_reworded(before, poll) and (refusal := _explain_fixed_wording(ctx, before)):
         raise refusal
@@ -215,7 +215,7 @@ def _move_own_answer(ctx: Context, before: QuickPoll, poll: QuickPoll) -> bool:
     """Keeps the author's answer with the same words. Returns whether a part of it is lost."""
     answer = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     chosen = {before.options[number - 1] for number in answer}
-    moved = tuple(number for number, option in poll.by_number.items() if option in chosen)
+    moved = tuple(number for number, option in poll.options_by_number.items() if option in chosen)
     if moved != answer:
         ctx.tx.quick_polls.answer(poll.id, ctx.member.id, moved)
     return len(moved) < len(answer)

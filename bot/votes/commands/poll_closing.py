@@ -9,11 +9,11 @@ from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
-from bot.domain.instants import write_moment
+from bot.domain.instants import format_local_time
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.quick_polls import QuickPoll, choose_close
+from bot.domain.votes.quick_polls import QuickPoll, choose_poll_deadline
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Text
@@ -115,7 +115,9 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "poll" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     poll = _find_reopenable(ctx)
-    suggested = write_moment(choose_close(ctx.now, poll.instants.values()), ctx.member.zone)
+    suggested = format_local_time(
+        choose_poll_deadline(ctx.now, poll.times_by_number.values()), ctx.member.zone
+    )
     intro = (_name_poll(ctx, poll), ctx.muted("Existing answers will be kept."))
     return build_form(ctx, ctx.command, {**values, "closes": values.get("closes") or suggested}, intro)
 

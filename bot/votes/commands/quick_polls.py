@@ -15,18 +15,18 @@ from bot.domain.community import GroupKind
 from bot.domain.counting.motion import NO, YES
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import ACTIVE_STATES, Group, require_active
-from bot.domain.instants import read_instant
+from bot.domain.instants import parse_instant
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Profile, Secrecy
-from bot.domain.refusal import Refusal, name_parameter, phrase, to_type
-from bot.domain.text_limits import LONGEST_ARGUMENT
+from bot.domain.refusal import Refusal, blame_parameter, command_hint, phrase
+from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.quick_polls import (
-    LONGEST,
-    SHORTEST,
+    MAX_POLL_DURATION,
+    MIN_POLL_DURATION,
     QuickPoll,
     check_options,
-    choose_close,
-    has_repeats,
+    choose_poll_deadline,
+    has_duplicate_options,
 )
 from bot.domain.votes.rule import draft_rule
 from bot.phrases import gettext_noop
@@ -58,7 +58,7 @@ def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group
     if group:
         check_may_ask(ctx, group)
     dates = write_instants(ctx, options)
-    with name_parameter("options"):
+    with blame_parameter("options"):
         checked = check_options(dates or options)
     here, group_id = find_conversation(ctx), group.id if group else None
     limit = _read_limit(ctx)
@@ -106,7 +106,7 @@ def list_just_asked(ctx: Context) -> list[QuickPoll]:
     return [poll for poll in asked if poll.is_open(ctx.now)]
 
 
-@name_parameter("limit")
+@blame_parameter("limit")
 def _read_limit(ctx: Context) -> int:
     """How many options one person may choose; 0 if the request does not say."""
     if "limit" in ctx.values and not ctx.number("limit"):
@@ -114,7 +114,7 @@ def _read_limit(ctx: Context) -> int:
     return ctx.number("limit")
 
 
-@name_parameter("group")
+@blame_parameter("group")
 def check_may_ask(ctx: Context, group: Group) -> None:
     if group in list_askable_groups(ctx.tx, ctx.actor):
         return
@@ -130,16 +130,16 @@ def find_conversation(ctx: Context) -> int:
     return expect(ctx.tx.conversations.get(ctx.request.conversation)).id
 
 
-@name_parameter("closes")
+@blame_parameter("closes")
 def read_close(ctx: Context, options: Sequence[str]) -> datetime:
     words = ctx.text("closes")
     if not words:
-        return choose_close(ctx.now, list_starts(ctx, options))
-    closes_at = read_instant(words, ctx.now, ctx.member.zone)
-    if not SHORTEST <= closes_at - ctx.now <= LONGEST:
+        return choose_poll_deadline(ctx.now, list_starts(ctx, options))
+    closes_at = parse_instant(words, ctx.now, ctx.member.zone)
+    if not MIN_POLL_DURATION <= closes_at - ctx.now <= MAX_POLL_DURATION:
         raise Refusal(
             "A poll must last between 1 minute and {days} days.",
-            days=LONGEST.days,
+            days=MAX_POLL_DURATION.days,
             remedy="Choose a different deadline.",
         )
     return closes_at
@@ -250,8 +250,8 @@ def poll(ctx: Context) -> Reply:
 def _ask_for_token(ctx: Context) -> Reply:
     """A token asks the group's people. Its question and its options are never split or merged."""
     options = ctx.text("options").splitlines() or name_yes_no(ctx)
-    with name_parameter("options"):
-        if has_repeats(write_instants(ctx, options) or options):
+    with blame_parameter("options"):
+        if has_duplicate_options(write_instants(ctx, options) or options):
             raise Refusal("Two options are the same.")
     return ask_people(ctx, check_question(ctx), options, ctx.group())
 
@@ -271,7 +271,7 @@ def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequen
     """The button that asks the group's people in place of a draft, if a button can hold the words."""
     settings = {p.name: ctx.text(p.name) for p in (CLOSES, *SETTINGS) if ctx.text(p.name)}
     values = {"group": group.slug, "question": question, "options": "\n".join(options), **settings}
-    if sum(map(len, values.values())) > LONGEST_ARGUMENT:
+    if sum(map(len, values.values())) > MAX_BUTTON_ARGUMENT_LENGTH:
         return []
     return [ctx.button("Poll the whole group", "askgroup", *Args.from_form(values).to_button())]
 
@@ -360,6 +360,7 @@ def build_alone_refusal() -> Refusal:
     return Refusal(
         "There is no one else in this conversation.",
         remedy=phrase(
-            "Ask your question in a channel that I have been added to: {command}", command=to_type("poll")
+            "Ask your question in a channel that I have been added to: {command}",
+            command=command_hint("poll"),
         ),
     )

@@ -10,7 +10,7 @@ from bot.commands.params import VOTE_PARAM
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.domain.votes.receipts import read_receipt, write_receipt
+from bot.domain.votes.receipts import format_receipt, parse_receipt
 from bot.requests import Reply
 from bot.votes.cards import receipts
 from bot.votes.lookup import find_visible_vote
@@ -29,7 +29,7 @@ router = Router()
     submit="Find my vote",
 )
 def receipt(ctx: Context) -> Reply:
-    if read_receipt(ctx.text("code")) is None:
+    if parse_receipt(ctx.text("code")) is None:
         raise Refusal(
             "“{code}” is not a valid receipt code.",
             code=ctx.text("code"),
@@ -46,7 +46,7 @@ def receipt(ctx: Context) -> Reply:
         "Your vote has been recorded",
         *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.l10n),
         ctx.l10n.text(
-            "Verify it yourself: {page}", page=ctx.page_link(f"/receipts/{write_receipt(entry.nonce)}")
+            "Verify it yourself: {page}", page=ctx.page_link(f"/receipts/{format_receipt(entry.nonce)}")
         ),
     )
 

@@ -17,13 +17,13 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.profiles import BallotForm, Secrecy
-from bot.domain.refusal import Refusal, name_parameter
+from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.votes.ballots import CastOutcome
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.receipts import create_nonce
 from bot.domain.votes.rolls import as_unit
-from bot.domain.votes.stamps import stamp_number
-from bot.domain.votes.votes import NOBODY, Ballot, Unit, Vote, VoteState
+from bot.domain.votes.stamps import format_stamped_number
+from bot.domain.votes.votes import NO_VOTER_ID, Ballot, Unit, Vote, VoteState
 from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote
 from bot.notifications.audience import Recipient, list_reached
 from bot.notifications.notification import Notification
@@ -177,7 +177,7 @@ def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
     )
 
 
-@name_parameter("choice")
+@blame_parameter("choice")
 def _read_choice(ctx: Context, vote: Vote) -> str:
     try:
         choice = read_choice(ctx, vote, ctx.text("choice"))
@@ -185,7 +185,7 @@ def _read_choice(ctx: Context, vote: Vote) -> str:
         offers = [(label, args[1]) for label, name, args in refusal.buttons if name == "vote" and args[1:]]
         refusal.buttons = ()  # they would cast the secretary's own ballot
         for label, key in offers:
-            values = {**ctx.raw_values, "vote": stamp_number(vote), "choice": key}
+            values = {**ctx.raw_values, "vote": format_stamped_number(vote), "choice": key}
             refusal.offer(label, "ballot", *Args.from_names(values).to_button())
         raise
     ctx.pinned_values["choice"] = choice
@@ -196,7 +196,7 @@ def _store_ballot(
     ctx: Context, vote: Vote, unit: Unit, choice: str, reference: str, notice: Notification
 ) -> None:
     tx = ctx.tx
-    recorded = Ballot(unit.id, Rank.DELEGATE, choice, NOBODY, NOBODY, tx.now, nonce=create_nonce())
+    recorded = Ballot(unit.id, Rank.DELEGATE, choice, NO_VOTER_ID, NO_VOTER_ID, tx.now, nonce=create_nonce())
     tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
     tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
     details = {"unit": unit.id}

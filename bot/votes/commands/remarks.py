@@ -14,7 +14,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
-from bot.domain.votes.remarks import LONGEST, Remark, RemarkKind, is_discussed
+from bot.domain.votes.remarks import MAX_REMARK_LENGTH, Remark, RemarkKind, accepts_comments
 from bot.domain.votes.votes import LIVE_STATES, Ballot, Vote, VoteState
 from bot.facts.votes import find_own_ballot, is_open, read_vote
 from bot.requests import Reply
@@ -32,7 +32,9 @@ router = Router()
 LATEST = 10
 """Maximum number of remarks in a chat message. The web page shows all."""
 
-TEXT = Param("text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=LONGEST[RemarkKind.COMMENT])
+TEXT = Param(
+    "text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=MAX_REMARK_LENGTH[RemarkKind.COMMENT]
+)
 DISCUSSED = choose_vote(*LIVE_STATES, VoteState.CLOSED)
 
 
@@ -58,7 +60,7 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
 def _require_open_discussion(ctx: Context) -> None:
     vote = find_visible_vote(ctx)
     ctx.authorise(Action.COMMENT, remark_steps.find_who_may_comment(ctx.tx, vote, ctx.member))
-    if not is_discussed(vote):
+    if not accepts_comments(vote):
         raise Refusal(
             "Vote {number} has ended, so comments are closed.",
             number=vote.id,
@@ -88,7 +90,7 @@ def comment(ctx: Context) -> Reply:
     Action.COMMENT,
     summary="Flag a vote’s question as unclear and notify its author",
     example="unclear 12 Which budget is meant?",
-    params=(DISCUSSED, replace(TEXT, limit=LONGEST[RemarkKind.UNCLEAR])),
+    params=(DISCUSSED, replace(TEXT, limit=MAX_REMARK_LENGTH[RemarkKind.UNCLEAR])),
     title="Flag as unclear",
     submit="Ask the author",
     form=partial(_build_remark_form, RemarkKind.UNCLEAR),
@@ -176,9 +178,9 @@ def _read_reason(ctx: Context) -> StoredValues:
     vote = find_vote(ctx)
     ballot = _find_ballot(ctx, vote)
     before = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
-    if before is None or not (before.stands or before.member_id == ctx.member.id):
+    if before is None or not (before.is_visible or before.member_id == ctx.member.id):
         return StoredValues({"text": ""})
-    is_current = before.stands and expect(before.given).choice == ballot.choice
+    is_current = before.is_visible and expect(before.given).choice == ballot.choice
     return describe_saved(ctx, before, is_draft=not is_current)
 
 
@@ -196,7 +198,7 @@ def _require_own_ballot(ctx: Context) -> None:
     Action.CAST,
     summary="Give a reason for your vote",
     example="reason 12 We have the trucks.",
-    params=(choose_vote(VoteState.OPEN), replace(TEXT, limit=LONGEST[RemarkKind.REASON])),
+    params=(choose_vote(VoteState.OPEN), replace(TEXT, limit=MAX_REMARK_LENGTH[RemarkKind.REASON])),
     title="Your reason",
     submit="Save reason",
     stored=_read_reason,
@@ -218,5 +220,5 @@ def show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     card = cards.render_remark(ctx.tx, remark, ctx.l10n)
     who = ctx.l10n.paragraph(card.title, style=Style.MUTED)
     button = ctx.button("Read comments", "comments", str(vote.id))
-    quotes = Key.REMARK.of(remark.id) if remark.stands else ""
+    quotes = Key.REMARK.of(remark.id) if remark.is_visible else ""
     return ctx.show(title, questions.quote_question(vote, ctx.l10n), *card.body, who, button, quotes=quotes)

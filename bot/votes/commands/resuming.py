@@ -8,7 +8,7 @@ from bot.domain.keys import Key
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind
-from bot.domain.votes.rights import MAY_OPEN, OPENING
+from bot.domain.votes.rights import OPEN_ACTION_BY_BODY, OPEN_VOTE_ACTIONS
 from bot.domain.votes.votes import Vote, VoteState, can_be_resumed
 from bot.facts.votes import read_vote
 from bot.requests import Reply
@@ -40,10 +40,10 @@ def _require_paused(ctx: Context) -> None:
 
 @router.command(
     "resume",
-    *OPENING,
+    *OPEN_VOTE_ACTIONS,
     summary="Resume a vote that was paused when Plenary was restored from a backup",
     example="resume 12",
-    params=(choose_vote(VoteState.SUSPENDED, rights=MAY_OPEN, key=False),),
+    params=(choose_vote(VoteState.SUSPENDED, rights=OPEN_ACTION_BY_BODY, key=False),),
     title="Resume a vote",
     submit="Resume vote",
     never_asks=True,

@@ -9,7 +9,7 @@ from bot.commands.registry import Router
 from bot.domain.counting.motion import NO, YES
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.history import awaits_chair, awaits_lot
+from bot.domain.votes.history import awaits_chair, awaits_random_draw
 from bot.domain.votes.votes import VoteState
 from bot.facts.votes import lock_vote
 from bot.requests import Reply
@@ -78,7 +78,7 @@ def _require_pending_lot(ctx: Context) -> None:
     else:
         ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
     vote = lock_vote(ctx.tx, vote.id)
-    if not awaits_lot(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
+    if not awaits_random_draw(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
         raise Refusal("Vote {number} does not need a random draw.", number=vote.id).offer(
             "See votes", "votes"
         )

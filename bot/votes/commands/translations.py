@@ -15,8 +15,8 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.drafts import LONGEST_OPTION
-from bot.domain.votes.rights import DRAFTING, MAY_DRAFT
+from bot.domain.votes.drafts import MAX_OPTION_LENGTH
+from bot.domain.votes.rights import DRAFT_ACTION_BY_BODY, DRAFT_VOTE_ACTIONS
 from bot.domain.votes.rule import Option, Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.requests import Reply
@@ -64,7 +64,7 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _find_translatable(ctx: Context) -> Vote:
     vote = find_vote(ctx)
-    authorise_vote(ctx, MAY_DRAFT, vote)
+    authorise_vote(ctx, DRAFT_ACTION_BY_BODY, vote)
     if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
         find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
     if vote.state not in UNOPENED_STATES:
@@ -80,7 +80,7 @@ def _require_translatable(ctx: Context) -> None:
 
 @router.command(
     "translate",
-    *DRAFTING,
+    *DRAFT_VOTE_ACTIONS,
     summary="Add a translation of a draft vote’s question",
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(
@@ -141,12 +141,12 @@ def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
     names = read_option_names(ctx)
     if not _has_own_options(rule):
         return replace(rule, question=question)
-    if len(names) != len(rule.options) or any(len(name) > LONGEST_OPTION for name in names):
+    if len(names) != len(rule.options) or any(len(name) > MAX_OPTION_LENGTH for name in names):
         raise Refusal(
             "Translate all {number} options in the same order, using no more than {limit} "
             "characters for each.",
             number=len(rule.options),
-            limit=LONGEST_OPTION,
+            limit=MAX_OPTION_LENGTH,
             remedy=(
                 "Put the options in quotation marks after the question, or enter one per line in the form."
             ),

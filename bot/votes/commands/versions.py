@@ -12,7 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import was_on_agenda
 from bot.facts.usage import uses_mandates
@@ -52,7 +52,7 @@ def _lock_superseded(ctx: Context) -> Vote:
         find_visible_vote(ctx)
     if not vote.rule.subject:
         raise offer_vote(ctx, Refusal("Vote {number} is not an endorsement vote.", number=vote.id), vote)
-    subject = Subject.parse(vote.rule.subject)
+    subject = EndorsementSubject.parse(vote.rule.subject)
     right = Action.DRAFT_PLENARY_MOTION if is_own else Action.RUN_GROUP
     ctx.authorise(right, Target(group_id=find_subject_group(ctx.tx, subject).id))
     _require_unopened(ctx, vote, subject)
@@ -60,7 +60,7 @@ def _lock_superseded(ctx: Context) -> Vote:
     return vote
 
 
-def _require_unopened(ctx: Context, vote: Vote, subject: Subject) -> None:
+def _require_unopened(ctx: Context, vote: Vote, subject: EndorsementSubject) -> None:
     if vote.opened_at is not None:
         raise Refusal(
             "Vote {number} has already opened with version {version}.",
@@ -76,7 +76,7 @@ def _require_unopened(ctx: Context, vote: Vote, subject: Subject) -> None:
         )
 
 
-def _require_newer_version(ctx: Context, vote: Vote, subject: Subject) -> None:
+def _require_newer_version(ctx: Context, vote: Vote, subject: EndorsementSubject) -> None:
     newer = find_newer_version(ctx.tx, vote)
     if newer is None:
         refusal = Refusal("The vote is on version {version}.", version=subject.version)

@@ -8,8 +8,8 @@ from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.domain.counting.motion import ABSTAIN
 from bot.domain.profiles import Kind
-from bot.domain.typed_words import cache_names
-from bot.domain.votes.stamps import parse_vote_number, stamp_number
+from bot.domain.typed_words import build_name_index
+from bot.domain.votes.stamps import format_stamped_number, parse_vote_number
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.reading.intents import Intent, Understood
@@ -42,12 +42,14 @@ def read_ballot(line: Line) -> Understood | None:
         return None if line.numbers else _read_unnumbered(line)
     vote = _find_numbered(line)
     reader = build_ballot_reader(line.ctx, vote.rule) if vote else build_motion_reader(line.ctx)
-    choice = reader.read(line.ballot, alone=False).choice
+    choice = reader.read(line.ballot, is_whole_answer=False).choice
     if not choice:
         return None
     if vote and not line.is_addressed:
         return offer_ballots([(vote, choice)], line.ctx)
-    return Intent("vote", Args.from_button(stamp_number(vote) if vote else line.vote.value, choice), True)
+    return Intent(
+        "vote", Args.from_button(format_stamped_number(vote) if vote else line.vote.value, choice), True
+    )
 
 
 def _begins_a_text(line: Line) -> bool:
@@ -77,7 +79,7 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> Understood |
     is_short = line.vote and len(line.words) < 5 and intention in _NO_WISH and not line.attempt
     is_choice = intention == "vote" or (intention == "ballot" and is_own)
     if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
-        return Intent("vote", Args.from_button(stamp_number(named)))
+        return Intent("vote", Args.from_button(format_stamped_number(named)))
     return (
         Intent("vote", Args.from_button(line.vote.value)) if line.vote and line.votes and is_choice else None
     )
@@ -117,7 +119,7 @@ def _read_only_result(line: Line) -> Intent:
     searched = _list_searched(line)
     votes = _match_questions(line, line.texts, searched) or searched
     if len(votes) == 1:
-        return Intent("result", Args.from_button(stamp_number(votes[0])))
+        return Intent("result", Args.from_button(format_stamped_number(votes[0])))
     return Intent("votes", Args.from_button())
 
 
@@ -141,7 +143,7 @@ def _list_named(line: Line) -> list[Vote]:
     telling = [
         word
         for at, word in enumerate(line.texts)
-        if not known.is_word(word) or any(at - noun in _NEXT_TO_NOUN for noun in nouns)
+        if not known.is_ordinary_word(word) or any(at - noun in _NEXT_TO_NOUN for noun in nouns)
     ]
     named = _match_questions(line, telling, _list_searched(line))
     if named and all(vote.state is not VoteState.OPEN for vote in named):
@@ -152,7 +154,7 @@ def _list_named(line: Line) -> list[Vote]:
 def _match_questions(line: Line, words: Sequence[str], votes: Sequence[Vote]) -> list[Vote]:
     """The votes whose questions have these words. A word that fits only one of them outweighs the others."""
     questions = {str(vote.id): [text for _, text in vote.rule.question] for vote in votes}
-    mentions = cache_names(questions, line.vocabulary.known).find_mentions(words)
+    mentions = build_name_index(questions, line.vocabulary.known_words).find_mentions(words)
     clear = [mention for mention in mentions if len(mention.keys) == 1] or mentions
     return [vote for vote in votes if any(str(vote.id) in mention.keys for mention in clear)]
 
@@ -181,7 +183,7 @@ def find_asked_vote(ctx: Context) -> Vote | None:
     """The open vote that the conversation has just asked about."""
     asked = ctx.last_question.vote
     vote = find_open_vote(ctx.tx, parse_vote_number(asked)) if asked else None
-    return vote if vote and asked == stamp_number(vote) else None
+    return vote if vote and asked == format_stamped_number(vote) else None
 
 
 def read_asked_ballot(line: Line) -> Understood | None:

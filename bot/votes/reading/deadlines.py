@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from bot.domain.dates import shorten_units
-from bot.domain.instants import is_exact
+from bot.domain.instants import is_exact_time
 from bot.reading.line import LONGEST_READ, Line
 from bot.reading.wishes import find_wished
 
@@ -34,7 +34,7 @@ def _starts_vote(line: Line) -> bool:
     """Whether it asks for a vote or a poll. An endorsement has an “until” of its own."""
     if line.attempt and line.attempt.command.name in (*_ASKING, "update"):
         return line.attempt.command.name in _ASKING and "on" not in line.attempt.values
-    wished = find_wished(line, line.vocabulary.tells)
+    wished = find_wished(line, line.vocabulary.text_command_patterns)
     starts = [min(places) for name in _ASKING for places in wished.get(name, ())]
     opening = next((at for at in range(1, len(line.words)) if line.is_separated(at)), len(line.words))
     return any(start < opening for start in starts)  # “tell Training: the poll is open” does not
@@ -71,7 +71,7 @@ def _is_deadline(line: Line, at: int, places: range) -> bool:
     if line.before(places.start).endswith(("-", "−")):
         return False  # “in -3 days”
     if line.texts[at] in known.words("lasting") and "?" not in before:
-        return is_exact(shorten_units(when, known))
+        return is_exact_time(shorten_units(when, known))
     if "?" in before and (before.endswith(",") or line.texts[at - 1] in known.words("or", "and")):
         return False
     ends = known.words("deadline")

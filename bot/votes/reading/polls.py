@@ -9,7 +9,7 @@ from dataclasses import replace
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.spelling import fold_text
-from bot.domain.text_limits import LONGEST_OPTIONS
+from bot.domain.text_limits import MAX_OPTIONS_LENGTH
 from bot.reading.commands import read_command
 from bot.reading.forms import FLAG, list_unknown_flags, read_as_form
 from bot.reading.intents import Intent, Understood
@@ -65,7 +65,7 @@ def read_poll_line(line: Line) -> Intent | None:
 
 def read_poll(args: Args, line: Line) -> Intent | None:
     """The poll with its settings, or its form if a word is doubtful. None if the line has neither."""
-    if len(args.source) > LONGEST_OPTIONS:
+    if len(args.source) > MAX_OPTIONS_LENGTH:
         return None
     command = line.ctx.commands["poll"]
     settings, places = _find_settings(args, line)

@@ -6,7 +6,7 @@ import re
 
 from bot.commands.command import Takes
 from bot.commands.proposals import OPEN_FORM_FIELD
-from bot.domain.typed_words import split_texts
+from bot.domain.typed_words import split_normalised
 from bot.reading.forms import list_unknown_flags, read_as_form, read_choices
 from bot.reading.intents import Intent
 from bot.reading.line import Line
@@ -60,10 +60,10 @@ def _is_vote(word: str, line: Line) -> bool:
 
 def _is_ballot(args: Args, line: Line) -> bool:
     """Whether it is a vote's number, a choice, or both. A ranking or a reason may have a question mark."""
-    words = split_texts(args.source)
+    words = split_normalised(args.source)
     if len(words) < 2 and not "".join(words).isalpha():
         return True
-    if len(words) == 1 and build_motion_reader(line.ctx).read(words[0], alone=False).choice:
+    if len(words) == 1 and build_motion_reader(line.ctx).read(words[0], is_whole_answer=False).choice:
         return True  # also if no vote is open
     is_numbered = words[0].isdecimal()
     if is_numbered and NO_OPINION in args.tokens[:-1]:
@@ -74,9 +74,9 @@ def _is_ballot(args: Args, line: Line) -> bool:
 
 def _asks_plenary(args: Args, line: Line) -> bool:
     """Whether it only asks how a vote is going: “vote 12 still open?”."""
-    words = split_texts(args.source)
+    words = split_normalised(args.source)
     own = line.vocabulary.words("asking", "small", "it", "vote", "deadline", "acknowledging")
-    wished = find_wished(line, line.vocabulary.wants)
+    wished = find_wished(line, line.vocabulary.command_patterns)
     asking = {
         line.texts[at] for name in ("vote", "votes", "result") for one in wished.get(name, ()) for at in one
     }

@@ -9,8 +9,8 @@ from string import ascii_lowercase
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
 from bot.domain.spelling import fold_text
-from bot.domain.text_limits import LONGEST_PHRASE
-from bot.domain.votes.stamps import stamp_number
+from bot.domain.text_limits import MAX_PHRASE_LENGTH
+from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.reading.intents import Intent, Understood
@@ -50,7 +50,9 @@ def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str
         return propose_ballots(ctx, own, reason)
     vote, choice = choices[0]
     # An edit can change only the ballot that its own message has cast.
-    return Intent("vote", Args.from_button(stamp_number(vote), choice), is_certain=ctx.request.is_edit)
+    return Intent(
+        "vote", Args.from_button(format_stamped_number(vote), choice), is_certain=ctx.request.is_edit
+    )
 
 
 def read_reply(typed: str, ctx: Context) -> Understood | None:
@@ -66,18 +68,23 @@ def read_reply(typed: str, ctx: Context) -> Understood | None:
 def read_comment(typed: str, ctx: Context) -> Intent | None:
     """A comment, if somebody writes something under a vote that is no command."""
     vote = find_discussed_vote(ctx)
-    return Intent("comment", Args.from_button(stamp_number(vote), typed), is_certain=True) if vote else None
+    return (
+        Intent("comment", Args.from_button(format_stamped_number(vote), typed), is_certain=True)
+        if vote
+        else None
+    )
 
 
 def find_matching(
     votes: Iterable[Vote], words: str, ctx: Context, *, plain: bool = False, mended: bool = True
 ) -> list[tuple[Vote, str]]:
     """The votes in which the words are a choice, with that choice."""
-    if len(words) > LONGEST_PHRASE:
+    if len(words) > MAX_PHRASE_LENGTH:
         return []
     readers = ((vote, build_ballot_reader(ctx, vote.rule)) for vote in votes)
     choices = (
-        (vote, reader.read(words, alone=False, plain=plain, mended=mended).choice) for vote, reader in readers
+        (vote, reader.read(words, is_whole_answer=False, must_be_plain=plain, correct_typos=mended).choice)
+        for vote, reader in readers
     )
     return [(vote, choice) for vote, choice in choices if choice]
 
@@ -86,12 +93,12 @@ def read_lone_choice(words: str, vote: Vote, ctx: Context) -> str:
     reader, is_motion = build_ballot_reader(ctx, vote.rule), vote.rule.kind is Kind.MOTION
     is_private = ctx.request.conversation.personal
     if marked := _MARKED.fullmatch(words):
-        letter, choice = (reader.read(part, mended=False).choice for part in marked.groups())
+        letter, choice = (reader.read(part, correct_typos=False).choice for part in marked.groups())
         return choice if letter in (choice, "") else ""
     if _GOES_ON.search(words) and not is_private:
         return ""  # “Yes, that is what Ana told me too” is said to the others
-    intent = reader.read(words, mended=False, plain=is_private and is_motion)
-    if intent.choice or intent.unsure or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
+    intent = reader.read(words, correct_typos=False, must_be_plain=is_private and is_motion)
+    if intent.choice or intent.is_ambiguous or is_motion or vote.rule.kind.ballot_form is not BallotForm.ONE:
         return intent.choice
     return _pick(words, [option.key for option in vote.rule.options])
 
@@ -103,14 +110,14 @@ def _read_poll_answer(words: str, poll_id: int, ctx: Context) -> Intent | None:
     if marked := _MARKED.fullmatch(words):
         words = marked[2]
     numbers = [str(number) for number in range(1, len(poll.options) + 1)]
-    by_name = {fold_text(option): str(number) for number, option in poll.by_number.items()}
+    by_name = {fold_text(option): str(number) for number, option in poll.options_by_number.items()}
     number = by_name.get(fold_text(words)) or _pick(words, numbers)
     for key in ("yes", "no"):  # 👍 is a yes
         if not number and fold_text(words) in (spoken := ctx.list_spellings("choice", key)):
             number = next((place for name, place in by_name.items() if name in spoken), "")
     if not number:
         return None
-    return Intent("answer", Args.from_button(*poll.write_answer(int(number))), is_certain=True)
+    return Intent("answer", Args.from_button(*poll.build_answer_args(int(number))), is_certain=True)
 
 
 def find_lettered_dates(typed: str, buttons: Iterable[Button], ctx: Context) -> list[Button]:
@@ -121,7 +128,7 @@ def find_lettered_dates(typed: str, buttons: Iterable[Button], ctx: Context) -> 
     number = ascii_lowercase.index(letter) + 1
     answers = (b for b in buttons if b.command == "answer" and b.args[1:2] == (str(number),))
     polls = ((button, ctx.tx.quick_polls.get(int(button.args[0]))) for button in answers)
-    return [button for button, poll in polls if poll and number in poll.instants]
+    return [button for button, poll in polls if poll and number in poll.times_by_number]
 
 
 def _pick(words: str, keys: Sequence[str]) -> str:

@@ -12,7 +12,7 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
-    """`bot.domain.votes.drafts.has_chosen_close` tells for older drafts whether their close was chosen."""
+    """`bot.domain.votes.drafts.has_chosen_deadline` tells for older drafts whether their close was chosen."""
     op.add_column("votes", sa.Column("edition", sa.Integer, nullable=True))
     op.add_column("votes", sa.Column("chose_close", sa.Integer, nullable=True))
     op.add_column("community", sa.Column("instead_of", sa.Text, nullable=True))

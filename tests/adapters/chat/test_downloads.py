@@ -14,7 +14,7 @@ from yarl import URL
 
 from adapters.chat.downloads import FileHosts, is_in_domains, stream_file
 from adapters.chat.http_client import new_session
-from bot.domain.files import LARGEST_FILE, FileProblem
+from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.ports import Undelivered
 from bot.ports.files import FileNotKept
 from tests.standins.downloads import Downloads
@@ -102,22 +102,22 @@ def test_a_redirect_that_leads_nowhere_is_refused(location: str) -> None:
 
 
 def test_a_file_that_says_that_it_is_too_large_is_not_read() -> None:
-    host = send(Downloads(stalled={"file"}), bytes(LARGEST_FILE + 1))
+    host = send(Downloads(stalled={"file"}), bytes(MAX_FILE_BYTES + 1))
 
     assert find_problem(host) is FileProblem.TOO_LARGE
     assert host.received == 0
 
 
 def test_a_file_without_a_length_stops_at_the_limit() -> None:
-    host = send(Downloads(is_chunked=True), bytes(LARGEST_FILE + 1))
+    host = send(Downloads(is_chunked=True), bytes(MAX_FILE_BYTES + 1))
 
     assert find_problem(host) is FileProblem.TOO_LARGE
-    assert host.received <= LARGEST_FILE
-    assert len(send(Downloads(is_chunked=True), bytes(LARGEST_FILE)).download()) == LARGEST_FILE
+    assert host.received <= MAX_FILE_BYTES
+    assert len(send(Downloads(is_chunked=True), bytes(MAX_FILE_BYTES)).download()) == MAX_FILE_BYTES
 
 
 def test_the_limit_counts_the_bytes_after_decompression() -> None:
-    host = send(Downloads(), gzip.compress(bytes(2 * LARGEST_FILE), 1), Content_Encoding="gzip")
+    host = send(Downloads(), gzip.compress(bytes(2 * MAX_FILE_BYTES), 1), Content_Encoding="gzip")
 
     assert find_problem(host) is FileProblem.TOO_LARGE
 

@@ -8,7 +8,7 @@ from adapters.chat.installing import Failure
 from adapters.slack.errors import explain_error_code
 from adapters.slack.installation import explain_refusal
 from adapters.teams import errors as teams
-from bot.domain.people.people import Unreachable
+from bot.domain.people.people import UnreachableReason
 from bot.ports import (
     ConnectionBroken,
     ContentRejected,
@@ -122,13 +122,13 @@ def test_the_exact_code_of_teams_tells_that_somebody_has_blocked_us() -> None:
     refused = teams.explain_status(403, "", body)
 
     assert isinstance(refused, Gone)
-    assert refused.why is Unreachable.BLOCKED
+    assert refused.why is UnreachableReason.BLOCKED
 
 
 def test_a_closed_account_is_told_from_a_closed_channel() -> None:
     found = {word: explain_error_code(word) for word in ("user_disabled", "is_archived")}
 
     assert {word: gone.why for word, gone in found.items() if isinstance(gone, Gone)} == {
-        "user_disabled": Unreachable.CLOSED,
-        "is_archived": Unreachable.REFUSED,
+        "user_disabled": UnreachableReason.CLOSED,
+        "is_archived": UnreachableReason.REFUSED,
     }

@@ -33,7 +33,7 @@ WEEK = timedelta(weeks=1)
 
 
 def profile(community: Community, slug: str) -> Profile:
-    return expect(community.profile(slug))
+    return expect(community.find_profile(slug))
 
 
 @pytest.mark.parametrize("slug", list_communities())
@@ -114,7 +114,7 @@ def test_a_name_with_a_comma_is_found_as_it_is_typed() -> None:
     group = Group(1, entry, GroupState.ACTIVE, datetime.now(UTC))
     found = find_group(["water,", "sanitation:", "hygiene", "now"], [group])
 
-    assert (found.group, found.taken) == (group, 3)
+    assert (found.group, found.word_count) == (group, 3)
 
 
 def test_the_advisory_group_has_the_seats_of_the_public_page(logistics: Community) -> None:

@@ -100,7 +100,10 @@ def test_a_file_adds_one_profile_and_changes_another() -> None:
 """
     community = read(CLUB + more)
 
-    added, changed = expect(community.profile("statutes")), expect(community.profile("plenary-motion"))
+    added, changed = (
+        expect(community.find_profile("statutes")),
+        expect(community.find_profile("plenary-motion")),
+    )
     assert [one.slug for one in community.profiles] == [
         *(one.slug for one in read(CLUB).profiles),
         "statutes",

@@ -10,7 +10,7 @@ import pytest
 from adapters.formats.community import CommunityErrors, find, list_warnings, read_stored, write_community
 from adapters.formats.community.values import find_first_day, parse_rule
 from bot.domain.meetings.meeting_days import MeetingDays, read_meeting_days
-from bot.domain.settings import TIMED_PROFILES
+from bot.domain.settings import OPEN_FOR_PROFILES
 
 CLUB = "community: elm\nname: Elm\nmembers: people\ngroups: {all: {kind: plenary, name: the meeting}}\n"
 CALENDAR = "calendar:\n  rule: second Tuesday of the month\n  first: 2026-10-13\n  at: 19:30\n"
@@ -26,11 +26,11 @@ def test_the_quorum_covers_decisions_and_elections_of_all_members(quorum: str) -
 
     changed = list_changed_profiles(f"votes: {{quorum: {quorum}}}")
 
-    assert changed == {*TIMED_PROFILES, *room, "by-mail", "endorsement", "seat-election"}
+    assert changed == {*OPEN_FOR_PROFILES, *room, "by-mail", "endorsement", "seat-election"}
 
 
 def test_the_days_cover_four_profiles() -> None:
-    assert list_changed_profiles("votes: {open_for: 1 day}") == set(TIMED_PROFILES)
+    assert list_changed_profiles("votes: {open_for: 1 day}") == set(OPEN_FOR_PROFILES)
 
 
 @pytest.mark.parametrize(
@@ -91,8 +91,8 @@ def test_a_reminder_that_is_left_out_gets_a_warning() -> None:
 def test_the_days_of_the_form_are_those_of_their_rule() -> None:
     since = date(2027, 2, 20)
     for weekday, place, months in product(range(7), range(1, 6), [(), (2,), (4, 10)]):
-        days = MeetingDays(weekday, place=place, months=months)
-        rule = parse_rule(days.write_rule())
+        days = MeetingDays(weekday, week_of_month=place, months=months)
+        rule = parse_rule(days.to_rrule())
 
         assert read_meeting_days(rule) == days
         assert find_first_day(rule, since) == days.find_first(since)

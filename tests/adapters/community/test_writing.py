@@ -16,6 +16,7 @@ from bot.domain.community import (
     Deliverable,
     GroupEntry,
     GroupKind,
+    MandateSource,
     Milestone,
     Names,
     Objective,
@@ -23,7 +24,6 @@ from bot.domain.community import (
     PhasePlan,
     PromptRule,
     SeatEntry,
-    Source,
 )
 from bot.domain.profiles import (
     Base,
@@ -39,7 +39,7 @@ from bot.domain.profiles import (
     Threshold,
     Unopposed,
 )
-from bot.domain.prompts.prompts import LAST_NOTICE
+from bot.domain.prompts.prompts import LAST_REPORT_NOTICE
 from bot.domain.spelling import clean_text
 
 TEXTS = st.one_of(
@@ -147,10 +147,12 @@ def names(draw: st.DrawFn, languages: list[str], mark: str = "") -> Names:
 
 
 @st.composite
-def sources(draw: st.DrawFn, languages: list[str]) -> Source | None:
+def sources(draw: st.DrawFn, languages: list[str]) -> MandateSource | None:
     if draw(st.booleans()):
         return None
-    return Source(draw(names(languages)), draw(st.sampled_from(["", "https://example.org/plan?of=2026"])))
+    return MandateSource(
+        draw(names(languages)), draw(st.sampled_from(["", "https://example.org/plan?of=2026"]))
+    )
 
 
 @st.composite
@@ -183,7 +185,7 @@ def groups(draw: st.DrawFn, slug: str, languages: list[str]) -> GroupEntry:
 
 def _end_in_time(times: tuple[timedelta, ...]) -> tuple[timedelta, ...]:
     """The reminders of a report always have one in its last two days."""
-    return times if min(times) <= LAST_NOTICE else (*times, LAST_NOTICE)
+    return times if min(times) <= LAST_REPORT_NOTICE else (*times, LAST_REPORT_NOTICE)
 
 
 @st.composite

@@ -9,13 +9,13 @@ from pathlib import Path
 import pytest
 
 from adapters.program.highwater import raise_mark, read_marks
-from bot.domain.high_water import HighWater
+from bot.domain.high_water import HighWaterMark
 
 AT = datetime(2026, 11, 24, 9, 0, 0, 5, tzinfo=UTC)
 
 
-def reached(life: str = "a1", entries: int = 9, **numbers: int) -> HighWater:
-    return HighWater(life, entries, AT, numbers)
+def reached(life: str = "a1", entries: int = 9, **numbers: int) -> HighWaterMark:
+    return HighWaterMark(life, entries, AT, numbers)
 
 
 def test_what_was_noted_is_read_again_by_the_life_of_each_database(tmp_path: Path) -> None:

@@ -23,7 +23,7 @@ def test_every_choice_gives_a_short_file_with_only_the_meeting_of_all(members: s
     community = read_community(text, "community.yaml")
 
     assert (community.slug, community.zone) == ("riverside-makers", "Europe/Dublin")
-    assert (community.is_of_people, len(community.groups)) == (members == "people", 1)
+    assert (community.is_club, len(community.groups)) == (members == "people", 1)
     assert (community.calendar is None) == (rhythm == IRREGULAR)
     assert len(text.splitlines()) < 25
 

@@ -77,11 +77,11 @@ def test_both_counts_agree(kind: Kind, data: st.DataObject) -> None:
         choices,
         len(rule.units) - recused,
         around.present,
-        [str(n) for n in around.lot],
+        [str(n) for n in around.draw_numbers],
     )
 
     assert theirs.result == counting.determine_result(rule, ours).value
     if isinstance(ours, Contest):
         assert theirs.winners == list(ours.count.winners)
-        if kind.draws_lots:
+        if kind.may_need_draw:
             assert [key for (key,) in theirs.places] == list(ours.count.ranking)

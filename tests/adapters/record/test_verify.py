@@ -17,7 +17,7 @@ from sqlalchemy import update
 
 from adapters.encryption.signer import Signer
 from adapters.files import write_zip
-from bot.domain.people.retention import COOLING
+from bot.domain.people.retention import ERASURE_DELAY
 from bot.domain.profiles import Kind
 from bot.ports import Transaction
 from manifest import verify
@@ -155,7 +155,7 @@ def test_an_election_still_proves_itself_once_a_candidate_is_forgotten(tmp_path:
     years = Years(tmp_path)
     years.elect()
     years.says("a1", "forget me yes")
-    years.now += COOLING
+    years.now += ERASURE_DELAY
     years.forget()
     years.sequence()
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from bot.domain.people.people import IdentityKey, Platform, Unreachable
+from bot.domain.people.people import IdentityKey, Platform, UnreachableReason
 from bot.ports import (
     Address,
     ConnectionBroken,
@@ -207,9 +207,11 @@ def test_a_slack_that_takes_the_connection_and_says_nothing_is_uncertain(
             messenger.post(CHANNEL)
 
 
-@pytest.mark.parametrize(("is_deleted", "why"), [(True, Unreachable.CLOSED), (False, Unreachable.REFUSED)])
+@pytest.mark.parametrize(
+    ("is_deleted", "why"), [(True, UnreachableReason.CLOSED), (False, UnreachableReason.REFUSED)]
+)
 def test_a_lost_private_chat_is_only_a_closed_account_if_the_profile_says_so(
-    slack: FakeSlack, messenger: BlockingMessenger, is_deleted: bool, why: Unreachable
+    slack: FakeSlack, messenger: BlockingMessenger, is_deleted: bool, why: UnreachableReason
 ) -> None:
     slack.world.workspaces["T1"].users["UANN"].deleted = is_deleted
     slack.fail("chat.postMessage", error="channel_not_found")

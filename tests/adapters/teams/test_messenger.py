@@ -12,7 +12,7 @@ import pytest
 
 from adapters.teams.clouds import CLOUDS, GCC, PUBLIC
 from adapters.teams.reference import Reference
-from bot.domain.people.people import IdentityKey, Platform, Unreachable
+from bot.domain.people.people import IdentityKey, Platform, UnreachableReason
 from bot.ports import (
     Address,
     ConnectionBroken,
@@ -121,13 +121,13 @@ def test_somebody_who_is_in_no_known_team_is_gone(world: World, knows_teams: boo
 @pytest.mark.parametrize(
     ("code", "why"),
     [
-        ("ConversationBlockedByUser", Unreachable.BLOCKED),
-        ("MessageWritesBlocked", Unreachable.BLOCKED),
-        ("BotNotInConversationRoster", Unreachable.REFUSED),
+        ("ConversationBlockedByUser", UnreachableReason.BLOCKED),
+        ("MessageWritesBlocked", UnreachableReason.BLOCKED),
+        ("BotNotInConversationRoster", UnreachableReason.REFUSED),
     ],
 )
 def test_somebody_who_has_left_the_team_is_not_said_to_have_blocked_us(
-    world: World, code: str, why: Unreachable
+    world: World, code: str, why: UnreachableReason
 ) -> None:
     world.fake.fail(code, "send")
     with pytest.raises(Gone) as gone:

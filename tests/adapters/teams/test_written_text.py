@@ -179,7 +179,7 @@ def test_in_a_thread_the_lines_have_the_words_and_mentions_of_the_typed_line(
     assert written
     assert written.line == bot.core.last.args.line
     assert written.line.startswith(f"action <@{bob.aad_id}|Bob_Li> reads R&D")
-    assert written.line.split() == " ".join(line.words for line in written.lines).split()
+    assert written.line.split() == " ".join(line.plain_text for line in written.lines).split()
     assert written.lines[0].runs[-1] == Run("R&D", url="https://example.org/p")
 
 

@@ -13,11 +13,11 @@ from adapters.text.prose_html import Look, write_html
 from bot.domain.prose import (
     ProseLine,
     Run,
-    find_figures,
-    join_lines,
-    make_table,
-    mend_paste,
-    quote_plain,
+    build_table,
+    detect_numeric_columns,
+    escape_plain_text,
+    normalise_lines,
+    normalise_pasted_text,
     write_markdown,
 )
 from bot.views import Prose
@@ -31,7 +31,7 @@ PIECES = st.sampled_from([*"*_\\[]()<>!&#`~-+.:|é1 ", "**", "word", "&amp;", "<
 
 
 def as_html(markdown: str) -> str:
-    html = write_html(read_markdown(mend_paste(markdown)), Look())
+    html = write_html(read_markdown(normalise_pasted_text(markdown)), Look())
     return html.replace(' dir="auto"', "").replace(' rel="noopener noreferrer"', "")
 
 
@@ -74,7 +74,7 @@ def test_only_the_subset_has_a_meaning(typed: str, shown: str) -> None:
 def test_a_heading_is_shown_without_its_marks() -> None:
     heading, *_ = read_markdown("## Work this year\n\n- A course in Goma")
 
-    assert heading.words == "Work this year"
+    assert heading.plain_text == "Work this year"
 
 
 @pytest.mark.parametrize(
@@ -87,12 +87,12 @@ def test_a_heading_is_shown_without_its_marks() -> None:
     ],
 )
 def test_the_title_of_a_report_is_a_heading(typed: str, title: str) -> None:
-    assert [(line.words, line.is_heading) for line in read_markdown(typed)] == [(title, True)]
+    assert [(line.plain_text, line.is_heading) for line in read_markdown(typed)] == [(title, True)]
 
 
 def read_cells(markdown: str) -> list[list[str] | str]:
-    lines = read_markdown(mend_paste(markdown))
-    return [line.words.split("\t") if line.is_row else line.words for line in lines]
+    lines = read_markdown(normalise_pasted_text(markdown))
+    return [line.plain_text.split("\t") if line.is_row else line.plain_text for line in lines]
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_a_table_has_pipes_or_tabs(typed: str, read: list[list[str] | str]) -> N
 
 def test_two_tables_without_a_line_between_them_stay_apart() -> None:
     typed = read_markdown("|A|B|\n|-|-|\n|1|2|\nC\tD\n3\t4")
-    pasted = join_lines((*make_table([[[Run("A")]]]), *make_table([[[Run("B")], [Run("C")]]])))
+    pasted = normalise_lines((*build_table([[[Run("A")]]]), *build_table([[[Run("B")], [Run("C")]]])))
 
     assert [line.gap for line in typed] == [False, False, True, False]
     assert [line.gap for line in pasted] == [False, True]
@@ -152,7 +152,7 @@ def test_one_long_row_does_not_blow_up_the_others(columns: int) -> None:
     ],
 )
 def test_a_column_has_figures_if_most_cells_are_numbers(cells: tuple[str, ...], has_figures: bool) -> None:
-    assert find_figures([((Run(cell),),) for cell in ("2027", *cells)]) == (has_figures,)
+    assert detect_numeric_columns([((Run(cell),),) for cell in ("2027", *cells)]) == (has_figures,)
 
 
 @pytest.mark.parametrize("url", AWKWARD)
@@ -166,9 +166,9 @@ def test_an_address_is_linked_whole(sentence: str, url: str) -> None:
 @settings(derandomize=True, max_examples=400, deadline=None)
 @given(st.lists(PIECES | st.just("\n"), max_size=12).map("".join))
 def test_plain_text_of_earlier_versions_shows_every_character(text: str) -> None:
-    lines = read_markdown(quote_plain(text))
+    lines = read_markdown(escape_plain_text(text))
 
-    assert [line.words for line in lines] == [line.strip() for line in text.split("\n") if line.strip()]
+    assert [line.plain_text for line in lines] == [line.strip() for line in text.split("\n") if line.strip()]
     assert not any(line.is_heading or line.is_row for line in lines)
     assert not any(line.marker or run.bold or run.italic for line in lines for run in line.runs)
 
@@ -182,20 +182,20 @@ RUNS = st.builds(Run, WORDS, st.booleans(), st.booleans(), st.sampled_from(["", 
 @example([Run("https://a.example/1*https://b.example/2", italic=True)])
 @example([Run("https://a.example/1,https://b.example/2", bold=True)])
 def test_storing_changes_no_word_and_loses_no_link(runs: list[Run]) -> None:
-    (line,) = join_lines([ProseLine((Run("A "), *runs, Run(" Z")))])
+    (line,) = normalise_lines([ProseLine((Run("A "), *runs, Run(" Z")))])
 
     (again,) = read_markdown(write_markdown((line,)))
 
-    assert again.words == line.words
+    assert again.plain_text == line.plain_text
     assert {run.url for run in again.runs} >= {run.url for run in line.runs if run.text.strip()}
 
 
 @settings(derandomize=True, max_examples=200, deadline=None)
 @given(st.lists(st.lists(st.lists(RUNS, max_size=1), min_size=1, max_size=3), max_size=3))
 def test_a_stored_table_keeps_each_word_in_its_cell(rows: list[list[list[Run]]]) -> None:
-    table = make_table(rows)
+    table = build_table(rows)
 
-    assert read_cells(write_markdown(table)) == [line.words.split("\t") for line in table]
+    assert read_cells(write_markdown(table)) == [line.plain_text.split("\t") for line in table]
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from adapters.mail.render import Writer
 from adapters.slack import COMMAND
 from adapters.teams import NAME
 from adapters.text.catalogues import load_localizers
-from bot.domain.refusal import phrase, to_type
+from bot.domain.refusal import command_hint, phrase
 from bot.requests import Reply
 from bot.views import Card, Typed
 from tests.adapters.slack.rig import scene
@@ -22,7 +22,7 @@ from tests.adapters.web.rendered import of
 from tests.standins.teams import text_of
 
 WORDS = load_localizers()
-SAID = WORDS("en").text("Or type {command}.", command=to_type("vote", 12, "yes"))
+SAID = WORDS("en").text("Or type {command}.", command=command_hint("vote", 12, "yes"))
 CARD = Card("Vote 12 is open", (SAID,), "en")
 
 
@@ -80,6 +80,6 @@ def test_names_are_those_of_the_manifests() -> None:
 
 
 def test_a_command_has_the_name_it_has_in_the_readers_language() -> None:
-    remedy = phrase("Or type {command}.", command=to_type("vote", 12, phrase("yes")))
+    remedy = phrase("Or type {command}.", command=command_hint("vote", 12, phrase("yes")))
 
     assert WORDS("fr").phrase(remedy)[1] == Typed("voter 12 oui")

@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 
 from adapters.uploads.file_types import correct_extension
 from adapters.uploads.recognition import HEAD, recognise
-from bot.domain.files import LONGEST_NAME, MEGABYTE, FileProblem
+from bot.domain.files import MAX_FILE_NAME_LENGTH, MEGABYTE, FileProblem
 from bot.ports.files import FileNotKept
 from tests.adapters.uploads.compound_files import TABLE, make_compound_file
 from tests.rigs.sample_files import (
@@ -89,9 +89,9 @@ def test_a_file_keeps_its_extension_or_gets_one(extension: str) -> None:
 
 
 def test_a_long_name_makes_room_for_its_extension() -> None:
-    name = name_stored("a" * LONGEST_NAME, make_pdf())
+    name = name_stored("a" * MAX_FILE_NAME_LENGTH, make_pdf())
 
-    assert (len(name), name[-5:]) == (LONGEST_NAME, "….pdf")
+    assert (len(name), name[-5:]) == (MAX_FILE_NAME_LENGTH, "….pdf")
 
 
 @pytest.mark.parametrize("name", ["tents.jpg", "tents.heic", "tents.webp"])

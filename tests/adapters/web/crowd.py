@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from adapters.encryption.key_folder import KeyFolder
-from bot.domain.counting.choices import write_option_key
-from bot.domain.counting.motion import CHOICES
+from bot.domain.counting.choices import build_option_key
+from bot.domain.counting.motion import MOTION_CHOICES
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.attendance import Presence
@@ -88,14 +88,16 @@ def _opened(tx: Transaction, mover: Member, number: int, seals: KeyFolder) -> Vo
     profile, slug = (
         ("plenary-motion", "global-meeting"), ("group-decision", "training"), ("group-ranking", "training"),
     )[number % 3]  # fmt: skip
-    rules = tx.community.profile(profile)
+    rules = tx.community.find_profile(profile)
     assert rules is not None
     group = find_group(tx, slug)
     meeting = tx.meetings.next() if rules.body is Body.PLENARY else None
     options = (
-        tuple(Option(write_option_key(at), (("en", f"{NAME}{at}"), ("fr", f"{NAME}{at}"))) for at in range(8))
+        tuple(Option(build_option_key(at), (("en", f"{NAME}{at}"), ("fr", f"{NAME}{at}"))) for at in range(8))
         if profile == "group-ranking"
-        else tuple(Option(key, (("en", key.capitalize()), ("fr", key.capitalize()))) for key in CHOICES)
+        else tuple(
+            Option(key, (("en", key.capitalize()), ("fr", key.capitalize()))) for key in MOTION_CHOICES
+        )
     )
     question = f"{NAME * 3}{number}?"
     rule = draft_rule(rules, (("en", question), ("fr", question)), options)

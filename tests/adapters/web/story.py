@@ -12,11 +12,11 @@ from adapters.demo import cast
 from adapters.demo.stage import find_close
 from adapters.demo.story import register
 from bot.domain.community import Names
-from bot.domain.counting.choices import write_option_key
-from bot.domain.counting.motion import CHOICES
+from bot.domain.counting.choices import build_option_key
+from bot.domain.counting.motion import MOTION_CHOICES
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
-from bot.domain.votes.endorsements import Subject
+from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, draft_rule
 from bot.facts.agenda import put_on_agenda
@@ -250,7 +250,7 @@ class Story:
 def _draft(tx: Transaction, motion: Motion) -> int:
     """Drafts a motion in all its languages at once, which the command cannot do."""
     group = find_group(tx, motion.group)
-    profile = tx.community.profile(motion.profile)
+    profile = tx.community.find_profile(motion.profile)
     mover = tx.people.find_by_name(motion.mover)[0]
     assert profile is not None
     meeting = tx.meetings.next() if motion.group == "global-meeting" else None
@@ -271,21 +271,26 @@ def _draft(tx: Transaction, motion: Motion) -> int:
 
 def _options(tx: Transaction, motion: Motion) -> tuple[Option, ...]:
     if motion.options:
-        return tuple(Option(write_option_key(at), names) for at, names in enumerate(motion.options))
+        return tuple(Option(build_option_key(at), names) for at, names in enumerate(motion.options))
 
     def name_choice(key: str, language: str) -> str:
         return WORDS(language).name("choice", key).capitalize()
 
     return tuple(
         Option(key, tuple((code, name_choice(key, code)) for code in tx.community.languages))
-        for key in CHOICES
+        for key in MOTION_CHOICES
     )
 
 
 def _subject(tx: Transaction, title: str) -> str:
     """The output with this title, which the motion endorses; empty if there is none."""
     return next(
-        (str(Subject.of_output(output)) for output in tx.outputs.list_latest() if output.title == title), ""
+        (
+            str(EndorsementSubject.of_output(output))
+            for output in tx.outputs.list_latest()
+            if output.title == title
+        ),
+        "",
     )
 
 

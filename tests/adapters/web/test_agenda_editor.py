@@ -222,8 +222,8 @@ def test_a_proposal_is_accepted_in_its_row_and_a_prepared_vote_needs_no_acceptan
     assert labels.index("Add vote to agenda") < labels.index("Open voting")
     browser.press(draft, "Add vote to agenda")
 
-    assert not editor.item("Customs delays").is_waiting
-    assert not editor.item("Nairobi?").is_waiting
+    assert not editor.item("Customs delays").is_pending
+    assert not editor.item("Nairobi?").is_pending
     runs_itself = editor.site.run(lambda tx: tx.community.runs_itself)
     assert ("opens when this item starts" in editor.open().text) is runs_itself
 
@@ -263,7 +263,7 @@ def test_the_chair_changes_the_agenda_only_while_the_meeting_runs(editor: Editor
     chair.says("item “Roads”")
 
     assert "Fuel" not in editor.titles(2)
-    assert not editor.item("Roads").is_waiting
+    assert not editor.item("Roads").is_pending
     assert [words for words in ("Edit session", "Add a session", "Enter report") if words in page.text] == []
 
 

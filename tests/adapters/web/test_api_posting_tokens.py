@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.tools.tokens import MOST_POSTS, POSTING_DAY
+from bot.domain.tools.tokens import MAX_POSTS_PER_DAY, POSTING_WINDOW
 from bot.people.closed_accounts import note_account
 from bot.people.erasure import erase_member
 from bot.ports import Transaction
@@ -110,7 +110,7 @@ def test_another_secretary_can_end_a_token_but_not_take_it_over(deputys_script: 
 
 def test_a_retry_gets_the_same_answer_and_posts_nothing(script: Script) -> None:
     first = read_json(announce(script, key="monday"), 201)
-    pass_time(script.site, POSTING_DAY - timedelta(minutes=1))
+    pass_time(script.site, POSTING_WINDOW - timedelta(minutes=1))
 
     assert read_json(announce(script, key="monday"), 201) == first
     assert count_posts(script) == 1
@@ -130,7 +130,7 @@ def test_the_same_body_with_a_new_key_is_posted_again(script: Script, route: str
 
 def test_a_key_is_free_again_after_a_day(script: Script) -> None:
     announce(script, key="daily")
-    pass_time(script.site, POSTING_DAY + timedelta(minutes=1))
+    pass_time(script.site, POSTING_WINDOW + timedelta(minutes=1))
 
     read_json(announce(script, "Another day", key="daily"), 201)
 
@@ -165,7 +165,7 @@ def test_two_tokens_can_use_the_same_key(script: Script, deputys_script: Script)
 def test_the_limit_counts_all_kinds_of_posts_for_a_day(script: Script) -> None:
     read_json(script.post("polls", {"group": "training", "question": "Lunch?"}), 201)
     pass_time(script.site, timedelta(hours=1))
-    for number in range(1, MOST_POSTS):
+    for number in range(1, MAX_POSTS_PER_DAY):
         read_json(announce(script, f"Notice {number}", key=str(number)), 201)
 
     refused = announce(script, "One more")
@@ -179,7 +179,9 @@ def test_the_limit_counts_all_kinds_of_posts_for_a_day(script: Script) -> None:
 
 def test_simultaneous_requests_do_not_pass_the_limit(script: Script) -> None:
     with ThreadPoolExecutor(6) as pool:
-        answers = list(pool.map(lambda number: announce(script, f"Notice {number}"), range(MOST_POSTS + 6)))
+        answers = list(
+            pool.map(lambda number: announce(script, f"Notice {number}"), range(MAX_POSTS_PER_DAY + 6))
+        )
 
-    assert sorted(answer.status for answer in answers) == [201] * MOST_POSTS + [429] * 6
-    assert count_posts(script) == MOST_POSTS
+    assert sorted(answer.status for answer in answers) == [201] * MAX_POSTS_PER_DAY + [429] * 6
+    assert count_posts(script) == MAX_POSTS_PER_DAY

@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from adapters.formats import community
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Source, SourceKind
-from bot.domain.meetings.notes import LONGEST_NOTES
+from bot.domain.meetings.notes import MAX_NOTES_LENGTH
 from bot.people.founding import load_community
 from store.schema.record import events
 from tests.adapters.web.rig import NUMBER, PAGE, Browser, Page, Website, begins
@@ -179,7 +179,7 @@ def test_two_writers_in_one_paragraph_read_only_the_words_of_the_other(hall: Web
 
 
 def test_notes_that_are_too_long_come_back_and_the_meeting_stays(hall: Website, chair: Browser) -> None:
-    long = "word " * (LONGEST_NOTES // 5) + "end"
+    long = "word " * (MAX_NOTES_LENGTH // 5) + "end"
 
     refused = write(chair, chair.get(PAGE), long, NEXT)
 

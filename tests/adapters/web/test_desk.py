@@ -8,8 +8,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from bot.domain.people.list_choices import name_choice
-from bot.domain.people.organisation_columns import name_field_choice
+from bot.domain.people.list_choices import build_choice_name
+from bot.domain.people.organisation_columns import build_field_choice_name
 from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
 from bot.ports import Transaction
 from tests.adapters.spreadsheets.writers import xlsx
@@ -165,10 +165,10 @@ def test_a_page_asks_for_the_columns_once(site: Website, secretary: Browser) -> 
     asked = uploads(secretary, b"Who,At,Contact\nAda Alder,Otter,ada@example.org")
     form = asked.form("field-list")
     answers = {
-        f"field-{name_field_choice('Who, At, Contact', field)}": number
+        f"field-{build_field_choice_name('Who, At, Contact', field)}": number
         for field, number in (("person", "1"), ("name", "2"))
     }
-    answers[f"field-{name_choice('class', '')}"] = "ngo"
+    answers[f"field-{build_choice_name('class', '')}"] = "ngo"
 
     shown = secretary.post(form.action, {**form.fields, **answers})
     loaded = secretary.post(form.action, {**shown.form("field-list").fields, **answers})

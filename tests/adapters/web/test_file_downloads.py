@@ -12,7 +12,7 @@ import pytest
 from adapters.mail.render import Writer
 from adapters.program.logs import JsonLines
 from adapters.uploads.storage import CHUNK
-from bot.domain.files import LARGEST_FILE, FileProblem
+from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.files.cards import render_files
 from store.file_contents import FileContents
 from tests.adapters.web.rig import Page, Website, website
@@ -187,7 +187,7 @@ def test_files_can_still_be_downloaded_after_storage_is_turned_off(story: Path) 
 def test_slow_downloads_read_only_as_much_as_they_can_send(
     site: Website, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file = store_file(site, "update:5", "guide.pdf", make_pdf(size=LARGEST_FILE))
+    file = store_file(site, "update:5", "guide.pdf", make_pdf(size=MAX_FILE_BYTES))
     reader = site.member(READER)
     numbers: list[int] = []
     read_chunk = FileContents.read_chunk
@@ -203,15 +203,15 @@ def test_slow_downloads_read_only_as_much_as_they_can_send(
         assert all(response.read(4) == b"%PDF" for response in responses)
 
         assert reader.get("/chat").status == 200
-        assert len(reader.get(file.path).body) == LARGEST_FILE
-        assert numbers.count(LARGEST_FILE // CHUNK - 1) == 1
+        assert len(reader.get(file.path).body) == MAX_FILE_BYTES
+        assert numbers.count(MAX_FILE_BYTES // CHUNK - 1) == 1
 
     until(lambda: site._requests.count == 0)
-    assert numbers.count(LARGEST_FILE // CHUNK - 1) == 1
+    assert numbers.count(MAX_FILE_BYTES // CHUNK - 1) == 1
 
 
 def test_a_download_of_a_file_that_is_removed_on_the_way_is_visibly_incomplete(site: Website) -> None:
-    file = store_file(site, "update:5", "guide.pdf", make_pdf(size=LARGEST_FILE))
+    file = store_file(site, "update:5", "guide.pdf", make_pdf(size=MAX_FILE_BYTES))
     with closing(connect(site.member(READER), "GET", file.path)) as connection:
         response = connection.getresponse()
 

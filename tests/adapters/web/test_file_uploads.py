@@ -10,7 +10,7 @@ import pytest
 
 from adapters.uploads import storage
 from adapters.web import multipart_body, uploads
-from bot.domain.files import KILOBYTE, LARGEST_FILE, MOST_FILES
+from bot.domain.files import KILOBYTE, MAX_ATTACHED_FILES, MAX_FILE_BYTES
 from tests.adapters.web.rig import SECRETARY, Browser, Page, Website, website
 from tests.adapters.web.uploading import (
     begin_upload,
@@ -74,7 +74,7 @@ def test_every_file_is_named_as_kept_or_not_kept_on_the_subjects_page(
         "drone.mp4": b"\0\0\0\x18ftypmp42",
         "Guía %22verde%22.pdf": guide,
         "plan.pdf": make_docx(),
-        "huge.pdf": make_pdf(size=LARGEST_FILE + 1),
+        "huge.pdf": make_pdf(size=MAX_FILE_BYTES + 1),
         "C:\\photos\\tents.jpg": make_jpeg(),
         "empty.txt": b"",
     }
@@ -123,14 +123,16 @@ def test_files_above_the_limit_are_named_and_then_the_page_has_no_form(
 ) -> None:
     store_file(file_site, "update:8", "0.txt", make_text("0"))
 
-    page = upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(1, MOST_FILES + 2)})
+    page = upload(
+        author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(1, MAX_ATTACHED_FILES + 2)}
+    )
 
     for name in ("5.txt", "6.txt"):
         assert (
             f"{name} was not saved because you can attach no more than 5 files (only one for an output)."
             in page.text
         )
-    assert list_names(file_site) == [f"{n}.txt" for n in range(MOST_FILES)]
+    assert list_names(file_site) == [f"{n}.txt" for n in range(MAX_ATTACHED_FILES)]
     assert "The file limit has been reached" in author.get(PAGE).text
     assert not has_form(author.get(PAGE))
     with begin_upload(author, "update-8", 1000) as connection:
@@ -165,7 +167,7 @@ def test_a_file_that_is_already_there_does_not_count_as_added(file_site: Website
         ("", "update-8", 1000, 303),
         ("Omar Haddad", "update-8", 1000, 403),
         ("Lucia Ferrante", "update-99", 1000, 404),
-        ("Lucia Ferrante", "update-8", (MOST_FILES + 1) * LARGEST_FILE, 413),
+        ("Lucia Ferrante", "update-8", (MAX_ATTACHED_FILES + 1) * MAX_FILE_BYTES, 413),
     ],
 )
 @pytest.mark.usefixtures("author")
@@ -330,7 +332,7 @@ def test_only_the_author_of_an_update_or_report_is_offered_to_add_a_file(
 
 
 def test_an_author_removes_a_file_to_make_room_for_another(file_site: Website, author: Browser) -> None:
-    upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(MOST_FILES)})
+    upload(author, "update-8", {f"{n}.txt": make_text(str(n)) for n in range(MAX_ATTACHED_FILES)})
     for path in ("/updates/8", "/groups/training"):
         page = author.get(path)
         assert find_offers(page) == [PAGE]
@@ -347,7 +349,7 @@ def test_an_author_removes_a_file_to_make_room_for_another(file_site: Website, a
 
 
 def test_a_report_with_five_files_is_not_offered_another(file_site: Website) -> None:
-    for n in range(MOST_FILES):
+    for n in range(MAX_ATTACHED_FILES):
         store_file(file_site, "update:5", f"{n}.txt", make_text(str(n)))
 
     assert find_offers(file_site.member("Omar Haddad").get("/groups/service-provision/report")) == []

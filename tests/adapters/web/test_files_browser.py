@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, Route
 
 from adapters.chat import asgi
 from adapters.uploads.storage import DatabaseFiles
-from bot.domain.files import LARGEST_FILE, MEGABYTE, StoredFile
+from bot.domain.files import MAX_FILE_BYTES, MEGABYTE, StoredFile
 from bot.ports.files import Content
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import Website
@@ -81,7 +81,8 @@ def test_a_file_that_would_be_refused_is_named_without_being_sent(
     monkeypatch.setattr(DatabaseFiles, "save", note)
 
     send(
-        page, {"huge.pdf": bytes(LARGEST_FILE + 1), "plan.docx": make_pdf(size=MEGABYTE), "a.pdf": make_pdf()}
+        page,
+        {"huge.pdf": bytes(MAX_FILE_BYTES + 1), "plan.docx": make_pdf(size=MEGABYTE), "a.pdf": make_pdf()},
     )
 
     page.wait_for_url("**/updates/8*")
@@ -93,7 +94,7 @@ def test_a_file_that_would_be_refused_is_named_without_being_sent(
 
 def test_an_upload_can_be_cancelled(file_site: Website, page: Page) -> None:
     limit_upload(page, MEGABYTE // 10)
-    send(page, {"guide.pdf": make_pdf(size=LARGEST_FILE)})
+    send(page, {"guide.pdf": make_pdf(size=MAX_FILE_BYTES)})
     until(lambda: list_names(file_site))
 
     page.get_by_role("button", name="Cancel").click()

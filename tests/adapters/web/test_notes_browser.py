@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, Route
 
-from bot.domain.meetings.notes import LONGEST_NOTES
+from bot.domain.meetings.notes import MAX_NOTES_LENGTH
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import NUMBER, PAGE, Website
 from tests.rigs.waiting import until
@@ -135,7 +135,7 @@ def test_a_second_writer_appears_below_and_both_texts_are_kept(hall: Website, pa
 
 
 def test_notes_that_are_too_long_stay_on_the_page_also_after_a_reload(hall: Website, page: Page) -> None:
-    long = "a" * (LONGEST_NOTES + 1)
+    long = "a" * (MAX_NOTES_LENGTH + 1)
     page.fill("#notes", long)
     page.locator("#refused", has_text="The text is too long").wait_for()
 

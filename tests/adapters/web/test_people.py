@@ -10,7 +10,7 @@ import store.organisations
 import store.people
 from adapters.web.pages.people import PER_PAGE
 from bot.domain.community import OrganisationRow
-from bot.domain.people.organisations import Organisation, Unlisted
+from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
 from bot.ports import Transaction
 from tests.adapters.web.rig import Website
@@ -21,7 +21,7 @@ ADDRESS = "ana.private@example.org"
 def _arrange(tx: Transaction) -> None:
     tx.people.set(tx.people.find_by_name("Ana Reyes")[0].id, mail=ADDRESS)
     atlas = tx.organisations.add("Atlas <Aid>", "ngo", votes=False)
-    tx.organisations.unlist(atlas.id, Unlisted.NAMED)
+    tx.organisations.unlist(atlas.id, UnlistedReason.NAMED)
     tx.claims.add(tx.people.add("Nadia Ferhat", "en", "UTC").id, atlas.id, "teams")
 
 
@@ -92,8 +92,8 @@ def _count_and_build(built: list[object], kind: type, *values: object, **named: 
     return kind(*values, **named)
 
 
-@pytest.mark.parametrize("reason", Unlisted)
-def test_an_organisation_that_is_not_on_the_list_has_no_pages(site: Website, reason: Unlisted) -> None:
+@pytest.mark.parametrize("reason", UnlistedReason)
+def test_an_organisation_that_is_not_on_the_list_has_no_pages(site: Website, reason: UnlistedReason) -> None:
     number = site.run(lambda tx: tx.organisations.add("Atlas", "ngo", votes=False).id)
     member, paths = (
         site.member("Ana Reyes"),

@@ -6,7 +6,7 @@ import re
 from datetime import timedelta
 
 from bot.domain.expecting import expect
-from bot.domain.groups.reports import PRINTED_LINES
+from bot.domain.groups.reports import MAX_PRINTED_LINES
 from bot.facts.groups import list_reporting_groups
 from bot.ports import Transaction
 from tests.adapters.web.rig import Website
@@ -155,7 +155,7 @@ def test_a_briefings_file_has_the_latest_updates_and_links_to_the_others(site: W
     notes = re.findall(r"includes (\d+) of (\d+) updates.*\[Read more\]\(.*(/updates/\d+)", file)
     assert len(notes) == file.count("Week 39.") == len(site.run(lambda tx: tx.updates.list_reports(2)))
     assert sum(int(shown) for shown, _, _ in notes) == file.count("Week ")
-    assert PRINTED_LINES * 0.9 < file.count("twelve offices") < PRINTED_LINES
+    assert MAX_PRINTED_LINES * 0.9 < file.count("twelve offices") < MAX_PRINTED_LINES
     for _, count, address in notes:
         assert f"{count} updates" in ana.get(address).text
 

@@ -9,15 +9,15 @@ from fractions import Fraction
 
 from hypothesis import strategies as st
 
-from bot.domain.counting.choices import write_option_key
+from bot.domain.counting.choices import build_option_key
 from bot.domain.counting.count import Ballots, Count, Ranking, gather_ballots
-from bot.domain.counting.lots import Lot
 from bot.domain.counting.methods import Method, count_ballots
+from bot.domain.counting.random_draw import RandomDraw
 from bot.domain.profiles import Body, Kind, Profile, Quorum, QuorumOf, Secrecy, Share, Threshold
 from bot.domain.votes.rule import Option, Rule, draft_rule
 
 HALF = Share(Fraction(1, 2), at_least=False)
-LOT = Lot("9319./2.5.8.10.12./")
+LOT = RandomDraw("9319./2.5.8.10.12./")
 
 
 def ballots(candidates: str, written: str) -> Ballots:
@@ -69,7 +69,7 @@ def reordered(ballots: Ballots, chance: random.Random) -> Ballots:
     return gather_ballots(chance.sample(ballots.candidates, len(ballots.candidates)), single)
 
 
-KEYS = tuple(write_option_key(at) for at in range(6))
+KEYS = tuple(build_option_key(at) for at in range(6))
 PROFILE = Profile(
     "p", (("en", "P"),), Body.GROUP, ("working",), Kind.IRV, Quorum(QuorumOf.NONE),
     Threshold(Share(Fraction(1, 2), at_least=False)), Secrecy.OPEN, timedelta(days=5), timedelta(days=2),

@@ -6,7 +6,7 @@ import pytest
 
 from adapters.text.catalogues import languages, load_localizers
 from bot.domain.counting.ballot_reader import BallotReader
-from bot.domain.counting.motion import CHOICES
+from bot.domain.counting.motion import MOTION_CHOICES
 from bot.domain.profiles import BallotForm
 
 WORDS = load_localizers()("en").vocabulary
@@ -15,7 +15,7 @@ COLOURS = {"a": ["Red"], "b": ["Green"], "c": ["Dark blue"]}
 
 
 def said(says: BallotForm, line: str, options: dict[str, list[str]] = COLOURS, *, alone: bool = True) -> str:
-    return BallotReader(says, options, WORDS, ABSTAIN).read(line, alone=alone).choice
+    return BallotReader(says, options, WORDS, ABSTAIN).read(line, is_whole_answer=alone).choice
 
 
 @pytest.mark.parametrize(
@@ -50,8 +50,8 @@ def test_one_option_is_heard_where_every_word_has_its_place(line: str, choice: s
 
 def test_a_slip_of_the_keyboard_counts_only_where_somebody_certainly_votes() -> None:
     reader = BallotReader(BallotForm.ONE, COLOURS, WORDS, ABSTAIN)
-    assert (reader.read("grean").choice, reader.read("grean", mended=False).choice) == ("b", "")
-    assert reader.read("green", mended=False).choice == "b"
+    assert (reader.read("grean").choice, reader.read("grean", correct_typos=False).choice) == ("b", "")
+    assert reader.read("green", correct_typos=False).choice == "b"
 
 
 @pytest.mark.parametrize(
@@ -127,8 +127,12 @@ def test_an_order_is_heard_from_left_to_right(line: str, choice: str) -> None:
 def test_a_yes_that_is_and_or_if_in_another_language_chooses_where_nothing_else_does(
     line: str, choice: str
 ) -> None:
-    spoken = [(key, load_localizers()(code).names("choice", key)) for key in CHOICES for code in languages()]
-    synonyms = {key: [name for one, names in spoken for name in names if one == key] for key in CHOICES}
+    spoken = [
+        (key, load_localizers()(code).names("choice", key)) for key in MOTION_CHOICES for code in languages()
+    ]
+    synonyms = {
+        key: [name for one, names in spoken for name in names if one == key] for key in MOTION_CHOICES
+    }
 
     assert BallotReader(BallotForm.ONE, {}, WORDS, synonyms).read(line).choice == choice
 
@@ -137,7 +141,7 @@ def test_a_number_that_is_a_place_and_an_options_name_is_not_decided() -> None:
     days = {"a": ["2 days"], "b": ["3 days"], "c": ["5 days"]}
     heard = BallotReader(BallotForm.ONE, days, WORDS, ABSTAIN).read("2")
 
-    assert (heard.choice, heard.named, heard.unsure) == ("", ("a", "b"), True)
+    assert (heard.choice, heard.mentioned_keys, heard.is_ambiguous) == ("", ("a", "b"), True)
     assert said(BallotForm.ONE, "2 days", days) == "a"
     assert said(BallotForm.ONE, "5", days) == "c"
 
@@ -146,7 +150,7 @@ def test_a_number_that_is_a_place_and_an_options_name_is_not_decided() -> None:
 def test_a_number_is_clear_if_the_option_with_this_name_has_this_place(number: str, unsure: bool) -> None:
     days = {"a": ["3 days"], "b": ["2 days"], "c": ["1 day"]}
 
-    assert BallotReader(BallotForm.ONE, days, WORDS, ABSTAIN).read(f"we vote {number}").unsure is unsure
+    assert BallotReader(BallotForm.ONE, days, WORDS, ABSTAIN).read(f"we vote {number}").is_ambiguous is unsure
 
 
 def test_a_small_word_is_an_option_only_where_it_stands_alone() -> None:
@@ -179,9 +183,9 @@ def test_a_yes_or_no_may_repeat_the_question_but_a_plain_one_has_no_small_words(
     line: str, choice: str, plain_choice: str
 ) -> None:
     question = ["Adopt the list or not?"]
-    reader = BallotReader(BallotForm.ONE, {}, WORDS, {key: [key] for key in CHOICES}, question)
+    reader = BallotReader(BallotForm.ONE, {}, WORDS, {key: [key] for key in MOTION_CHOICES}, question)
 
-    assert (reader.read(line).choice, reader.read(line, plain=True).choice) == (choice, plain_choice)
+    assert (reader.read(line).choice, reader.read(line, must_be_plain=True).choice) == (choice, plain_choice)
 
 
 @pytest.mark.parametrize("name", ["To", "It", "Record"])
@@ -193,4 +197,4 @@ def test_an_option_named_like_an_ordinary_word_gives_way_to_another(name: str) -
 def test_an_unclear_ballot_still_says_which_options_it_names(line: str) -> None:
     heard = BallotReader(BallotForm.ORDER, COLOURS, WORDS, ABSTAIN).read(line)
 
-    assert (heard.choice, heard.named[0]) == ("", "a")
+    assert (heard.choice, heard.mentioned_keys[0]) == ("", "a")

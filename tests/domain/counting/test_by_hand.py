@@ -9,16 +9,16 @@ from typing import Any
 
 import pytest
 
-from bot.domain.counting.count import Ballots, Count, Ranking, SettledBy, TieOver, gather_ballots
-from bot.domain.counting.lots import Lot
-from bot.domain.counting.stv import SCOTTISH, count_transferable
+from bot.domain.counting.count import Ballots, Count, Ranking, SettledBy, TieSubject, gather_ballots
+from bot.domain.counting.random_draw import RandomDraw
+from bot.domain.counting.stv import SCOTTISH_RULES, count_transferable
 from tests.domain.counting import by_hand
 from tests.domain.counting.profiles import LOT, random_ballots
 
 
-def compared(profile: Ballots, seats: int, lot: Lot) -> Count:
+def compared(profile: Ballots, seats: int, lot: RandomDraw) -> Count:
     """Returns the count after comparing everything on its result sheet with the second count."""
-    result = count_transferable(profile, seats, SCOTTISH, lot)
+    result = count_transferable(profile, seats, SCOTTISH_RULES, lot)
     officer = by_hand.count(profile.candidates, papers(profile), seats, lot.order(profile.candidates))
 
     assert (result.quota, list(result.winners)) == (officer.quota, officer.elected), profile
@@ -26,7 +26,7 @@ def compared(profile: Ballots, seats: int, lot: Lot) -> Count:
     assert [
         by_hand.Choice(tie.stage, set(tie.candidates), tie.chosen[0], tie.by_stage)
         for tie in result.ties
-        if tie.over is not TieOver.ORDER
+        if tie.over is not TieSubject.ORDER
     ] == officer.choices, profile
     return result
 
@@ -39,7 +39,7 @@ def papers(profile: Ballots) -> list[by_hand.Paper]:
 def sheets(result: Count) -> list[object]:
     return [
         (
-            str(stage.transfer.why) if stage.transfer else "",
+            str(stage.transfer.reason) if stage.transfer else "",
             stage.transfer.candidate if stage.transfer else "",
             stage.transfer.votes if stage.transfer else 0,
             dict(stage.totals),
@@ -74,15 +74,17 @@ def seeds(number: int) -> list[Any]:
 def test_a_second_count_written_from_the_statute_agrees(seed: int) -> None:
     """600 small elections in each of ten runs. Most have ties, and some have candidates without votes."""
     chance = random.Random(seed)
-    ties: Counter[tuple[TieOver, SettledBy]] = Counter()
+    ties: Counter[tuple[TieSubject, SettledBy]] = Counter()
     for _ in range(600):
         result = compared(
-            random_ballots(chance, most=chance.choice((6, 14, 30))), chance.randint(1, 4), Lot(f"{seed}./")
+            random_ballots(chance, most=chance.choice((6, 14, 30))),
+            chance.randint(1, 4),
+            RandomDraw(f"{seed}./"),
         )
         ties.update((tie.over, tie.settled) for tie in result.ties)
 
-    assert ties[TieOver.EXCLUSION, SettledBy.LOT] > 100
-    assert ties[TieOver.EXCLUSION, SettledBy.STAGE] > 0
+    assert ties[TieSubject.EXCLUSION, SettledBy.LOT] > 100
+    assert ties[TieSubject.EXCLUSION, SettledBy.STAGE] > 0
 
 
 @pytest.mark.parametrize("seed", seeds(5))
@@ -98,8 +100,8 @@ def test_it_agrees_where_surpluses_tie_and_cascade(seed: int) -> None:
         profile = gather_ballots(
             names, ((Ranking(tuple((c,) for c in order)), chance.randint(1, 3)) for order in orders)
         )
-        result = compared(profile, chance.randint(2, 5), Lot(f"{seed}./"))
-        surpluses.update(tie.settled for tie in result.ties if tie.over is TieOver.SURPLUS)
+        result = compared(profile, chance.randint(2, 5), RandomDraw(f"{seed}./"))
+        surpluses.update(tie.settled for tie in result.ties if tie.over is TieSubject.SURPLUS)
         together += any(len(stage.elected) > 1 for stage in result.stages)
 
     assert surpluses[SettledBy.LOT] > 20

@@ -10,11 +10,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.counting.choices import (
+    build_option_key,
     measure_longest_choice,
     parse_choice,
     read_ranking,
     shuffle_options,
-    write_option_key,
 )
 from bot.domain.counting.count import Ranking
 from bot.domain.counting.motion import ABSTAIN
@@ -107,7 +107,7 @@ def test_what_is_no_ballot_is_refused(says: BallotForm, words: str) -> None:
 
 
 def test_options_are_lettered_as_columns_are() -> None:
-    assert [write_option_key(at) for at in (0, 1, 25, 26, 51, 52, 701, 702)] == [
+    assert [build_option_key(at) for at in (0, 1, 25, 26, 51, 52, 701, 702)] == [
         "a", "b", "z", "aa", "az", "ba", "zz", "aaa",
     ]  # fmt: skip
 

@@ -8,13 +8,13 @@ from fractions import Fraction
 import pytest
 
 from bot.domain.counting.count import Ballots
-from bot.domain.counting.lots import Lot
 from bot.domain.counting.methods import Method, count_ballots
+from bot.domain.counting.random_draw import RandomDraw
 from tests.domain.counting.in_parts import Count
 from tests.domain.counting.profiles import LOT, ballots, random_ballots
 
 
-def compare(profile: Ballots, seats: int, method: Method, lot: Lot) -> None:
+def compare(profile: Ballots, seats: int, method: Method, lot: RandomDraw) -> None:
     result = count_ballots(profile, seats, method, lot)
     second = Count(profile.candidates, seats, lot.order(profile.candidates), method is Method.IRV)
     places = [ranking.places for ranking, number in profile.rankings for _ in range(number)]
@@ -34,7 +34,7 @@ def test_a_second_count_that_keeps_every_part_agrees(method: Method, seed: int) 
     chance = random.Random(seed)
     for number in range(300):
         profile = random_ballots(chance, most=chance.choice((5, 14)), equals=number % 4 > 0)
-        compare(profile, 1 if method is Method.IRV else chance.randint(1, 4), method, Lot(f"{seed}./"))
+        compare(profile, 1 if method is Method.IRV else chance.randint(1, 4), method, RandomDraw(f"{seed}./"))
 
 
 def test_an_equal_rank_gives_each_an_equal_part_and_a_surplus_goes_back_to_the_others() -> None:

@@ -29,7 +29,7 @@ def rule(kind: Kind, units: int, **changes: object) -> Rule:
 @given(st.sampled_from(OPTIONS), ORDERS, st.integers(0, 3))
 def test_every_unit_that_cast_is_counted_once(kind: Kind, orders: list[str], recused: int) -> None:
     counts = count_figures(
-        rule(kind, len(orders) + recused + 2), Counter(orders), Circumstances(recused, lot=(7,))
+        rule(kind, len(orders) + recused + 2), Counter(orders), Circumstances(recused, draw_numbers=(7,))
     )
 
     assert isinstance(counts, Contest)
@@ -43,7 +43,7 @@ def test_every_unit_that_cast_is_counted_once(kind: Kind, orders: list[str], rec
 @given(st.sampled_from(OPTIONS), ORDERS)
 def test_a_contest_is_decided_only_if_an_option_was_chosen(kind: Kind, orders: list[str]) -> None:
     contest = rule(kind, len(orders) + 1)
-    counts = count_figures(contest, Counter(orders), Circumstances(lot=(7,)))
+    counts = count_figures(contest, Counter(orders), Circumstances(draw_numbers=(7,)))
     came_to = determine_result(contest, counts)
 
     assert came_to in (Result.DECIDED, Result.TIED, Result.NOT_PASSED)
@@ -68,7 +68,7 @@ def test_a_tie_for_the_only_seat_is_a_tie_and_names_the_tied() -> None:
     assert isinstance(counts, Contest)
     assert determine_result(contest, counts) is Result.TIED
     assert set(counts.tied_options) == {"a", "b"}
-    assert not counts.needs_lot
+    assert not counts.needs_draw
 
 
 @pytest.mark.parametrize(("second", "in_order"), [(1, True), (2, False)])
@@ -93,33 +93,33 @@ def test_a_tie_for_exclusion_needs_a_lot_and_two_numbers_make_it() -> None:
     choices = {"a": 3, "b": 2, "c": 2}
     drawn = set()
     for chair in range(20):
-        counts = count_figures(contest, choices, Circumstances(lot=(12345, chair)))
+        counts = count_figures(contest, choices, Circumstances(draw_numbers=(12345, chair)))
         assert isinstance(counts, Contest)
         drawn.add(counts.count.ties[0].chosen)
 
-    counts = count_figures(contest, choices, Circumstances(lot=(12345,)))
+    counts = count_figures(contest, choices, Circumstances(draw_numbers=(12345,)))
     assert isinstance(counts, Contest)
-    assert counts.needs_lot
+    assert counts.needs_draw
     assert counts.count.lot == "12345./"
     assert drawn == {("b",), ("c",)}
 
 
 def test_the_order_in_which_options_without_a_vote_go_is_worth_no_lot() -> None:
     contest = rule(Kind.STV_SCOTTISH, 8)
-    counts = count_figures(contest, {"a": 3, "b": 2}, Circumstances(lot=(7,)))
+    counts = count_figures(contest, {"a": 3, "b": 2}, Circumstances(draw_numbers=(7,)))
 
     assert isinstance(counts, Contest)
     assert any(set(tie.candidates) == {"c", "d", "e", "f"} for tie in counts.count.ties)
-    assert not counts.needs_lot
+    assert not counts.needs_draw
 
 
 def test_options_without_a_vote_need_a_lot_where_one_of_them_is_elected() -> None:
     contest = replace(rule(Kind.STV_SCOTTISH, 8, options=RULE.options[:4]), seats=2)
-    counts = count_figures(contest, {"a": 5}, Circumstances(lot=(7,)))
+    counts = count_figures(contest, {"a": 5}, Circumstances(draw_numbers=(7,)))
 
     assert isinstance(counts, Contest)
     assert len(counts.count.winners) == 2
-    assert counts.needs_lot
+    assert counts.needs_draw
     assert set(counts.count.winners) & set(counts.drawn_options)
 
 

@@ -7,7 +7,7 @@ from fractions import Fraction
 
 import pytest
 
-from bot.domain.counting.count import Count, SettledBy, Tie, TieOver
+from bot.domain.counting.count import Count, SettledBy, Tie, TieSubject
 from bot.domain.counting.methods import Method, count_ballots
 from tests.domain.counting.profiles import LOT, ballots, random_ballots
 
@@ -37,7 +37,7 @@ def test_half_is_no_majority() -> None:
 
 def test_a_tie_for_elimination_is_settled_by_the_earlier_stage_then_by_the_lot() -> None:
     result = irv("A B C D", "5 A, 3 B, 2 C, 1 D>C")
-    assert result.ties == (Tie(TieOver.EXCLUSION, 2, ("B", "C"), SettledBy.STAGE, 1, ("C",)),)
+    assert result.ties == (Tie(TieSubject.EXCLUSION, 2, ("B", "C"), SettledBy.STAGE, 1, ("C",)),)
 
     result = irv("A B C D", "5 A, 2 B, 2 C, 3 D")
     drawn_first = next(name for name in LOT.order("ABCD") if name in "BC")

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from bot.domain.counting.motion import (
     ABSTAIN,
-    CHOICES,
+    MOTION_CHOICES,
     NO,
     YES,
     Tally,
@@ -19,7 +19,7 @@ from bot.domain.counting.motion import (
     tally_choices,
 )
 from bot.domain.profiles import Base, Kind, Quorum, QuorumOf, Secrecy, Share, Threshold
-from bot.domain.votes.quorum import _count_taking_part, is_quorum_met
+from bot.domain.votes.quorum import _count_participants, is_quorum_met
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 from tests.domain.counting.profiles import HALF
@@ -64,7 +64,7 @@ def test_abstentions_make_a_quorum_that_is_missed_without_them(
     quorum = Quorum(of, Share(Fraction(20, 100), at_least=True))
 
     assert is_quorum_met(quorum, figures) is met
-    assert round(100 * _count_taking_part(quorum, figures) / figures.eligible, 2) == percent
+    assert round(100 * _count_participants(quorum, figures) / figures.eligible, 2) == percent
     assert (determine_motion_result(rule(Threshold(HALF), quorum), figures) is Result.NO_QUORUM) is not met
 
 
@@ -218,7 +218,7 @@ QUORUMS = st.one_of(
     st.builds(Quorum, st.just(QuorumOf.NUMBER), number=st.integers(0, 8)),
 )
 RULES = st.builds(lambda t, q, tie: rule(t, q, tie_break=tie), THRESHOLDS, QUORUMS, st.booleans())
-BALLOTS = st.lists(st.sampled_from(CHOICES), max_size=14)
+BALLOTS = st.lists(st.sampled_from(MOTION_CHOICES), max_size=14)
 SILENT = st.integers(0, 6)
 
 

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.counting.count import Ballots, Ranking, SettledBy, TieOver, build_ranking, gather_ballots
+from bot.domain.counting.count import Ballots, Ranking, SettledBy, TieSubject, build_ranking, gather_ballots
 from bot.domain.counting.methods import Method
 from tests.domain.counting.profiles import LOT, counted, profiles, reordered
 
@@ -75,7 +75,7 @@ def test_seats_are_left_open_only_by_a_tie_for_them(profile: Ballots, seats: int
     result = counted(profile, seats, method)
 
     open_seats = min(result.seats, len(profile.candidates)) - len(result.winners)
-    tied = [tie for tie in result.ties if tie.over is TieOver.SEAT]
+    tied = [tie for tie in result.ties if tie.over is TieSubject.SEAT]
     assert bool(open_seats) == bool(tied)
     assert all(tie.settled is SettledBy.OPEN and len(tie.candidates) > open_seats for tie in tied)
 

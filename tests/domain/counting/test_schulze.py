@@ -7,7 +7,7 @@ from itertools import pairwise, permutations
 
 import pytest
 
-from bot.domain.counting.count import Ballots, SettledBy, Tie, TieOver
+from bot.domain.counting.count import Ballots, SettledBy, Tie, TieSubject
 from bot.domain.counting.methods import compare_pairs, count_schulze
 from tests.domain.counting.profiles import ballots, random_ballots
 
@@ -51,14 +51,14 @@ def test_a_tie_for_the_last_seat_is_reported_and_elects_nobody_to_it() -> None:
     result = count_schulze(ballots("A B C", "1 A>B>C, 1 A>C>B"), 2)
 
     assert result.winners == ("A",)
-    assert result.ties == (Tie(TieOver.SEAT, 1, ("B", "C"), SettledBy.OPEN),)
+    assert result.ties == (Tie(TieSubject.SEAT, 1, ("B", "C"), SettledBy.OPEN),)
 
 
 def test_a_tie_among_the_elected_leaves_no_seat_open() -> None:
     result = count_schulze(ballots("A B C", "1 A>B>C, 1 B>A>C"), 2)
 
     assert result.winners == ("A", "B")
-    assert result.ties == (Tie(TieOver.ORDER, 1, ("A", "B"), SettledBy.OPEN),)
+    assert result.ties == (Tie(TieSubject.ORDER, 1, ("A", "B"), SettledBy.OPEN),)
 
 
 def test_a_ballot_without_any_rank_is_blank() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.domain.counting.count import SettledBy, Tie, TieOver
+from bot.domain.counting.count import SettledBy, Tie, TieSubject
 from bot.domain.counting.methods import count_approval, count_plurality
 from tests.domain.counting.profiles import ballots
 
@@ -32,14 +32,14 @@ def test_a_tie_across_the_last_seat_is_reported_and_elects_neither() -> None:
     result = count_approval(ballots("A B C D", "3 A, 2 B, 2 C, 1 D"), 2)
 
     assert result.winners == ("A",)
-    assert result.ties == (Tie(TieOver.SEAT, 1, ("B", "C"), SettledBy.OPEN),)
+    assert result.ties == (Tie(TieSubject.SEAT, 1, ("B", "C"), SettledBy.OPEN),)
 
 
 def test_a_tie_among_losers_is_one_of_order() -> None:
     result = count_plurality(ballots("A B C", "3 A, 2 B, 2 C"), 1)
 
     assert result.winners == ("A",)
-    assert result.ties == (Tie(TieOver.ORDER, 1, ("B", "C"), SettledBy.OPEN),)
+    assert result.ties == (Tie(TieSubject.ORDER, 1, ("B", "C"), SettledBy.OPEN),)
 
 
 def test_as_many_candidates_as_seats_are_all_elected() -> None:

@@ -6,18 +6,18 @@ from fractions import Fraction
 
 import pytest
 
-from bot.domain.counting.count import Count, SettledBy, Tie, TieOver
-from bot.domain.counting.lots import Lot
-from bot.domain.counting.stv import SCOTTISH, STV, StageHistory, count_transferable
+from bot.domain.counting.count import Count, SettledBy, Tie, TieSubject
+from bot.domain.counting.random_draw import RandomDraw
+from bot.domain.counting.stv import EXACT_RULES, SCOTTISH_RULES, StageHistory, count_transferable
 from tests.domain.counting.profiles import LOT, ballots
 
 
-def scottish(candidates: str, written: str, seats: int, lot: Lot = LOT) -> Count:
-    return count_transferable(ballots(candidates, written), seats, SCOTTISH, lot)
+def scottish(candidates: str, written: str, seats: int, lot: RandomDraw = LOT) -> Count:
+    return count_transferable(ballots(candidates, written), seats, SCOTTISH_RULES, lot)
 
 
 def moved(result: Count) -> list[str]:
-    return [f"{s.transfer.why.value} of {s.transfer.candidate}" for s in result.stages if s.transfer]
+    return [f"{s.transfer.reason.value} of {s.transfer.candidate}" for s in result.stages if s.transfer]
 
 
 def totals(result: Count, stage: int) -> dict[str, str]:
@@ -77,7 +77,7 @@ def test_every_paper_loses_what_is_past_the_fifth_decimal_at_each_transfer() -> 
 
 
 def test_the_exact_method_truncates_nothing() -> None:
-    exact = count_transferable(ballots("A B C D", "3 A>B, 4 A>C, 3 B, 1 C, 2 D"), 2, STV, LOT)
+    exact = count_transferable(ballots("A B C D", "3 A>B, 4 A>C, 3 B, 1 C, 2 D"), 2, EXACT_RULES, LOT)
 
     assert exact.stages[1].totals["B"] == 3 + 3 * Fraction(2, 7)
     assert exact.stages[1].non_transferable == 0
@@ -106,7 +106,7 @@ def test_a_tie_for_exclusion_is_settled_by_the_last_earlier_stage_that_differs()
     result = scottish("A B C D", "5 A, 3 B, 2 C, 1 D>C", 1)
 
     assert result.stages[2].excluded == ("C",)
-    tie = Tie(TieOver.EXCLUSION, 2, ("B", "C"), SettledBy.STAGE, 1, ("C",))
+    tie = Tie(TieSubject.EXCLUSION, 2, ("B", "C"), SettledBy.STAGE, 1, ("C",))
     assert result.ties == (tie,)
 
 
@@ -115,37 +115,37 @@ def test_several_lowest_at_the_stage_that_differs_are_compared_further_back() ->
     for votes in ((3, 2, 5), (3, 3, 5), (5, 5, 5)):
         past.end_stage(dict(zip("BCD", map(Fraction, votes), strict=True)))
 
-    chosen, tie = past.lowest("BCD")
+    chosen, tie = past.pick_lowest("BCD")
 
-    assert (chosen, tie) == ("C", Tie(TieOver.EXCLUSION, 3, ("B", "C", "D"), SettledBy.STAGE, 1, ("C",)))
+    assert (chosen, tie) == ("C", Tie(TieSubject.EXCLUSION, 3, ("B", "C", "D"), SettledBy.STAGE, 1, ("C",)))
 
 
 @pytest.mark.parametrize("key", ["1./", "2./", "3./", "4./"])
 def test_a_tie_at_every_stage_is_settled_by_the_lot_and_says_so(key: str) -> None:
-    result = scottish("A B C", "3 A, 2 B, 2 C", 1, Lot(key))
+    result = scottish("A B C", "3 A, 2 B, 2 C", 1, RandomDraw(key))
 
-    drawn_first = next(name for name in Lot(key).order("ABC") if name in "BC")
+    drawn_first = next(name for name in RandomDraw(key).order("ABC") if name in "BC")
     assert result.stages[1].excluded == (drawn_first,)
-    assert result.ties == (Tie(TieOver.EXCLUSION, 1, ("B", "C"), SettledBy.LOT, None, (drawn_first,)),)
+    assert result.ties == (Tie(TieSubject.EXCLUSION, 1, ("B", "C"), SettledBy.LOT, None, (drawn_first,)),)
     assert result.lot == key
 
 
 @pytest.mark.parametrize("key", ["1./", "2./", "3./", "4./"])
 def test_equal_surpluses_at_every_stage_are_settled_by_the_lot(key: str) -> None:
-    result = scottish("A B C D", "8 A>C, 8 B>D, 2 C, 2 D", 3, Lot(key))
+    result = scottish("A B C D", "8 A>C, 8 B>D, 2 C, 2 D", 3, RandomDraw(key))
 
-    drawn_first = next(name for name in Lot(key).order("ABCD") if name in "AB")
+    drawn_first = next(name for name in RandomDraw(key).order("ABCD") if name in "AB")
     assert moved(result)[0] == f"surplus of {drawn_first}"
-    assert Tie(TieOver.SURPLUS, 1, ("A", "B"), SettledBy.LOT, None, (drawn_first,)) in result.ties
+    assert Tie(TieSubject.SURPLUS, 1, ("A", "B"), SettledBy.LOT, None, (drawn_first,)) in result.ties
 
 
 @pytest.mark.parametrize("key", ["1./", "2./", "3./", "4./"])
 def test_candidates_elected_together_with_equal_votes_are_in_the_order_of_the_lot(key: str) -> None:
-    result = scottish("A B C", "3 A, 3 B, 1 C", 2, Lot(key))
+    result = scottish("A B C", "3 A, 3 B, 1 C", 2, RandomDraw(key))
 
-    order = tuple(name for name in Lot(key).order("ABC") if name in "AB")
+    order = tuple(name for name in RandomDraw(key).order("ABC") if name in "AB")
     assert result.winners == result.stages[0].elected == order
-    assert result.ties == (Tie(TieOver.ORDER, 1, order, SettledBy.LOT, None, order),)
+    assert result.ties == (Tie(TieSubject.ORDER, 1, order, SettledBy.LOT, None, order),)
 
 
 def test_candidates_are_excluded_one_by_one_even_without_votes() -> None:

@@ -5,14 +5,14 @@ One line per stage: the transfer, the votes at its end, votes without a candidat
 
 from __future__ import annotations
 
-from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieOver
+from bot.domain.counting.count import Count, SettledBy, Stage, Tie, TieSubject
 from bot.domain.counting.methods import count_schulze
-from bot.domain.counting.stv import SCOTTISH, count_transferable
+from bot.domain.counting.stv import SCOTTISH_RULES, count_transferable
 from tests.domain.counting.profiles import LOT, ballots
 
 
 def scottish(candidates: str, written: str, seats: int) -> Count:
-    return count_transferable(ballots(candidates, written), seats, SCOTTISH, LOT)
+    return count_transferable(ballots(candidates, written), seats, SCOTTISH_RULES, LOT)
 
 
 def sheet(result: Count) -> list[str]:
@@ -21,7 +21,7 @@ def sheet(result: Count) -> list[str]:
 
 def line(stage: Stage) -> str:
     moved = stage.transfer
-    title = f"{moved.why} of {moved.candidate}, {float(moved.votes):g}: " if moved else ""
+    title = f"{moved.reason} of {moved.candidate}, {float(moved.votes):g}: " if moved else ""
     votes = " ".join(f"{name} {float(total):.7g}" for name, total in stage.totals.items() if total)
     elected = f", elected {' '.join(stage.elected)}" if stage.elected else ""
     return f"{title}{votes}, lost {float(stage.non_transferable):.7g}{elected}"
@@ -86,7 +86,7 @@ def test_equal_surpluses_are_told_apart_by_the_stage_before() -> None:
         "surplus of B, 1: B 10 C 10 D 9.5453 F 8, lost 0.4547",
         "exclusion of F, 8: B 10 C 10 D 9.5453, lost 8.4547, elected D",
     ]
-    assert result.ties == (Tie(TieOver.SURPLUS, 2, ("B", "C"), SettledBy.STAGE, 1, ("C",)),)
+    assert result.ties == (Tie(TieSubject.SURPLUS, 2, ("B", "C"), SettledBy.STAGE, 1, ("C",)),)
 
 
 def test_the_most_recent_stage_that_differs_excludes_and_not_the_first() -> None:
@@ -101,7 +101,7 @@ def test_the_most_recent_stage_that_differs_excludes_and_not_the_first() -> None
         "exclusion of C, 6: A 11 B 6, lost 6",
         "exclusion of B, 6: A 11, lost 12, elected A",
     ]
-    assert result.ties == (Tie(TieOver.EXCLUSION, 3, ("B", "C"), SettledBy.STAGE, 2, ("C",)),)
+    assert result.ties == (Tie(TieSubject.EXCLUSION, 3, ("B", "C"), SettledBy.STAGE, 2, ("C",)),)
 
 
 def test_of_three_equal_those_lowest_at_the_stage_that_differs_are_compared_further_back() -> None:

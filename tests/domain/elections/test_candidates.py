@@ -10,17 +10,17 @@ from hypothesis import strategies as st
 
 from bot.domain.elections.candidates import (
     Candidate,
+    CandidateStatus,
     Consent,
-    Progress,
     awaits_answer,
     cut_after_last_seat,
-    determine_progress,
+    determine_candidate_status,
     find_candidacy,
     find_place_in_line,
     find_seconding_units,
-    list_public,
+    list_public_candidates,
+    list_qualified_candidates,
     list_runners_up,
-    list_standing,
     may_second,
     sort_ranked,
 )
@@ -35,22 +35,32 @@ SECONDED = replace(ELECTION, rules=ElectionRules(seconders=2))
 @pytest.mark.parametrize(
     ("candidate", "open_", "closed"),
     [
-        (ASKED, Progress.ASKED, Progress.OUT),
-        (CANDIDATE, Progress.SECONDED, Progress.OUT),
-        (replace(CANDIDATE, key="a"), Progress.STANDS, Progress.STANDS),
-        (replace(CANDIDATE, key="a", place=2), Progress.RUNNER_UP, Progress.RUNNER_UP),
-        (replace(CANDIDATE, key="a", place=1, seat="ngo-1"), Progress.ELECTED, Progress.ELECTED),
-        (replace(ASKED, key="a", place=2, seat="ngo-1"), Progress.OFFERED, Progress.OFFERED),
-        (replace(CANDIDATE, consent=Consent.WITHDRAWN, place=1), Progress.WITHDRAWN, Progress.WITHDRAWN),
+        (ASKED, CandidateStatus.ASKED, CandidateStatus.OUT),
+        (CANDIDATE, CandidateStatus.SECONDED, CandidateStatus.OUT),
+        (replace(CANDIDATE, key="a"), CandidateStatus.STANDS, CandidateStatus.STANDS),
+        (replace(CANDIDATE, key="a", place=2), CandidateStatus.RUNNER_UP, CandidateStatus.RUNNER_UP),
+        (
+            replace(CANDIDATE, key="a", place=1, seat="ngo-1"),
+            CandidateStatus.ELECTED,
+            CandidateStatus.ELECTED,
+        ),
+        (replace(ASKED, key="a", place=2, seat="ngo-1"), CandidateStatus.OFFERED, CandidateStatus.OFFERED),
+        (
+            replace(CANDIDATE, consent=Consent.WITHDRAWN, place=1),
+            CandidateStatus.WITHDRAWN,
+            CandidateStatus.WITHDRAWN,
+        ),
     ],
 )
-def test_how_far_a_candidate_is(candidate: Candidate, open_: Progress, closed: Progress) -> None:
-    assert determine_progress(SECONDED, candidate, NOW) is open_
-    assert determine_progress(SECONDED, candidate, CLOSED) is closed
+def test_how_far_a_candidate_is(
+    candidate: Candidate, open_: CandidateStatus, closed: CandidateStatus
+) -> None:
+    assert determine_candidate_status(SECONDED, candidate, NOW) is open_
+    assert determine_candidate_status(SECONDED, candidate, CLOSED) is closed
 
 
 def test_who_accepts_stands_at_once_where_no_seconders_are_needed() -> None:
-    assert determine_progress(ELECTION, CANDIDATE, NOW) is Progress.STANDS
+    assert determine_candidate_status(ELECTION, CANDIDATE, NOW) is CandidateStatus.STANDS
 
 
 def test_a_nomination_can_be_answered_until_nominations_close_and_an_offer_afterwards_too() -> None:
@@ -64,8 +74,8 @@ def test_whoever_declined_is_not_shown_nor_who_withdrew_before_there_was_a_ballo
     several = [replace(CANDIDATE, id=n, consent=consent) for n, consent in enumerate(Consent)]
     late = replace(CANDIDATE, id=9, consent=Consent.WITHDRAWN, key="a")
 
-    assert [c.consent for c in list_public(several)] == [Consent.ASKED, Consent.ACCEPTED]
-    assert list_public([late]) == [late]
+    assert [c.consent for c in list_public_candidates(several)] == [Consent.ASKED, Consent.ACCEPTED]
+    assert list_public_candidates([late]) == [late]
 
 
 def test_related_organisations_second_as_one_and_never_their_own() -> None:
@@ -73,15 +83,15 @@ def test_related_organisations_second_as_one_and_never_their_own() -> None:
     candidate = replace(CANDIDATE, seconders=(2, 3, 4))
 
     assert find_seconding_units(candidate, units) == {3}
-    assert list_standing([candidate], 1, units) == (candidate,)
-    assert list_standing([candidate], 2, units) == ()
-    assert list_standing([replace(candidate, seconders=(3, 5))], 2, units) != ()
+    assert list_qualified_candidates([candidate], 1, units) == (candidate,)
+    assert list_qualified_candidates([candidate], 2, units) == ()
+    assert list_qualified_candidates([replace(candidate, seconders=(3, 5))], 2, units) != ()
 
 
 def test_only_who_has_accepted_stands() -> None:
     several = [replace(CANDIDATE, id=n, consent=consent) for n, consent in enumerate(Consent)]
 
-    assert [c.consent for c in list_standing(several, 0, {1: 1})] == [Consent.ACCEPTED]
+    assert [c.consent for c in list_qualified_candidates(several, 0, {1: 1})] == [Consent.ACCEPTED]
 
 
 def test_runners_up_come_by_rank_without_who_is_seated_withdrew_or_was_not_ranked() -> None:

@@ -11,29 +11,29 @@ from hypothesis import strategies as st
 
 from bot.domain.community import SeatEntry
 from bot.domain.elections.candidates import (
-    LONGEST_STATEMENT,
+    MAX_STATEMENT_LENGTH,
     Consent,
-    Obstacle,
+    NominationObstacle,
     find_obstacle,
     list_unfilled_seats,
 )
 from bot.domain.elections.elections import (
-    REOPENED_FOR,
-    RUN_OFF_FOR,
+    MAX_RUN_OFF_PERIOD,
+    REPEAT_VOTING_PERIOD,
     ElectionState,
     can_change_candidates,
     is_nominating,
 )
 from bot.domain.elections.seats import (
-    ENDING,
-    RUNNERS_UP_FOR,
+    RUNNER_UP_PERIOD,
+    TERM_END_MARGIN,
     SeatingMethod,
     Term,
     calculate_term_end,
-    choose_method,
+    choose_seating_method,
     count_terms_in_a_row,
     find_runner_up_deadline,
-    is_elected,
+    is_elected_seat,
     is_in_constituency,
     is_up_for_election,
 )
@@ -54,8 +54,8 @@ def term(seat: str, since: datetime, ended: datetime | None = None, until: datet
 
 
 def test_the_limits_are_those_of_the_rules() -> None:
-    assert LONGEST_STATEMENT == 1500
-    assert (REOPENED_FOR, RUN_OFF_FOR, RUNNERS_UP_FOR) == (5 * DAY, 7 * DAY, 183 * DAY)
+    assert MAX_STATEMENT_LENGTH == 1500
+    assert (REPEAT_VOTING_PERIOD, MAX_RUN_OFF_PERIOD, RUNNER_UP_PERIOD) == (5 * DAY, 7 * DAY, 183 * DAY)
 
 
 @pytest.mark.parametrize("state", ElectionState)
@@ -86,11 +86,11 @@ def test_seats_that_nobody_has_won_are_unfilled_and_fall_to_runners_up_for_half_
     settled = replace(ELECTION, state=ElectionState.SETTLED, settled_at=NOW)
 
     assert list_unfilled_seats(settled, [CANDIDATE, replace(CANDIDATE, seat="ngo-2")]) == ["ngo-1"]
-    assert find_runner_up_deadline(settled) == NOW + RUNNERS_UP_FOR
+    assert find_runner_up_deadline(settled) == NOW + RUNNER_UP_PERIOD
 
 
 def test_a_seat_is_up_when_it_is_vacant_or_its_term_ends_about_then() -> None:
-    running = Seat(1, "ngo-1", 7, 10, until=NOW + ENDING)
+    running = Seat(1, "ngo-1", 7, 10, until=NOW + TERM_END_MARGIN)
 
     assert is_up_for_election(replace(running, holder_id=None), NOW)
     assert is_up_for_election(running, NOW)
@@ -99,10 +99,10 @@ def test_a_seat_is_up_when_it_is_vacant_or_its_term_ends_about_then() -> None:
 
 
 def test_elections_fill_all_seats_but_the_chairs_and_permanent_ones() -> None:
-    assert is_elected(SEAT)
-    assert is_elected(replace(SEAT, kind="observer"))
-    assert not is_elected(replace(SEAT, kind="permanent"))
-    assert not is_elected(replace(SEAT, chair=True))
+    assert is_elected_seat(SEAT)
+    assert is_elected_seat(replace(SEAT, kind="observer"))
+    assert not is_elected_seat(replace(SEAT, kind="permanent"))
+    assert not is_elected_seat(replace(SEAT, chair=True))
 
 
 def test_a_constituency_is_a_class_or_the_organisations_own() -> None:
@@ -121,32 +121,39 @@ def test_terms_count_in_a_row_as_long_as_no_meeting_lay_between() -> None:
     assert count_terms_in_a_row([first, second], NOW) == 2
     assert count_terms_in_a_row([second], NOW) == 1
     assert count_terms_in_a_row([first], NOW) == 0
-    gap = replace(first, ended_at=NOW - 2 * YEAR - ENDING)
+    gap = replace(first, ended_at=NOW - 2 * YEAR - TERM_END_MARGIN)
     assert count_terms_in_a_row([gap, second], NOW) == 2
-    assert count_terms_in_a_row([replace(gap, ended_at=NOW - 2 * YEAR - ENDING - DAY), second], NOW) == 1
+    assert (
+        count_terms_in_a_row([replace(gap, ended_at=NOW - 2 * YEAR - TERM_END_MARGIN - DAY), second], NOW)
+        == 1
+    )
 
 
 @pytest.mark.parametrize(
     ("change", "expected"),
     [
         ({}, None),
-        ({"now": NOW + DAY}, Obstacle.CLOSED),
-        ({"election": replace(ELECTION, state=ElectionState.VOTING)}, Obstacle.CLOSED),
-        ({"organisation": None}, Obstacle.UNCONFIRMED),
-        ({"organisation": replace(RELIEF, kind="governmental")}, Obstacle.CONSTITUENCY),
-        ({"seated": True}, Obstacle.SEATED),
+        ({"now": NOW + DAY}, NominationObstacle.CLOSED),
+        ({"election": replace(ELECTION, state=ElectionState.VOTING)}, NominationObstacle.CLOSED),
+        ({"organisation": None}, NominationObstacle.UNCONFIRMED),
+        ({"organisation": replace(RELIEF, kind="governmental")}, NominationObstacle.CONSTITUENCY),
+        ({"holds_other_seat": True}, NominationObstacle.SEATED),
         ({"terms": [term("ngo-3", NOW - 2 * YEAR, NOW - YEAR)]}, None),
         ({"terms": [term("ngo-1", NOW - YEAR)]}, None),
-        ({"terms": [term("ngo-1", NOW - YEAR), term("ngo-2", NOW - 3 * YEAR, NOW - YEAR)]}, Obstacle.TERMS),
-        ({"before": replace(CANDIDATE, consent=Consent.ASKED)}, Obstacle.STANDS),
-        ({"before": CANDIDATE}, Obstacle.STANDS),
-        ({"before": replace(CANDIDATE, consent=Consent.DECLINED)}, Obstacle.DECLINED),
-        ({"before": replace(CANDIDATE, consent=Consent.WITHDRAWN)}, Obstacle.DECLINED),
+        (
+            {"terms": [term("ngo-1", NOW - YEAR), term("ngo-2", NOW - 3 * YEAR, NOW - YEAR)]},
+            NominationObstacle.TERMS,
+        ),
+        ({"earlier_nomination": replace(CANDIDATE, consent=Consent.ASKED)}, NominationObstacle.STANDS),
+        ({"earlier_nomination": CANDIDATE}, NominationObstacle.STANDS),
+        ({"earlier_nomination": replace(CANDIDATE, consent=Consent.DECLINED)}, NominationObstacle.DECLINED),
+        ({"earlier_nomination": replace(CANDIDATE, consent=Consent.WITHDRAWN)}, NominationObstacle.DECLINED),
     ],
 )
-def test_who_may_stand(change: dict[str, object], expected: Obstacle | None) -> None:
+def test_who_may_stand(change: dict[str, object], expected: NominationObstacle | None) -> None:
     given_ = {
-        "election": ELECTION, "seat": SEAT, "organisation": RELIEF, "terms": [], "before": None, "now": NOW,
+        "election": ELECTION, "seat": SEAT, "organisation": RELIEF, "terms": [], "earlier_nomination": None,
+        "now": NOW,
     } | change  # fmt: skip
 
     assert find_obstacle(**given_) is expected  # type: ignore[arg-type]
@@ -157,7 +164,10 @@ def test_without_a_limit_any_number_of_terms_is_allowed() -> None:
 
     assert find_obstacle(ELECTION, replace(SEAT, term_limit=0), RELIEF, terms, None, NOW) is None
     assert find_obstacle(ELECTION, replace(SEAT, term_limit=6), RELIEF, terms, None, NOW) is None
-    assert find_obstacle(ELECTION, replace(SEAT, term_limit=5), RELIEF, terms, None, NOW) is Obstacle.TERMS
+    assert (
+        find_obstacle(ELECTION, replace(SEAT, term_limit=5), RELIEF, terms, None, NOW)
+        is NominationObstacle.TERMS
+    )
 
 
 @pytest.mark.parametrize("unopposed", Unopposed)
@@ -165,7 +175,7 @@ def test_without_a_limit_any_number_of_terms_is_allowed() -> None:
 def test_without_more_candidates_than_seats_nobody_ranks_them(
     unopposed: Unopposed, candidates: int, seats: int
 ) -> None:
-    found = choose_method(candidates, min(candidates, seats), ElectionRules(unopposed=unopposed))
+    found = choose_seating_method(candidates, min(candidates, seats), ElectionRules(unopposed=unopposed))
 
     assert (found is SeatingMethod.VACANT) == (candidates == 0)
     assert (found is SeatingMethod.VOTE) == (candidates > seats)
@@ -173,12 +183,12 @@ def test_without_more_candidates_than_seats_nobody_ranks_them(
 
 
 def test_as_many_candidates_as_seats_are_voted_on_where_the_cap_keeps_them_apart() -> None:
-    assert choose_method(2, 1, ElectionRules(cap=1)) is SeatingMethod.VOTE
+    assert choose_seating_method(2, 1, ElectionRules(cap=1)) is SeatingMethod.VOTE
 
 
 def test_who_comes_in_between_serves_the_rest_of_the_term() -> None:
     assert calculate_term_end(SEAT, None, NOW) == NOW + 2 * YEAR
     assert calculate_term_end(SEAT, NOW + YEAR, NOW) == NOW + YEAR
-    assert calculate_term_end(SEAT, NOW + ENDING, NOW) == NOW + 2 * YEAR
+    assert calculate_term_end(SEAT, NOW + TERM_END_MARGIN, NOW) == NOW + 2 * YEAR
     assert calculate_term_end(SEAT, NOW - YEAR, NOW) == NOW + 2 * YEAR
     assert calculate_term_end(replace(SEAT, term=timedelta(0)), None, NOW) is None

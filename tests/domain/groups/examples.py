@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-from bot.domain.community import Charter, Deliverable, Objective, Source
+from bot.domain.community import Charter, Deliverable, MandateSource, Objective
 
 BASE = Charter(
     purpose=(("en", "Train together"), ("fr", "Se former ensemble")),
@@ -16,5 +16,5 @@ BASE = Charter(
     end=date(2026, 12, 31),
     review=timedelta(weeks=26),
     deliverables=(Deliverable(2, (("en", "A module"), ("fr", "Un module")), date(2026, 6, 30)),),
-    pillar=Source((("en", "Strategy"), ("fr", "Stratégie")), "https://example.org/s"),
+    pillar=MandateSource((("en", "Strategy"), ("fr", "Stratégie")), "https://example.org/s"),
 )

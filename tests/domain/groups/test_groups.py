@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 from bot.domain.community import GroupEntry, GroupKind, choose_name
 from bot.domain.groups.groups import (
     ACTIVE_STATES,
-    MOST_NAME_WORDS,
+    MAX_GROUP_NAME_WORDS,
     Group,
+    GroupMatch,
     GroupState,
-    Match,
     can_be_joined,
     find_group,
     require_active,
@@ -41,7 +41,7 @@ ODD = group(7, "wash", "Water, Sanitation & Hygiene (WASH)", "Eau : assainisseme
 ALL = (TRAINING, PROCUREMENT, PREPAREDNESS, PARTNERS, SERVICES, MEETING, ODD)
 
 
-def search(words: str) -> Match:
+def search(words: str) -> GroupMatch:
     return find_group(words.split(), ALL)
 
 
@@ -71,7 +71,7 @@ def search(words: str) -> Match:
 def test_a_group_is_found_by_its_longest_name(words: str, found: Group | None, taken: int) -> None:
     match = search(words)
 
-    assert (match.group, match.taken) == (found, taken)
+    assert (match.group, match.word_count) == (found, taken)
 
 
 @given(
@@ -88,15 +88,15 @@ def test_every_name_finds_its_group_in_any_case_and_with_words_after_it(
     match = find_group([*words, *after], ALL)
 
     assert match.group is wanted
-    assert match.taken == len(words)
-    assert not match.several
-    assert not match.nearest
+    assert match.word_count == len(words)
+    assert not match.candidates
+    assert not match.suggestions
 
 
 def test_the_beginning_of_one_name_is_enough() -> None:
     assert search("proc").group is PROCUREMENT
     assert search("prepa minutes").group is PREPAREDNESS
-    assert search("prepa minutes").taken == 1
+    assert search("prepa minutes").word_count == 1
 
 
 def test_the_beginning_of_several_names_gives_them_all() -> None:
@@ -105,52 +105,52 @@ def test_the_beginning_of_several_names_gives_them_all() -> None:
     assert match.group is PARTNERS
     shared = (*ALL, group(8, "parking", "Parking", "Parking"))
     assert find_group(["par"], shared).group is None
-    assert find_group(["par", "deux"], shared) == Match(None, 1, several=(PARTNERS, shared[-1]))
+    assert find_group(["par", "deux"], shared) == GroupMatch(None, 1, candidates=(PARTNERS, shared[-1]))
 
 
 def test_a_whole_name_wins_over_the_beginning_of_another() -> None:
     short = group(8, "train", "Train", "Train")
 
     assert find_group(["train"], (*ALL, short)).group is short
-    assert find_group(["train", "services"], (*ALL, short)) == Match(short, 1)
+    assert find_group(["train", "services"], (*ALL, short)) == GroupMatch(short, 1)
 
 
 def test_one_letter_is_no_beginning() -> None:
     assert search("t").group is None
-    assert search("t").several == ()
+    assert search("t").candidates == ()
 
 
 def test_a_misspelt_name_gives_the_nearest() -> None:
-    assert search("trainning").nearest == (TRAINING,)
+    assert search("trainning").suggestions == (TRAINING,)
     assert search("trainning").group is None
-    assert search("aprovisionement").nearest == (PROCUREMENT,)
+    assert search("aprovisionement").suggestions == (PROCUREMENT,)
 
 
 def test_of_many_names_that_are_near_five_are_given() -> None:
     alike = [group(number, f"region{number}", f"Region{number}", f"Region{number}") for number in range(9)]
 
-    assert len(find_group(["rejion"], alike).nearest) == 5
+    assert len(find_group(["rejion"], alike).suggestions) == 5
 
 
-@pytest.mark.parametrize("words", [9, MOST_NAME_WORDS])
+@pytest.mark.parametrize("words", [9, MAX_GROUP_NAME_WORDS])
 def test_a_name_may_have_many_words(words: int) -> None:
     name = " ".join(f"word{number}" for number in range(words))
     long = group(8, "long", name, "Long")
 
-    assert find_group([*name.split(), "word", "word"], (*ALL, long)) == Match(long, words)
+    assert find_group([*name.split(), "word", "word"], (*ALL, long)) == GroupMatch(long, words)
 
 
 @pytest.mark.parametrize("words", ["", "   ", "...", "zzzzzz", "“”", "!?"])
 def test_what_is_no_name_gives_nothing(words: str) -> None:
-    assert search(words) == Match(None, 0)
+    assert search(words) == GroupMatch(None, 0)
 
 
 @given(st.lists(st.text(max_size=12), max_size=6))
 def test_whatever_is_typed_is_one_several_or_nearest(words: list[str]) -> None:
     match = find_group(words, ALL)
 
-    assert sum((match.group is not None, bool(match.several), bool(match.nearest))) <= 1
-    assert 0 <= match.taken <= len(words)
+    assert sum((match.group is not None, bool(match.candidates), bool(match.suggestions))) <= 1
+    assert 0 <= match.word_count <= len(words)
 
 
 @given(st.text(max_size=30))

@@ -12,13 +12,13 @@ from hypothesis import strategies as st
 from bot.domain.community import Charter, GroupEntry, GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, ENDED_STATES, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import (
-    IDLE_FOR,
-    LED_BY_NOBODY_FOR,
-    REVIEW_LASTS,
+    MAX_IDLE_TIME,
+    MAX_REVIEW_TIME,
+    MAX_TIME_WITHOUT_LEAD,
+    DormancyReason,
     GroupLife,
     GroupMove,
-    RestReason,
-    can_take,
+    can_make_move,
     find_review_date,
 )
 from bot.domain.groups.mandates import Mandate
@@ -59,7 +59,7 @@ def step(state: str, day: int, report: str = "") -> GroupStep:
 
 @pytest.mark.parametrize("state", list(GroupState))
 def test_only_the_steps_of_a_state_can_be_taken(state: GroupState) -> None:
-    assert {move.value for move in GroupMove if can_take(move, state)} == set(STEPS[state.value].split())
+    assert {move.value for move in GroupMove if can_make_move(move, state)} == set(STEPS[state.value].split())
 
 
 def test_a_group_goes_under_review_at_the_instant_its_mandate_is_over() -> None:
@@ -71,7 +71,7 @@ def test_a_group_goes_under_review_at_the_instant_its_mandate_is_over() -> None:
 def test_after_ninety_days_under_review_with_its_mandate_over_it_is_dormant() -> None:
     reviewed = life(GroupState.UNDER_REVIEW, step("under-review", 100))
 
-    assert reviewed.dormant_at == OVER + REVIEW_LASTS == OVER + timedelta(days=90)
+    assert reviewed.dormant_at == OVER + MAX_REVIEW_TIME == OVER + timedelta(days=90)
     assert reviewed.next_state(OVER + 90 * DAY - timedelta(microseconds=1)) is None
     assert reviewed.next_state(OVER + 90 * DAY) is GroupState.DORMANT
 
@@ -79,7 +79,7 @@ def test_after_ninety_days_under_review_with_its_mandate_over_it_is_dormant() ->
 def test_a_review_begun_before_the_end_lasts_ninety_days_beyond_it() -> None:
     begun = life(GroupState.UNDER_REVIEW, step("under-review", 60))
 
-    assert begun.dormant_at == OVER + REVIEW_LASTS
+    assert begun.dormant_at == OVER + MAX_REVIEW_TIME
     assert life(GroupState.UNDER_REVIEW, step("under-review", 60), over=None).dormant_at is None
 
 
@@ -94,10 +94,15 @@ def test_an_outcome_of_a_review_does_not_begin_it_anew_and_waking_does() -> None
 def test_dormancy_is_proposed_after_half_a_year_in_which_nothing_happened() -> None:
     idle = life(acted=START + 3 * DAY, over=None)
 
-    assert idle.rest_proposal(START + 3 * DAY + IDLE_FOR - timedelta(microseconds=1)) is None
-    assert idle.rest_proposal(START + 3 * DAY + IDLE_FOR) == (RestReason.IDLE, START + 3 * DAY + IDLE_FOR)
+    assert idle.find_dormancy_proposal(START + 3 * DAY + MAX_IDLE_TIME - timedelta(microseconds=1)) is None
+    assert idle.find_dormancy_proposal(START + 3 * DAY + MAX_IDLE_TIME) == (
+        DormancyReason.IDLE,
+        START + 3 * DAY + MAX_IDLE_TIME,
+    )
     assert (
-        life(GroupState.ACTIVE, step("active", 9), over=None).rest_proposal(START + 9 * DAY + IDLE_FOR - DAY)
+        life(GroupState.ACTIVE, step("active", 9), over=None).find_dormancy_proposal(
+            START + 9 * DAY + MAX_IDLE_TIME - DAY
+        )
         is None
     )
 
@@ -106,18 +111,18 @@ def test_a_proposal_is_looked_at_again_for_what_happens_meanwhile_may_put_it_off
     now = START + 400 * DAY
 
     assert life(over=None).next_check_at(now) == now + timedelta(weeks=4)
-    assert life(over=None, acted=now).next_check_at(now) == now + IDLE_FOR
+    assert life(over=None, acted=now).next_check_at(now) == now + MAX_IDLE_TIME
 
 
 def test_dormancy_is_proposed_after_four_weeks_without_a_lead() -> None:
     orphan = life(acted=START + 30 * DAY, led_until=START + 10 * DAY)
 
-    assert orphan.rest_proposal(START + 38 * DAY - timedelta(microseconds=1)) is None
-    assert orphan.rest_proposal(START + 38 * DAY) == (
-        RestReason.LED_BY_NOBODY,
-        START + 10 * DAY + LED_BY_NOBODY_FOR,
+    assert orphan.find_dormancy_proposal(START + 38 * DAY - timedelta(microseconds=1)) is None
+    assert orphan.find_dormancy_proposal(START + 38 * DAY) == (
+        DormancyReason.LED_BY_NOBODY,
+        START + 10 * DAY + MAX_TIME_WITHOUT_LEAD,
     )
-    assert life(GroupState.DORMANT, led_until=START).rest_proposal(START + 400 * DAY) is None
+    assert life(GroupState.DORMANT, led_until=START).find_dormancy_proposal(START + 400 * DAY) is None
 
 
 @given(st.sampled_from(GroupState), st.integers(0, 2000), st.booleans())
@@ -128,7 +133,7 @@ def test_nothing_ends_by_itself_nor_wakes(state: GroupState, day: int, led: bool
     assert becomes not in ENDED_STATES | {GroupState.ACTIVE, GroupState.EXTENDED, GroupState.APPROVED}
     if state in ENDED_STATES | {GroupState.PROPOSED, GroupState.DORMANT}:
         assert becomes is None
-        assert one.rest_proposal(START + day * DAY) is None
+        assert one.find_dormancy_proposal(START + day * DAY) is None
 
 
 @given(
@@ -149,19 +154,19 @@ def test_between_two_due_instants_nothing_changes(
     before = (due or now + 4000 * DAY) - timedelta(microseconds=1)
 
     assert one.next_state(before) == one.next_state(now)
-    assert one.rest_proposal(before) == one.rest_proposal(now)
+    assert one.find_dormancy_proposal(before) == one.find_dormancy_proposal(now)
 
 
 def test_what_comes_next_is_later_than_now() -> None:
     assert life().next_check_at(OVER - DAY) == OVER
-    assert life().next_check_at(OVER) == START + IDLE_FOR
+    assert life().next_check_at(OVER) == START + MAX_IDLE_TIME
     assert life(GroupState.CLOSED, over=None).next_check_at(START) is None
 
 
 def test_a_dormant_group_wakes_active_and_under_review_once_its_mandate_is_over() -> None:
-    assert life(GroupState.DORMANT).state_when_woken(OVER - DAY) is GroupState.ACTIVE
-    assert life(GroupState.DORMANT).state_when_woken(OVER) is GroupState.UNDER_REVIEW
-    assert life(GroupState.DORMANT, over=None).state_when_woken(OVER) is GroupState.ACTIVE
+    assert life(GroupState.DORMANT).state_when_reactivated(OVER - DAY) is GroupState.ACTIVE
+    assert life(GroupState.DORMANT).state_when_reactivated(OVER) is GroupState.UNDER_REVIEW
+    assert life(GroupState.DORMANT, over=None).state_when_reactivated(OVER) is GroupState.ACTIVE
 
 
 def test_a_review_ends_where_it_began_unless_the_mandate_is_over() -> None:
@@ -176,10 +181,10 @@ def test_a_review_ends_where_it_began_unless_the_mandate_is_over() -> None:
 def test_a_mandate_is_to_be_renewed_from_half_a_year_before_its_end() -> None:
     early = OVER - timedelta(weeks=26)
 
-    assert not life().is_to_be_renewed(early - timedelta(microseconds=1))
-    assert life().is_to_be_renewed(early)
-    assert life().is_to_be_renewed(OVER + 400 * DAY)
-    assert not life(over=None).is_to_be_renewed(OVER)
+    assert not life().needs_renewal(early - timedelta(microseconds=1))
+    assert life().needs_renewal(early)
+    assert life().needs_renewal(OVER + 400 * DAY)
+    assert not life(over=None).needs_renewal(OVER)
 
 
 def test_a_review_is_overdue_until_it_begins_in_a_group_that_works_under_a_mandate() -> None:
@@ -187,12 +192,12 @@ def test_a_review_is_overdue_until_it_begins_in_a_group_that_works_under_a_manda
     due = START + 30 * DAY
 
     def since(state: GroupState, now: datetime) -> datetime | None:
-        return replace(life(state), mandate=Mandate(1, 1, charter, START)).unreviewed_since(now)
+        return replace(life(state), mandate=Mandate(1, 1, charter, START)).review_due_since(now)
 
     assert since(GroupState.ACTIVE, due - timedelta(microseconds=1)) is None
     assert since(GroupState.ACTIVE, due) == since(GroupState.ACTIVE, due + DAY) == due
     assert {state for state in GroupState if since(state, due)} == ACTIVE_STATES - {GroupState.UNDER_REVIEW}
-    assert life().unreviewed_since(due) is None
+    assert life().review_due_since(due) is None
 
 
 def test_a_review_is_due_its_rhythm_after_the_last_outcome() -> None:

@@ -9,12 +9,12 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.community import Charter, Deliverable, Objective, Source
+from bot.domain.community import Charter, Deliverable, MandateSource, Objective
 from bot.domain.groups.mandate_text import (
-    EMPTY,
-    LONGEST,
-    MOST,
-    MOST_WEEKS,
+    EMPTY_CHARTER,
+    MAX_MANDATE_ITEMS,
+    MAX_MANDATE_TEXT_LENGTH,
+    MAX_REVIEW_WEEKS,
     revise_charter,
     translate_charter,
     write_charter_fields,
@@ -76,7 +76,7 @@ def test_a_text_that_changes_loses_its_translations_and_another_keeps_them() -> 
     )
 
     assert drafted.purpose == (("en", "Train everybody"),)
-    assert drafted.pillar == Source(BASE.pillar.titles if BASE.pillar else (), "https://example.org/2")
+    assert drafted.pillar == MandateSource(BASE.pillar.titles if BASE.pillar else (), "https://example.org/2")
 
 
 def test_deliverables_are_lines_that_end_with_a_day_or_follow_each_other() -> None:
@@ -98,7 +98,7 @@ def test_deliverables_are_lines_that_end_with_a_day_or_follow_each_other() -> No
         ({"purpose": " "}, "needs a purpose"),
         ({"objectives": "\n •\n"}, "needs at least one objective"),
         ({"objectives": "x" * 501}, "too long"),
-        ({"objectives": "\n".join(f"Goal {n}" for n in range(MOST + 1))}, "You can enter up to"),
+        ({"objectives": "\n".join(f"Goal {n}" for n in range(MAX_MANDATE_ITEMS + 1))}, "You can enter up to"),
         ({"deliverables": "A module"}, "has no due date"),
         ({"deliverables": "A module 2026-06-30 and more"}, "has no due date"),
         ({"deliverables": "A module 2026-02-30"}, "is not a valid date"),
@@ -124,13 +124,16 @@ def test_a_first_mandate_needs_what_every_mandate_has() -> None:
         "end": "2027-01-01",
     }
 
-    drafted = revise_charter(EMPTY, said, "en")
+    drafted = revise_charter(EMPTY_CHARTER, said, "en")
 
     assert [o.number for o in drafted.objectives] == [1, 2]
     assert (drafted.review, drafted.minimum_units) == (timedelta(weeks=26), 3)
     for needed in said:
         refusal_of(
-            revise_charter, EMPTY, {name: words for name, words in said.items() if name != needed}, "en"
+            revise_charter,
+            EMPTY_CHARTER,
+            {name: words for name, words in said.items() if name != needed},
+            "en",
         )
 
 
@@ -146,7 +149,10 @@ def test_a_translation_is_set_line_by_line_and_an_empty_one_taken_out() -> None:
             (("en", "Share"), ("fr", "Partager")),
         ]
         assert french.deliverables[0].titles == (("en", "A module"),)
-        assert (french.pillar, french.plan) == (Source((("en", "Strategy"),), "https://example.org/s"), None)
+        assert (french.pillar, french.plan) == (
+            MandateSource((("en", "Strategy"),), "https://example.org/s"),
+            None,
+        )
     assert translate_charter(BASE, write_charter_fields(BASE, "fr"), "fr") == BASE
     for lines in ("2. Rien", "Un\nDeux\nTrois", "1. Un\n1. Encore"):
         refusal = refusal_of(translate_charter, BASE, {"objectives": lines}, "fr")
@@ -166,20 +172,20 @@ def test_without_any_words_all_translations_are_taken_out() -> None:
 
 
 def test_a_paper_is_called_otherwise_in_another_language_and_keeps_its_link() -> None:
-    plan = Source((("en", "Plan"),), "https://example.org/p")
+    plan = MandateSource((("en", "Plan"),), "https://example.org/p")
 
     found = translate_charter(replace(BASE, plan=plan), {"plan": "Plan  de travail"}, "fr").plan
 
-    assert found == Source((("en", "Plan"), ("fr", "Plan de travail")), "https://example.org/p")
+    assert found == MandateSource((("en", "Plan"), ("fr", "Plan de travail")), "https://example.org/p")
     assert translate_charter(replace(BASE, plan=found), {}, "fr").plan == plan
 
 
 def test_a_form_shows_what_is_there_and_leaves_empty_what_is_not() -> None:
-    assert write_charter_fields(EMPTY, "en") == {
+    assert write_charter_fields(EMPTY_CHARTER, "en") == {
         "purpose": "", "objectives": "", "deliverables": "", "start": "", "end": "", "review": "26",
         "units": "3", "pillar": "", "plan": "",
     }  # fmt: skip
-    planned = replace(BASE, plan=Source((("en", "Plan"),), "https://example.org/p"))
+    planned = replace(BASE, plan=MandateSource((("en", "Plan"),), "https://example.org/p"))
     assert write_charter_fields(planned, "en") == {
         "purpose": "Train together", "objectives": "1. Train early\n3. Share words",
         "deliverables": "2. A module 2026-06-30", "start": "2026-01-01", "end": "2026-12-31", "review": "26",
@@ -191,22 +197,26 @@ def test_a_form_shows_what_is_there_and_leaves_empty_what_is_not() -> None:
 def test_a_plan_is_named_renamed_kept_and_taken_out() -> None:
     named = revise_charter(BASE, {"plan": "Plan https://example.org/p"}, "en")
 
-    assert named.plan == Source((("en", "Plan"),), "https://example.org/p")
+    assert named.plan == MandateSource((("en", "Plan"),), "https://example.org/p")
     assert revise_charter(named, {}, "en").plan == named.plan
     french = translate_charter(named, {"plan": "Plan de travail"}, "fr")
     assert revise_charter(french, {"plan": "Plan https://example.org/q"}, "en").plan == replace(
-        french.plan or Source((), ""), url="https://example.org/q"
+        french.plan or MandateSource((), ""), url="https://example.org/q"
     )
     assert revise_charter(named, {"plan": " "}, "en").plan is None
-    assert revise_charter(BASE, {"plan": "On paper"}, "en").plan == Source((("en", "On paper"),), "")
+    assert revise_charter(BASE, {"plan": "On paper"}, "en").plan == MandateSource((("en", "On paper"),), "")
 
 
 def test_what_is_as_long_or_as_many_as_can_be_is_kept() -> None:
-    objectives = "\n".join(f"Aim {number}" for number in range(MOST))
+    objectives = "\n".join(f"Aim {number}" for number in range(MAX_MANDATE_ITEMS))
 
-    assert len(revise_charter(BASE, {"objectives": objectives}, "en").objectives) == MOST
-    assert revise_charter(BASE, {"purpose": "é" * LONGEST}, "en").purpose == (("en", "é" * LONGEST),)
-    assert revise_charter(BASE, {"review": str(MOST_WEEKS)}, "en").review == timedelta(weeks=MOST_WEEKS)
+    assert len(revise_charter(BASE, {"objectives": objectives}, "en").objectives) == MAX_MANDATE_ITEMS
+    assert revise_charter(BASE, {"purpose": "é" * MAX_MANDATE_TEXT_LENGTH}, "en").purpose == (
+        ("en", "é" * MAX_MANDATE_TEXT_LENGTH),
+    )
+    assert revise_charter(BASE, {"review": str(MAX_REVIEW_WEEKS)}, "en").review == timedelta(
+        weeks=MAX_REVIEW_WEEKS
+    )
 
 
 def test_a_mandate_lasts_longer_than_a_day() -> None:

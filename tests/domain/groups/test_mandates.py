@@ -9,10 +9,10 @@ from bot.domain.community import Charter, Deliverable, Objective
 from bot.domain.groups.mandates import (
     DeliverableProgress,
     Mandate,
+    classify_deliverables,
     find_latest_updates,
     find_mandate_end,
     find_version_at,
-    sort_deliverables,
 )
 from bot.domain.groups.updates import Update
 
@@ -38,19 +38,19 @@ def mandate(*delivered: int) -> Mandate:
 def test_a_deliverable_is_overdue_once_its_day_is_over_where_the_community_is() -> None:
     last = datetime(2026, 6, 30, 21, 59, 59, tzinfo=UTC)
 
-    assert sort_deliverables(mandate(), last, "Europe/Rome") == DeliverableProgress((), (), (EARLY, LATE))
-    assert sort_deliverables(mandate(), last + timedelta(seconds=1), "Europe/Rome") == DeliverableProgress(
-        (), (EARLY,), (LATE,)
-    )
-    assert sort_deliverables(mandate(), last + timedelta(seconds=1), "America/Panama").overdue == ()
+    assert classify_deliverables(mandate(), last, "Europe/Rome") == DeliverableProgress((), (), (EARLY, LATE))
+    assert classify_deliverables(
+        mandate(), last + timedelta(seconds=1), "Europe/Rome"
+    ) == DeliverableProgress((), (EARLY,), (LATE,))
+    assert classify_deliverables(mandate(), last + timedelta(seconds=1), "America/Panama").overdue == ()
 
 
 def test_what_is_done_is_neither_overdue_nor_to_come() -> None:
-    done = sort_deliverables(mandate(1, 2, 9), datetime(2027, 1, 1, tzinfo=UTC), "UTC")
+    done = classify_deliverables(mandate(1, 2, 9), datetime(2027, 1, 1, tzinfo=UTC), "UTC")
 
     assert done == DeliverableProgress((EARLY, LATE), (), ())
     assert done.total == 2
-    assert sort_deliverables(mandate(2), START, "UTC") == DeliverableProgress((EARLY,), (), (LATE,))
+    assert classify_deliverables(mandate(2), START, "UTC") == DeliverableProgress((EARLY,), (), (LATE,))
 
 
 def test_a_mandate_is_over_with_its_last_day() -> None:

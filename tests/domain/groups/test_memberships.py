@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 from bot.domain.community import GroupEntry, GroupKind
 from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState, Role
 from bot.domain.groups.memberships import (
-    UNREPRESENTED,
+    UNREPRESENTED_GRACE_PERIOD,
     Membership,
     find_last_representatives,
-    find_represented,
+    find_represented_organisations,
     find_vacant_roles,
 )
 
@@ -68,7 +68,7 @@ def test_no_role_is_vacant_in_a_group_that_rests_or_has_ended_or_has_no_mandate(
 def test_an_organisation_is_represented_by_a_representative_of_today_alone() -> None:
     others = [membership(n, n, None, role) for n, role in enumerate(Role) if role is not Role.REPRESENTATIVE]
 
-    assert find_represented([membership(9, 9, None), membership(8, 8, 0), *others]) == {9}
+    assert find_represented_organisations([membership(9, 9, None), membership(8, 8, 0), *others]) == {9}
 
 
 def test_an_organisation_is_unrepresented_for_four_weeks() -> None:
@@ -76,7 +76,7 @@ def test_an_organisation_is_unrepresented_for_four_weeks() -> None:
         return bool(find_last_representatives([membership(1, 1, days)], NOW))
 
     assert [counted(days) for days in (0, 27, 28, 29)] == [True, True, False, False]
-    assert timedelta(days=28) == UNREPRESENTED
+    assert timedelta(days=28) == UNREPRESENTED_GRACE_PERIOD
     assert membership(1, 1, 3).unrepresented_until == NOW + 25 * DAY
     assert membership(1, 1, None).unrepresented_until is None
 
@@ -97,6 +97,6 @@ def test_it_is_the_last_representative_who_left_it_so(history: list[Membership],
     for organisation in range(1, 4):
         own = [m for m in history if m.organisation_id == organisation and m.role is Role.REPRESENTATIVE]
         ended = [m.until for m in own if m.until is not None]
-        expected = len(ended) == len(own) > 0 and NOW - max(ended) < UNREPRESENTED
+        expected = len(ended) == len(own) > 0 and NOW - max(ended) < UNREPRESENTED_GRACE_PERIOD
         assert (organisation in found) is expected
         assert not expected or found[organisation].until == max(ended)

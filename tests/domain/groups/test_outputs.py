@@ -6,8 +6,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.groups.outputs import LONGEST_TITLE, Output, OutputVersion, check_output_title
-from bot.domain.links import LONGEST_LINK, check_link
+from bot.domain.groups.outputs import MAX_OUTPUT_TITLE_LENGTH, Output, OutputVersion, check_output_title
+from bot.domain.links import MAX_LINK_LENGTH, check_link
 from tests.domain.refusals import refusal_of
 
 NOW = datetime(2026, 4, 21, 12, tzinfo=UTC)
@@ -15,7 +15,7 @@ NOW = datetime(2026, 4, 21, 12, tzinfo=UTC)
 
 def test_a_title_is_kept_with_its_blanks_made_one() -> None:
     assert check_output_title("  The first\n 72\u00a0hours ") == "The first 72 hours"
-    assert check_output_title("x" * LONGEST_TITLE) == "x" * LONGEST_TITLE
+    assert check_output_title("x" * MAX_OUTPUT_TITLE_LENGTH) == "x" * MAX_OUTPUT_TITLE_LENGTH
 
 
 @pytest.mark.parametrize("title", ["", " \n "])
@@ -24,9 +24,9 @@ def test_a_title_that_is_none_is_refused(title: str) -> None:
 
 
 def test_a_title_that_is_too_long_is_refused_with_its_length() -> None:
-    refusal = refusal_of(check_output_title, "é" * (LONGEST_TITLE + 1))
+    refusal = refusal_of(check_output_title, "é" * (MAX_OUTPUT_TITLE_LENGTH + 1))
 
-    assert refusal.phrase.values == {"length": LONGEST_TITLE + 1, "limit": LONGEST_TITLE}
+    assert refusal.phrase.values == {"length": MAX_OUTPUT_TITLE_LENGTH + 1, "limit": MAX_OUTPUT_TITLE_LENGTH}
 
 
 @pytest.mark.parametrize(
@@ -37,7 +37,7 @@ def test_a_title_that_is_too_long_is_refused_with_its_length() -> None:
         "http://example.org:8080/a(b)/c?d=e&f=%20#g",
         "https://Example.org/Ω",
         "https://example.org/A?next=http://example.net/B",
-        "https://x.test/" + "a" * (LONGEST_LINK - 15),
+        "https://x.test/" + "a" * (MAX_LINK_LENGTH - 15),
     ],
 )
 def test_a_public_address_is_kept_as_it_was_written(link: str) -> None:
@@ -67,7 +67,7 @@ def test_a_capital_at_its_beginning_is_not_meant() -> None:
         "https://example.org/<script>",
         "https://example.org/a\u202eb",
         "https://example.org/a\x00b",
-        "https://x.test/" + "a" * LONGEST_LINK,
+        "https://x.test/" + "a" * MAX_LINK_LENGTH,
     ],
 )
 def test_anything_else_is_no_link(link: str) -> None:

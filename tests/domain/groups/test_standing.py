@@ -15,7 +15,7 @@ from bot.domain.groups.groups import ACTIVE_STATES, Group, GroupState
 from bot.domain.groups.standing import (
     Absence,
     Act,
-    Deed,
+    ActKind,
     Engagement,
     Span,
     Standing,
@@ -27,7 +27,7 @@ from bot.domain.groups.standing import (
     find_override,
     has_standing,
     is_warned,
-    list_deeds_by_period,
+    list_act_kinds_by_period,
     select_visible_acts,
 )
 from bot.domain.meetings.meetings import Meeting
@@ -45,7 +45,7 @@ def engagement(*acts: Act, steps: tuple[StandingStep, ...] = (), pauses: tuple[S
     return Engagement(5, JOINED, acts, steps, pauses)
 
 
-def act(at: datetime, deed: Deed = Deed.UPDATE) -> Act:
+def act(at: datetime, deed: ActKind = ActKind.UPDATE) -> Act:
     return Act("o5", deed, at)
 
 
@@ -73,8 +73,8 @@ def test_the_time_counts_from_joining_and_from_the_last_thing_done() -> None:
     assert find_lapse_time(engagement(act(JOINED - DAY)), RULE) == LAPSES
 
 
-@pytest.mark.parametrize("deed", list(Deed))
-def test_one_of_an_update_a_ballot_and_an_attendance_is_enough(deed: Deed) -> None:
+@pytest.mark.parametrize("deed", list(ActKind))
+def test_one_of_an_update_a_ballot_and_an_attendance_is_enough(deed: ActKind) -> None:
     assert find_lapse_time(engagement(act(JOINED + DAY, deed)), RULE) == LAPSES + DAY
 
 
@@ -135,7 +135,7 @@ def test_a_meeting_that_ends_as_the_time_is_up_makes_it_inactive() -> None:
 
 
 def test_attending_the_meeting_itself_is_a_remedy() -> None:
-    attended = engagement(act(MEETING.starts_at, Deed.ATTENDANCE), steps=(warned(),))
+    attended = engagement(act(MEETING.starts_at, ActKind.ATTENDANCE), steps=(warned(),))
 
     assert not becomes_inactive(attended, RULE, MEETING, MEETING.ends_at)
 
@@ -157,7 +157,7 @@ def test_one_thing_done_brings_it_back_where_more_are_asked_for() -> None:
 
 
 def test_an_attendance_entered_after_the_meeting_undoes_the_change() -> None:
-    entered = engagement(act(MEETING.starts_at, Deed.ATTENDANCE), steps=(warned(), inactive()))
+    entered = engagement(act(MEETING.starts_at, ActKind.ATTENDANCE), steps=(warned(), inactive()))
 
     assert at(MEETING.ends_at + DAY, entered, None) is Standing.ACTIVE
 
@@ -216,17 +216,17 @@ def test_each_meeting_shows_what_was_done_since_the_one_before() -> None:
     ends = [JOINED + n * DAY for n in (10, 20, 30)]
     acts = [
         act(ends[0]),
-        act(ends[0] + timedelta(seconds=1), Deed.BALLOT),
-        act(ends[1], Deed.ATTENDANCE),
+        act(ends[0] + timedelta(seconds=1), ActKind.BALLOT),
+        act(ends[1], ActKind.ATTENDANCE),
         act(ends[2] + timedelta(seconds=1)),
     ]
 
-    assert list_deeds_by_period(acts, ends) == (
-        frozenset({Deed.UPDATE}),
-        frozenset({Deed.BALLOT, Deed.ATTENDANCE}),
+    assert list_act_kinds_by_period(acts, ends) == (
+        frozenset({ActKind.UPDATE}),
+        frozenset({ActKind.BALLOT, ActKind.ATTENDANCE}),
         frozenset(),
     )
-    assert list_deeds_by_period(acts, []) == ()
+    assert list_act_kinds_by_period(acts, []) == ()
 
 
 HOURS = st.integers(0, 2000).map(lambda n: JOINED + timedelta(hours=n))
@@ -279,7 +279,7 @@ def test_organisations_have_a_standing_in_working_groups_and_while_they_work(kin
 
 def test_others_know_of_a_ballot_once_its_result_has_shown_who_voted() -> None:
     update = act(JOINED)
-    open_, secret = (replace(act(JOINED, Deed.BALLOT), vote_id=number) for number in (1, 2))
+    open_, secret = (replace(act(JOINED, ActKind.BALLOT), vote_id=number) for number in (1, 2))
     known = engagement(update, open_, secret)
     own = Member(1, "Ana", "en", "UTC", organisation_id=known.organisation_id)
     other = replace(own, organisation_id=known.organisation_id + 1)

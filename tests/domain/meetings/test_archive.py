@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.meetings.search import EXCERPT, Term, cut_excerpt, parse_terms, split_for_index
+from bot.domain.meetings.search import EXCERPT_LENGTH, Term, cut_excerpt, parse_terms, split_for_index
 
 
 @pytest.mark.parametrize(
@@ -23,7 +23,7 @@ from bot.domain.meetings.search import EXCERPT, Term, cut_excerpt, parse_terms, 
 def test_what_is_typed_asks_for_words_and_passages(typed: str, asked: list[tuple[str, bool]]) -> None:
     found = parse_terms(typed, {"the", "of", "l"})
 
-    assert [(" ".join(term.words), term.begins) for term in found] == asked
+    assert [(" ".join(term.words), term.is_prefix) for term in found] == asked
 
 
 def test_a_long_question_is_cut_short() -> None:
@@ -47,7 +47,7 @@ def test_an_excerpt_shows_the_first_word_that_was_asked_for() -> None:
 def test_an_excerpt_is_short_and_says_nothing_else(text: str, asked: str) -> None:
     shown = "".join(words for words, _ in cut_excerpt(text, parse_terms(asked)))
 
-    assert len(shown) <= EXCERPT + 4
+    assert len(shown) <= EXCERPT_LENGTH + 4
     assert shown.removeprefix("… ").removesuffix(" …") in " ".join(text.split())
-    assert len(text) > EXCERPT or shown == " ".join(text.split())
+    assert len(text) > EXCERPT_LENGTH or shown == " ".join(text.split())
     assert bool(split_for_index(text)) <= bool(shown)

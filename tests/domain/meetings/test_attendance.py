@@ -12,12 +12,12 @@ from bot.domain.meetings.attendance import (
     Presence,
     find_own_presence,
     find_presences,
+    find_presences_by_session,
     find_recorded_presences,
-    group_by_session,
     list_coming,
+    list_for_roll_call,
     list_people_present,
     list_present,
-    list_to_call,
 )
 from bot.domain.meetings.meetings import Attendance, Registration
 
@@ -50,8 +50,10 @@ def called(presence: Presence, *, session: int = 1, organisation: int = 1) -> Ma
 
 
 def test_one_person_in_the_room_is_enough_whoever_else_is_online_or_gone() -> None:
-    assert group_by_session([checked_in(1, ONLINE), checked_in(2, IN), checked_in(3, ABSENT)]) == {(1, 1): IN}
-    assert group_by_session([checked_in(1, ONLINE), checked_in(2, IN), checked_in(2, ABSENT)]) == {
+    assert find_presences_by_session([checked_in(1, ONLINE), checked_in(2, IN), checked_in(3, ABSENT)]) == {
+        (1, 1): IN
+    }
+    assert find_presences_by_session([checked_in(1, ONLINE), checked_in(2, IN), checked_in(2, ABSENT)]) == {
         (1, 1): ONLINE
     }
 
@@ -77,7 +79,7 @@ def test_people_are_those_who_have_not_taken_it_back() -> None:
 
 @given(MARKS)
 def test_an_organisation_counts_once_and_only_where_something_was_said_of_it(marks: list[Mark]) -> None:
-    sessions = group_by_session(marks)
+    sessions = find_presences_by_session(marks)
 
     assert set(sessions) == {(mark.session_id, mark.organisation_id) for mark in marks}
     assert list_present(marks) == {o for (_, o), presence in sessions.items() if presence is not ABSENT}
@@ -90,7 +92,7 @@ def test_the_last_call_of_the_roll_is_what_stands(
 ) -> None:
     last = called(presence, session=session, organisation=organisation)
 
-    assert group_by_session([*marks, last])[session, organisation] is presence
+    assert find_presences_by_session([*marks, last])[session, organisation] is presence
 
 
 def test_the_roll_is_called_of_those_who_come_and_of_whoever_was_marked_all_the_same() -> None:
@@ -98,14 +100,14 @@ def test_the_roll_is_called_of_those_who_come_and_of_whoever_was_marked_all_the_
     marks = [called(IN), called(IN, organisation=4), called(IN, session=2, organisation=3)]
 
     assert list_coming(said) == (1, 2)
-    assert list_to_call(said, marks, 1) == {1, 2, 4}
+    assert list_for_roll_call(said, marks, 1) == {1, 2, 4}
 
 
 def test_the_record_says_absent_only_of_whoever_was_called_and_did_not_vote_there() -> None:
     said = answers(o1="in", o2="online", o3="no", o4="in", o5="in", o6="in")
     marks = [called(ONLINE), called(IN, organisation=9), *(called(ABSENT, organisation=o) for o in (5, 6))]
 
-    assert find_recorded_presences(said, marks, voted=(1, 4, 6)) == {
+    assert find_recorded_presences(said, marks, voter_ids=(1, 4, 6)) == {
         1: ONLINE,
         2: None,
         4: IN,

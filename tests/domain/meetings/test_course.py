@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.meetings.agenda import Item, ItemKind, ItemState, find_progress, is_slip, is_under_way
+from bot.domain.meetings.agenda import Item, ItemKind, ItemState, find_progress, is_false_start, is_under_way
 from bot.domain.meetings.meetings import Meeting
 
 NINE = datetime(2026, 10, 20, 9, tzinfo=UTC)
@@ -41,16 +41,16 @@ def test_now_is_what_began_last_and_next_what_follows_it_in_order(
 ) -> None:
     found = find_progress(items(*begun))
 
-    assert (found.now and found.now.id, found.next and found.next.id) == (now, following)
-    assert found.done == done
+    assert (found.current and found.current.id, found.next and found.next.id) == (now, following)
+    assert found.done_ids == done
 
 
 def test_an_item_left_within_a_minute_was_begun_by_mistake() -> None:
     (item, unbegun) = items(0, None)
 
-    assert is_slip(item, NINE + MINUTE - timedelta(microseconds=1))
-    assert not is_slip(item, NINE + MINUTE)
-    assert not is_slip(unbegun, NINE)
+    assert is_false_start(item, NINE + MINUTE - timedelta(microseconds=1))
+    assert not is_false_start(item, NINE + MINUTE)
+    assert not is_false_start(unbegun, NINE)
 
 
 def test_people_are_together_from_checking_in_until_an_hour_after_the_planned_end() -> None:

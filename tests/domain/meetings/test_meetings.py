@@ -10,7 +10,7 @@ from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from bot.domain.instants import to_local
-from bot.domain.meetings.meetings import Meeting, Move
+from bot.domain.meetings.meetings import Meeting, MeetingMove
 from bot.domain.votes.meetings import ends_too_early, move_with_meeting
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from tests.domain.votes.examples import RULE
@@ -19,7 +19,7 @@ START = datetime(2026, 10, 20, 12, tzinfo=UTC)
 DAY = timedelta(days=1)
 MEETING = Meeting(1, "Global Meeting 2026-10", START, START + 2 * DAY, "Europe/Rome")
 INSTANTS = st.timedeltas(-999 * DAY, 999 * DAY).map(lambda shift: START + shift)
-MOVES = st.builds(lambda at: Move(1, MEETING.id, START, at), INSTANTS)
+MOVES = st.builds(lambda at: MeetingMove(1, MEETING.id, START, at), INSTANTS)
 STATES = st.sampled_from(VoteState)
 CLOCKS_CHANGED = 3
 """The hour by which the clocks in the meeting's zone have changed, on days with a change."""
@@ -67,7 +67,7 @@ def test_the_month_at_the_end_of_a_title_follows_by_the_meetings_own_clock(title
 
 @given(MOVES, st.sampled_from([VoteState.DRAFT, VoteState.SCHEDULED]), st.timedeltas(timedelta(0), 9 * DAY))
 def test_what_opens_with_the_meeting_opens_with_it_for_as_long(
-    move: Move, state: VoteState, window: timedelta
+    move: MeetingMove, state: VoteState, window: timedelta
 ) -> None:
     moved = move_with_meeting(vote(state, START, START + window), move)
 
@@ -76,7 +76,7 @@ def test_what_opens_with_the_meeting_opens_with_it_for_as_long(
 
 @given(MOVES, STATES, st.none() | st.just(START))
 def test_a_vote_that_has_opened_or_opens_by_hand_keeps_its_instants(
-    move: Move, state: VoteState, opens_at: datetime | None
+    move: MeetingMove, state: VoteState, opens_at: datetime | None
 ) -> None:
     before = vote(state, opens_at, START + DAY)
 

@@ -8,12 +8,19 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.meetings.minutes import Minutes, MinutesState, MinutesStep, Number, Version, can_take
+from bot.domain.meetings.minutes import (
+    Minutes,
+    MinutesNumber,
+    MinutesState,
+    MinutesStep,
+    MinutesVersion,
+    can_take_step,
+)
 from bot.domain.votes.meetings import find_minutes_state
 from bot.domain.votes.votes import Result
 
 AT = datetime(2027, 5, 1, tzinfo=UTC)
-NOTE = Minutes(1, (Version(1, '{"a":"é"}', AT), Version(2, '{"a":"è"}', AT, 7)))
+NOTE = Minutes(1, (MinutesVersion(1, '{"a":"é"}', AT), MinutesVersion(2, '{"a":"è"}', AT, 7)))
 
 
 def test_a_version_is_known_by_the_hash_of_its_content_alone() -> None:
@@ -25,7 +32,7 @@ def test_a_version_is_known_by_the_hash_of_its_content_alone() -> None:
 
 
 def test_a_number_is_quoted_with_the_series_of_the_community() -> None:
-    assert Number(2027, 1).write("NFR") == "NFR 2027/1"
+    assert MinutesNumber(2027, 1).to_text("NFR") == "NFR 2027/1"
 
 
 @pytest.mark.parametrize(
@@ -40,7 +47,7 @@ def test_a_number_is_quoted_with_the_series_of_the_community() -> None:
 def test_a_note_is_circulated_then_agreed_then_published_and_changes_no_more(
     state: MinutesState, steps: str
 ) -> None:
-    assert [step.value for step in MinutesStep if can_take(step, state)] == steps.split()
+    assert [step.value for step in MinutesStep if can_take_step(step, state)] == steps.split()
 
 
 @pytest.mark.parametrize(
@@ -61,4 +68,4 @@ def test_a_note_stands_where_its_call_and_the_votes_made_of_it_leave_it(
     results: tuple[Result | None, ...], state: MinutesState
 ) -> None:
     assert find_minutes_state(NOTE, results) is state
-    assert find_minutes_state(replace(NOTE, number=Number(2027, 1)), results) is MinutesState.PUBLISHED
+    assert find_minutes_state(replace(NOTE, number=MinutesNumber(2027, 1)), results) is MinutesState.PUBLISHED

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 from bot.domain.community import PhasePlan
-from bot.domain.meetings.meetings import Meeting, Phase, can_be_at, schedule_phases
+from bot.domain.meetings.meetings import Meeting, Phase, is_valid_phase_time, schedule_phases
 
 START = datetime(2026, 11, 3, 13, tzinfo=UTC)
 DAY = timedelta(days=1)
@@ -32,7 +32,7 @@ def test_what_was_set_for_this_meeting_holds() -> None:
 
 def test_papers_and_freeze_may_be_set_up_to_the_start_voting_after_it_and_the_record_after_the_end() -> None:
     def fitting(at: datetime) -> set[Phase]:
-        return {phase for phase in Phase if can_be_at(phase, at, MEETING)}
+        return {phase for phase in Phase if is_valid_phase_time(phase, at, MEETING)}
 
     moment = timedelta(microseconds=1)
     assert fitting(START - DAY) == fitting(START) == {Phase.PAPERS, Phase.FREEZE}

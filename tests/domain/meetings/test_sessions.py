@@ -12,14 +12,14 @@ from hypothesis import strategies as st
 from bot.domain.instants import from_local, to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import (
-    LONGEST_TITLE,
-    Room,
+    MAX_MEETING_TITLE_LENGTH,
+    ParticipantZone,
     Session,
     Site,
     Sitting,
     check_session_title,
     find_nights,
-    list_rooms,
+    list_participant_zones,
     move_sitting,
 )
 from tests.domain.clocks import shows
@@ -37,19 +37,27 @@ def session(starts_at: datetime, ends_at: datetime, *sites: int) -> Session:
 
 def test_a_name_is_one_line_and_not_too_long() -> None:
     assert check_session_title("  Day\n one ") == "Day one"
-    assert check_session_title("é" * LONGEST_TITLE) == "é" * LONGEST_TITLE
+    assert check_session_title("é" * MAX_MEETING_TITLE_LENGTH) == "é" * MAX_MEETING_TITLE_LENGTH
     assert refusal_of(check_session_title, " \n").phrase.values == {}
-    too_long = refusal_of(check_session_title, "é" * (LONGEST_TITLE + 1))
-    assert too_long.phrase.values == {"length": LONGEST_TITLE + 1, "limit": LONGEST_TITLE}
+    too_long = refusal_of(check_session_title, "é" * (MAX_MEETING_TITLE_LENGTH + 1))
+    assert too_long.phrase.values == {
+        "length": MAX_MEETING_TITLE_LENGTH + 1,
+        "limit": MAX_MEETING_TITLE_LENGTH,
+    }
 
 
 def test_people_check_in_from_half_an_hour_before_until_the_end() -> None:
     one = session(START, START + HOUR)
     minute = timedelta(minutes=1)
 
-    assert [one.admits(START + shift) for shift in (-31 * minute, -30 * minute, 59 * minute, HOUR)] == [
-        False, True, True, False,
-    ]  # fmt: skip
+    assert [
+        one.is_open_for_check_in(START + shift) for shift in (-31 * minute, -30 * minute, 59 * minute, HOUR)
+    ] == [
+        False,
+        True,
+        True,
+        False,
+    ]
     assert [one.has_begun(START + shift) for shift in (-31 * minute, -30 * minute, 9 * DAY)] == [
         False, True, True,
     ]  # fmt: skip
@@ -66,11 +74,20 @@ def test_a_session_that_names_no_site_is_at_all_of_them() -> None:
 def test_the_rooms_of_a_meeting_are_its_sites_then_homes_from_west_to_east() -> None:
     meeting = Meeting(1, "GLM", START, START + DAY, ROME)
     homes = {"Asia/Tokyo": 1, ROME: 2, "America/Lima": 3}
-    home, west, east = Room(ROME, (), 2), Room("America/Lima", (), 3), Room("Asia/Tokyo", (), 1)
+    home, west, east = (
+        ParticipantZone(ROME, (), 2),
+        ParticipantZone("America/Lima", (), 3),
+        ParticipantZone("Asia/Tokyo", (), 1),
+    )
     dakar = Site(1, 1, "Dakar", "Africa/Dakar")
 
-    assert list_rooms(meeting, (), homes) == (home, west, east)
-    assert list_rooms(meeting, (dakar,), homes) == (Room("Africa/Dakar", (dakar,), 0), west, home, east)
+    assert list_participant_zones(meeting, (), homes) == (home, west, east)
+    assert list_participant_zones(meeting, (dakar,), homes) == (
+        ParticipantZone("Africa/Dakar", (dakar,), 0),
+        west,
+        home,
+        east,
+    )
 
 
 def test_sessions_keep_their_hour_where_the_clocks_have_changed() -> None:

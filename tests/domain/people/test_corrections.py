@@ -40,8 +40,14 @@ def test_of_two_entries_what_was_set_goes_before_what_was_guessed() -> None:
     listed = Member(2, "Ana Reyes", "fr", "Europe/Rome", mail="a@x.test", own=frozenset({"name", "mail"}))
     writing = Member(3, "ana", "en", "Asia/Manila")
 
-    assert merge_profiles(writing, listed, listed=True) == {"language": "en", "zone": "Asia/Manila"}
-    assert merge_profiles(listed, writing, listed=False) == {"name": "Ana Reyes", "mail": "a@x.test"}
+    assert merge_profiles(writing, listed, survivor_is_listed=True) == {
+        "language": "en",
+        "zone": "Asia/Manila",
+    }
+    assert merge_profiles(listed, writing, survivor_is_listed=False) == {
+        "name": "Ana Reyes",
+        "mail": "a@x.test",
+    }
 
 
 @pytest.mark.parametrize(
@@ -60,7 +66,7 @@ def test_an_address_speaks_for_somebody_listed_without_an_account_only(
 ) -> None:
     one, listed = replace(ANA, organisation_id=own), Member(2, "Ana", "en", "UTC", theirs)
 
-    assert compare_members(one, listed, has_account=has_account, said_by=said_by) is expected
+    assert compare_members(one, listed, has_account=has_account, workspace_owner_id=said_by) is expected
 
 
 def test_two_addresses_tell_people_of_one_name_apart() -> None:

@@ -7,17 +7,17 @@ from hypothesis import strategies as st
 
 from bot.domain.people.delegations import (
     Delegation,
-    Place,
     Rank,
     Seat,
     Vacancy,
     Voter,
-    find_places,
+    VotingPosition,
+    build_personal_voter,
     find_vacancy,
     find_voters,
     find_voting_units,
+    list_voting_positions,
     organisation_unit,
-    represent_self,
     seat_unit,
 )
 from bot.domain.people.organisations import Organisation
@@ -67,7 +67,7 @@ def test_an_alternate_ranks_as_the_delegate_while_the_delegate_is_away() -> None
 
     (acting,) = find_voting_units(2, GROUP, delegations=named, away={1})
 
-    assert acting == Voter("o1", 2, Rank.DELEGATE, named=Rank.ALTERNATE)
+    assert acting == Voter("o1", 2, Rank.DELEGATE, appointed_rank=Rank.ALTERNATE)
 
 
 def test_whoever_is_there_is_asked_before_whoever_is_away() -> None:
@@ -113,7 +113,7 @@ def test_several_mandates_come_in_the_order_of_their_units_numbers_and_seats_aft
 
 
 def test_a_person_who_votes_for_themselves_is_their_own_delegate() -> None:
-    assert represent_self(12) == Voter("m12", 12, Rank.DELEGATE, named=Rank.DELEGATE)
+    assert build_personal_voter(12) == Voter("m12", 12, Rank.DELEGATE, appointed_rank=Rank.DELEGATE)
 
 
 def test_a_seats_stand_in_is_its_alternate() -> None:
@@ -135,8 +135,8 @@ def test_a_place_has_the_alternate_of_the_same_body() -> None:
     ]
     held = [Seat(3, "ngo", GROUP, holder_id=1, stand_in_id=4), Seat(4, "un", GROUP, stand_in_id=1)]
 
-    assert find_places(1, named, held) == (
-        Place("o1", None, 2), Place("o1", GROUP, None), Place("s3", GROUP, 4),
+    assert list_voting_positions(1, named, held) == (
+        VotingPosition("o1", None, 2), VotingPosition("o1", GROUP, None), VotingPosition("s3", GROUP, 4),
     )  # fmt: skip
 
 
@@ -145,7 +145,7 @@ def test_while_somebody_is_away_the_alternates_of_their_places_rank_as_the_deleg
     named: list[Delegation], held: list[Seat], gone: frozenset[int]
 ) -> None:
     for member in gone:
-        for place in find_places(member, named, held):
+        for place in list_voting_positions(member, named, held):
             voters = find_voters(place.unit, GROUP, delegations=named, seats=held, away=gone)
             if place.group_id == GROUP:
                 assert {v.rank for v in voters} == {Rank.DELEGATE}
@@ -178,7 +178,7 @@ def test_a_person_has_one_rank_in_each_unit(
 def test_with_nobody_away_everybody_ranks_as_named(named: list[Delegation], held: list[Seat]) -> None:
     for member in range(1, 6):
         for acting in find_voting_units(member, GROUP, delegations=named, seats=held):
-            assert acting.rank is acting.named
+            assert acting.rank is acting.appointed_rank
 
 
 @given(delegations(), seats, away, st.randoms(use_true_random=False))

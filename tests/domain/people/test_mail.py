@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.people.codes import BETWEEN_CODES
-from bot.domain.people.mail import Mailbox, check_address, is_address, split_address
+from bot.domain.people.codes import MIN_CODE_INTERVAL
+from bot.domain.people.mail import Mailbox, check_email_address, is_email_address, split_name_and_email
 from bot.domain.refusal import Refusal
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)
@@ -15,7 +15,7 @@ NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)
 
 @pytest.mark.parametrize("text", ["ana@example.org", "a.b+c@mail.example.co", "añá@exämple.org", "o'x@a.de"])
 def test_an_address_is_a_name_at_a_domain(text: str) -> None:
-    assert is_address(text)
+    assert is_email_address(text)
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ def test_an_address_is_a_name_at_a_domain(text: str) -> None:
     ],
 )  # fmt: skip
 def test_what_could_name_anybody_else_or_break_a_line_is_none(text: str) -> None:
-    assert not is_address(text)
+    assert not is_email_address(text)
 
 
 @pytest.mark.parametrize(
@@ -49,8 +49,8 @@ def test_what_could_name_anybody_else_or_break_a_line_is_none(text: str) -> None
     ],
 )
 def test_an_address_may_be_copied_with_the_name_beside_it(written: str) -> None:
-    assert split_address(written) == ("Ana Reyes", "ana@example.org")
-    assert check_address(written) == "ana@example.org"
+    assert split_name_and_email(written) == ("Ana Reyes", "ana@example.org")
+    assert check_email_address(written) == "ana@example.org"
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def test_an_address_may_be_copied_with_the_name_beside_it(written: str) -> None:
     ],
 )
 def test_what_stands_around_an_address_is_no_part_of_it(written: str) -> None:
-    assert check_address(written) == "ana@example.org"
+    assert check_email_address(written) == "ana@example.org"
 
 
 @pytest.mark.parametrize(
@@ -83,13 +83,15 @@ def test_what_stands_around_an_address_is_no_part_of_it(written: str) -> None:
 )
 def test_what_may_be_another_address_is_refused(written: str) -> None:
     with pytest.raises(Refusal, match="is not a valid email address"):
-        check_address(written)
+        check_email_address(written)
 
 
 def test_another_code_is_sent_after_a_while() -> None:
     asked = Mailbox("", "ana@example.org", NOW)
 
     assert Mailbox().find_next_code_time(NOW) is None
-    assert asked.find_next_code_time(NOW) == NOW + BETWEEN_CODES
-    assert asked.find_next_code_time(NOW + BETWEEN_CODES - timedelta(seconds=1)) == NOW + BETWEEN_CODES
-    assert asked.find_next_code_time(NOW + BETWEEN_CODES) is None
+    assert asked.find_next_code_time(NOW) == NOW + MIN_CODE_INTERVAL
+    assert (
+        asked.find_next_code_time(NOW + MIN_CODE_INTERVAL - timedelta(seconds=1)) == NOW + MIN_CODE_INTERVAL
+    )
+    assert asked.find_next_code_time(NOW + MIN_CODE_INTERVAL) is None

@@ -14,9 +14,9 @@ from adapters.text_files import read_table_text
 from bot.domain import spelling
 from bot.domain.community import OrganisationRow
 from bot.domain.people import organisation_import
-from bot.domain.people.list_choices import name_choice
-from bot.domain.people.list_samples import ORGANISATIONS_HEADER, write_sample
-from bot.domain.people.list_tables import LARGEST
+from bot.domain.people.list_choices import build_choice_name
+from bot.domain.people.list_samples import ORGANISATIONS_HEADER, build_organisations_sample
+from bot.domain.people.list_tables import MAX_LIST_LENGTH
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.tables import ListRefused, Problem
 from bot.people.organisation_import import list_column_names
@@ -146,7 +146,7 @@ def test_a_no_break_space_that_a_page_had_between_words_is_a_space() -> None:
 def test_the_columns_that_are_not_read_are_named() -> None:
     text = "name,class,Phone,,City\nOtter,ngo,0123,,Dakar"
 
-    assert organisation_import.read_list(text, COMMUNITY.kinds, NAMES).unread == ("Phone", "City")
+    assert organisation_import.read_list(text, COMMUNITY.kinds, NAMES).ignored_columns == ("Phone", "City")
 
 
 def test_the_only_class_needs_no_column() -> None:
@@ -208,9 +208,9 @@ def test_a_wrong_value_is_reported_once_and_can_be_replaced() -> None:
     (problem,) = [problem for problem in problems(*lines) if problem.value == "Charities"]
 
     assert (problem.line, problem.also) == (2, (5,))
-    chosen = ((name_choice(problem.column, problem.value), "ngo"),)
+    chosen = ((build_choice_name(problem.column, problem.value), "ngo"),)
     text = "\n".join(["name,class", *lines])
-    found = organisation_import.read_list(text, COMMUNITY.kinds, NAMES, chosen=chosen)
+    found = organisation_import.read_list(text, COMMUNITY.kinds, NAMES, choices=chosen)
     assert {row.kind for row in found.rows} == {"ngo"}
 
 
@@ -417,7 +417,7 @@ def test_a_wrong_header_is_said_with_its_remedy(header: str, what: str, remedy: 
         (b"PK\x03\x04 and no more", 0, "the spreadsheet could not be read"),
         (b'name,class\nOtter,ngo\n"Heron,ngo\n', 3, "the text is not valid CSV"),
         (b'name,class\n"Her"on,ngo\n', 2, "the text is not valid CSV"),
-        (b"x" * (LARGEST + 1), 0, "the list is larger than 5 MB"),
+        (b"x" * (MAX_LIST_LENGTH + 1), 0, "the list is larger than 5 MB"),
         pytest.param(
             b"name,parent\n" + b"Otter,Nobody\n" * 50_000, 0, "the list has more than 50", id="long"
         ),
@@ -486,7 +486,7 @@ def test_a_forest_of_parents_is_accepted_in_any_order(names: list[str], data: st
 
 
 def test_the_list_to_fill_in_can_be_loaded_as_it_is() -> None:
-    rows = read(write_sample(COMMUNITY.kinds).encode())
+    rows = read(build_organisations_sample(COMMUNITY.kinds).encode())
 
     assert [row.kind for row in rows] == [kind.slug for kind in COMMUNITY.kinds]
     assert rows[0].delegate == "Ana Reyes"
@@ -501,7 +501,10 @@ def test_the_list_to_fill_in_can_be_loaded_as_it_is() -> None:
 def test_an_ordinary_column_is_left_out_and_named(column: str) -> None:
     listed = organisation_import.read_list(f"name,class,{column}\nHeron,ngo,Sahel", COMMUNITY.kinds, NAMES)
 
-    assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), (column,))
+    assert (listed.rows, listed.ignored_columns) == (
+        (OrganisationRow("Heron", "ngo", votes=True),),
+        (column,),
+    )
 
 
 @pytest.mark.parametrize(
@@ -546,7 +549,7 @@ def test_a_list_that_names_delegates_is_one_of_organisations(text: str, unread: 
     listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
 
     assert listed.rows == (OrganisationRow("Heron", "ngo", votes=True, delegate="Ana"),)
-    assert (listed.people, listed.unread) == ((), unread)
+    assert (listed.people, listed.ignored_columns) == ((), unread)
 
 
 def test_a_persons_name_keeps_its_joiners_and_gives_up_an_address() -> None:
@@ -563,7 +566,10 @@ def test_a_row_of_tags_explains_unknown_headings_and_is_no_organisation() -> Non
 
     listed = organisation_import.read_list(text, COMMUNITY.kinds, NAMES)
 
-    assert (listed.rows, listed.unread) == ((OrganisationRow("Heron", "ngo", votes=True),), ("Short", "Code"))
+    assert (listed.rows, listed.ignored_columns) == (
+        (OrganisationRow("Heron", "ngo", votes=True),),
+        ("Short", "Code"),
+    )
     assert [(note.line, said(note.what)) for note in listed.notes] == [
         (1, "this text is above the column headings")
     ]

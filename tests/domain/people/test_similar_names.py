@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.people import similar_names
-from bot.domain.people.similar_names import find_similar
+from bot.domain.people.similar_names import find_similar_names
 
 KNOWN = ("Harbour Aid", "Food & Water", "Team North 1", "Otter Unit A", "WFP", "Étoile Relief")
 
@@ -27,13 +27,15 @@ KNOWN = ("Harbour Aid", "Food & Water", "Team North 1", "Otter Unit A", "WFP", "
     ],
 )
 def test_only_a_slip_makes_a_name_similar(name: str, similar: str | None) -> None:
-    assert find_similar([name], KNOWN, among_new=False).get(name) == similar
+    assert find_similar_names([name], KNOWN, among_new=False).get(name) == similar
 
 
 def test_a_name_is_compared_with_few_others_however_many_there_are(monkeypatch: pytest.MonkeyPatch) -> None:
     compared: list[object] = []
     monkeypatch.setattr(similar_names, "_are_alike", lambda *both: compared.append(both))
 
-    find_similar([f"Heron {n}" for n in range(1000)], [f"Heron {n} Aid" for n in range(1000)], among_new=True)
+    find_similar_names(
+        [f"Heron {n}" for n in range(1000)], [f"Heron {n} Aid" for n in range(1000)], among_new=True
+    )
 
     assert 0 < len(compared) <= 16 * 1000

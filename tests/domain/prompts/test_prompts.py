@@ -13,7 +13,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.domain.people.hours import Hours
-from bot.domain.prompts.daytime import choose_send_time, find_latest_decent, find_next_decent, is_decent
+from bot.domain.prompts.daytime import (
+    choose_send_time,
+    find_latest_within_hours,
+    find_next_within_hours,
+    is_within_hours,
+)
 from tests.domain.clocks import offset, transitions
 
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
@@ -57,16 +62,25 @@ def test_around_every_change_of_clocks_the_hour_is_decent_and_the_nearest(hours:
     assert len(changes()) > 50
     for zone, change in changes():
         for at in around(change):
-            earlier, later = find_latest_decent(at, zone, hours), find_next_decent(at, zone, hours)
+            earlier, later = (
+                find_latest_within_hours(at, zone, hours),
+                find_next_within_hours(at, zone, hours),
+            )
 
-            assert is_decent(earlier, zone, hours), (zone, at)
-            assert is_decent(later, zone, hours), (zone, at)
+            assert is_within_hours(earlier, zone, hours), (zone, at)
+            assert is_within_hours(later, zone, hours), (zone, at)
             assert at - DAY - HOUR <= earlier <= at <= later <= at + DAY + HOUR, (zone, at)
-            assert not is_decent(at, zone, hours) or earlier == at == later, (zone, at)
+            assert not is_within_hours(at, zone, hours) or earlier == at == later, (zone, at)
             for skipped in (earlier + LEAP + MINUTE, at - LEAP - MINUTE):
-                assert not earlier + LEAP < skipped < at or not is_decent(skipped, zone, hours), (zone, at)
+                assert not earlier + LEAP < skipped < at or not is_within_hours(skipped, zone, hours), (
+                    zone,
+                    at,
+                )
             for skipped in (later - LEAP - MINUTE, at + LEAP + MINUTE):
-                assert not at < skipped < later - LEAP or not is_decent(skipped, zone, hours), (zone, at)
+                assert not at < skipped < later - LEAP or not is_within_hours(skipped, zone, hours), (
+                    zone,
+                    at,
+                )
 
 
 @pytest.mark.slow
@@ -74,10 +88,13 @@ def test_around_every_change_of_clocks_the_hour_is_decent_and_the_nearest(hours:
 def test_an_hour_that_clocks_jump_over_is_taken_on_another_day(hours: Hours) -> None:
     for zone, change in changes():
         for at in around(change):
-            earlier, later = find_latest_decent(at, zone, hours), find_next_decent(at, zone, hours)
+            earlier, later = (
+                find_latest_within_hours(at, zone, hours),
+                find_next_within_hours(at, zone, hours),
+            )
 
-            assert is_decent(earlier, zone, hours), (zone, at)
-            assert is_decent(later, zone, hours), (zone, at)
+            assert is_within_hours(earlier, zone, hours), (zone, at)
+            assert is_within_hours(later, zone, hours), (zone, at)
             assert at - 2 * DAY - HOUR <= earlier <= at <= later <= at + 2 * DAY + HOUR, (zone, at)
 
 
@@ -91,11 +108,11 @@ ANY_HOURS = st.tuples(TIMES, TIMES).filter(lambda t: t[0] != t[1]).map(lambda t:
 def test_anywhere_and_at_any_time_the_hour_is_decent(at: datetime, zone: str, hours: Hours) -> None:
     wide = hours if _length(hours) >= 3 * HOUR else Hours()
 
-    earlier, later = find_latest_decent(at, zone, wide), find_next_decent(at, zone, wide)
+    earlier, later = find_latest_within_hours(at, zone, wide), find_next_within_hours(at, zone, wide)
 
     assert earlier.tzinfo is later.tzinfo is UTC
-    assert is_decent(earlier, zone, wide)
-    assert is_decent(later, zone, wide)
+    assert is_within_hours(earlier, zone, wide)
+    assert is_within_hours(later, zone, wide)
     assert at - DAY - HOUR <= earlier <= at <= later <= at + DAY + HOUR
 
 
@@ -112,8 +129,8 @@ def test_what_is_due_is_sent_before_its_deadline_or_at_once(
 
     assert at == now or now < at < now + left
     if at != now:
-        assert is_decent(at, zone, hours)
-    if is_decent(now, zone, hours):
+        assert is_within_hours(at, zone, hours)
+    if is_within_hours(now, zone, hours):
         assert at == now
 
 
@@ -133,17 +150,17 @@ def rome(hour: int, minute: int = 0, *, day: int = 21) -> datetime:
     ],
 )
 def test_the_usual_day_lasts_from_eight_until_seven(at: datetime, earlier: datetime, later: datetime) -> None:
-    assert find_latest_decent(at, "Europe/Rome", Hours()) == earlier
-    assert find_next_decent(at, "Europe/Rome", Hours()) == later
+    assert find_latest_within_hours(at, "Europe/Rome", Hours()) == earlier
+    assert find_next_within_hours(at, "Europe/Rome", Hours()) == later
 
 
 def test_hours_that_never_come_do_not_hold_a_prompt_back() -> None:
     never = Hours(time(9), time(9))
 
-    assert not is_decent(rome(9), "Europe/Rome", never)
+    assert not is_within_hours(rome(9), "Europe/Rome", never)
     assert (
-        find_latest_decent(rome(12), "Europe/Rome", never)
-        == find_next_decent(rome(12), "Europe/Rome", never)
+        find_latest_within_hours(rome(12), "Europe/Rome", never)
+        == find_next_within_hours(rome(12), "Europe/Rome", never)
         == rome(12)
     )
 
@@ -151,11 +168,11 @@ def test_hours_that_never_come_do_not_hold_a_prompt_back() -> None:
 def test_hours_may_cross_midnight() -> None:
     night = Hours(time(20), time(2))
 
-    assert is_decent(rome(23), "Europe/Rome", night)
-    assert is_decent(rome(1, 59), "Europe/Rome", night)
-    assert not is_decent(rome(2), "Europe/Rome", night)
-    assert find_latest_decent(rome(12), "Europe/Rome", night) == rome(1, 59)
-    assert find_next_decent(rome(12), "Europe/Rome", night) == rome(20)
+    assert is_within_hours(rome(23), "Europe/Rome", night)
+    assert is_within_hours(rome(1, 59), "Europe/Rome", night)
+    assert not is_within_hours(rome(2), "Europe/Rome", night)
+    assert find_latest_within_hours(rome(12), "Europe/Rome", night) == rome(1, 59)
+    assert find_next_within_hours(rome(12), "Europe/Rome", night) == rome(20)
 
 
 WEEKDAYS = Hours(weekends=False)
@@ -172,8 +189,8 @@ FRIDAY, SATURDAY, SUNDAY, NEXT_MONDAY = 24, 25, 26, 27
     ],
 )
 def test_a_weekend_is_decent_only_for_whom_it_is_like_other_days(at: datetime, decent: bool) -> None:
-    assert is_decent(at, "Europe/Rome", WEEKDAYS) is decent
-    assert is_decent(at, "Europe/Rome", Hours())
+    assert is_within_hours(at, "Europe/Rome", WEEKDAYS) is decent
+    assert is_within_hours(at, "Europe/Rome", Hours())
 
 
 @pytest.mark.parametrize(
@@ -190,30 +207,30 @@ def test_a_weekend_is_decent_only_for_whom_it_is_like_other_days(at: datetime, d
 def test_a_weekend_is_that_of_the_place(zone: str, free: str) -> None:
     noons = [datetime(2026, 9, day, 12, tzinfo=ZoneInfo(zone)) for day in range(7, 14)]
 
-    assert " ".join(f"{noon:%a}" for noon in noons if not is_decent(noon, zone, WEEKDAYS)) == free
+    assert " ".join(f"{noon:%a}" for noon in noons if not is_within_hours(noon, zone, WEEKDAYS)) == free
 
 
 def test_over_a_weekend_a_prompt_comes_on_friday_evening_or_on_monday_morning() -> None:
     for at in (rome(8, day=SATURDAY), rome(12, day=SUNDAY), rome(7, 59, day=NEXT_MONDAY)):
-        assert find_latest_decent(at, "Europe/Rome", WEEKDAYS) == rome(18, 59, day=FRIDAY)
-        assert find_next_decent(at, "Europe/Rome", WEEKDAYS) == rome(8, day=NEXT_MONDAY)
+        assert find_latest_within_hours(at, "Europe/Rome", WEEKDAYS) == rome(18, 59, day=FRIDAY)
+        assert find_next_within_hours(at, "Europe/Rome", WEEKDAYS) == rome(8, day=NEXT_MONDAY)
 
 
 def test_where_the_hours_cross_midnight_a_weekend_begins_and_ends_there() -> None:
     night = Hours(time(20), time(2), weekends=False)
 
-    assert find_latest_decent(rome(12, day=SUNDAY), "Europe/Rome", night) == rome(23, 59, day=FRIDAY)
-    assert find_next_decent(rome(12, day=SUNDAY), "Europe/Rome", night) == rome(0, day=NEXT_MONDAY)
+    assert find_latest_within_hours(rome(12, day=SUNDAY), "Europe/Rome", night) == rome(23, 59, day=FRIDAY)
+    assert find_next_within_hours(rome(12, day=SUNDAY), "Europe/Rome", night) == rome(0, day=NEXT_MONDAY)
 
 
 @given(INSTANTS, ZONES, ANY_HOURS)
 def test_without_weekends_the_hour_is_decent_within_three_days(at: datetime, zone: str, hours: Hours) -> None:
     wide = replace(hours if _length(hours) >= 3 * HOUR else Hours(), weekends=False)
 
-    earlier, later = find_latest_decent(at, zone, wide), find_next_decent(at, zone, wide)
+    earlier, later = find_latest_within_hours(at, zone, wide), find_next_within_hours(at, zone, wide)
 
-    assert is_decent(earlier, zone, wide)
-    assert is_decent(later, zone, wide)
+    assert is_within_hours(earlier, zone, wide)
+    assert is_within_hours(later, zone, wide)
     assert at - 3 * DAY - HOUR <= earlier <= at <= later <= at + 3 * DAY + HOUR
 
 

@@ -13,8 +13,14 @@ from hypothesis import strategies as st
 
 from bot.domain.community import Milestone, PromptRule
 from bot.domain.people.hours import Hours
-from bot.domain.prompts.daytime import is_decent
-from bot.domain.prompts.prompts import Deadline, SendTime, find_wanted_time, list_send_times, schedule_reader
+from bot.domain.prompts.daytime import is_within_hours
+from bot.domain.prompts.prompts import (
+    Deadline,
+    SendTime,
+    find_time_after_pause,
+    list_send_times,
+    schedule_reader,
+)
 
 MONDAY = datetime(2026, 9, 7, 9, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
@@ -113,8 +119,8 @@ def test_the_last_is_known_as_such() -> None:
     ],
 )
 def test_a_snooze_holds_until_a_day_before_the_end(snoozed: datetime | None, from_when: datetime) -> None:
-    assert find_wanted_time(snoozed, MONDAY + 3 * DAY, MONDAY) == from_when
-    assert find_wanted_time(snoozed, MONDAY + HOUR, MONDAY) == MONDAY
+    assert find_time_after_pause(snoozed, MONDAY + 3 * DAY, MONDAY) == from_when
+    assert find_time_after_pause(snoozed, MONDAY + HOUR, MONDAY) == MONDAY
 
 
 ZONES = st.sampled_from(sorted(available_timezones()))
@@ -140,4 +146,4 @@ def test_whoever_is_asked_is_asked_within_the_window_a_day_apart_and_by_day_wher
     assert all(other.is_last or other.at - one.at >= DAY for one, other in pairwise(found))
     assert not any(one.is_last for one in found[:-1])
     if deadline.at - deadline.runs_from > 4 * DAY:
-        assert all(is_decent(one.at, zone, hours) for one in found)
+        assert all(is_within_hours(one.at, zone, hours) for one in found)

@@ -9,12 +9,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.tools.webhooks import (
-    LONGEST,
+    MAX_URL_LENGTH,
     Destination,
-    Trouble,
+    WebhookFailure,
     can_connect,
-    find_objection,
-    parse_address,
+    find_url_problem,
+    parse_webhook_url,
 )
 
 HOSTS = (
@@ -36,60 +36,62 @@ HOSTS = (
     ],
 )
 def test_what_the_operator_named_may_be_written_to(address: str) -> None:
-    assert find_objection(address, HOSTS) is None
+    assert find_url_problem(address, HOSTS) is None
 
 
 @pytest.mark.parametrize(
     ("address", "why"),
     [
-        ("https://other.example.org/", Trouble.UNLISTED),
-        ("https://tools.example.org.evil.example/", Trouble.UNLISTED),
-        ("https://tools.example.org:8443/", Trouble.UNLISTED),
-        ("https://ci.example.org/", Trouble.UNLISTED),
-        ("http://127.0.0.1/", Trouble.UNLISTED),
-        ("http://127.0.0.1:8001/", Trouble.UNLISTED),
-        ("http://tools.example.org/", Trouble.INSECURE),
-        ("http://10.1.2.3/", Trouble.INSECURE),
-        ("https://ana@tools.example.org/", Trouble.MALFORMED),
-        ("https://tools.example.org@other.example/", Trouble.MALFORMED),
-        ("https://tools.example.org\\@other.example/", Trouble.MALFORMED),
-        ("https://other.example#tools.example.org/", Trouble.MALFORMED),
-        ("https://tools.example.org/a b", Trouble.MALFORMED),
-        ("https://tools.example.org/\r\nHost: x", Trouble.MALFORMED),
-        ("https://TOOLS.example.org/", Trouble.MALFORMED),
-        ("https://tools.example.org:0/", Trouble.MALFORMED),
-        ("https://tools.example.org:70000/", Trouble.MALFORMED),
-        ("ftp://tools.example.org/", Trouble.MALFORMED),
-        ("//tools.example.org/", Trouble.MALFORMED),
-        ("https://tools.example.örg/", Trouble.MALFORMED),
-        ("https://tools.example.org/" + "x" * LONGEST, Trouble.MALFORMED),
-        ("", Trouble.MALFORMED),
+        ("https://other.example.org/", WebhookFailure.UNLISTED),
+        ("https://tools.example.org.evil.example/", WebhookFailure.UNLISTED),
+        ("https://tools.example.org:8443/", WebhookFailure.UNLISTED),
+        ("https://ci.example.org/", WebhookFailure.UNLISTED),
+        ("http://127.0.0.1/", WebhookFailure.UNLISTED),
+        ("http://127.0.0.1:8001/", WebhookFailure.UNLISTED),
+        ("http://tools.example.org/", WebhookFailure.INSECURE),
+        ("http://10.1.2.3/", WebhookFailure.INSECURE),
+        ("https://ana@tools.example.org/", WebhookFailure.MALFORMED),
+        ("https://tools.example.org@other.example/", WebhookFailure.MALFORMED),
+        ("https://tools.example.org\\@other.example/", WebhookFailure.MALFORMED),
+        ("https://other.example#tools.example.org/", WebhookFailure.MALFORMED),
+        ("https://tools.example.org/a b", WebhookFailure.MALFORMED),
+        ("https://tools.example.org/\r\nHost: x", WebhookFailure.MALFORMED),
+        ("https://TOOLS.example.org/", WebhookFailure.MALFORMED),
+        ("https://tools.example.org:0/", WebhookFailure.MALFORMED),
+        ("https://tools.example.org:70000/", WebhookFailure.MALFORMED),
+        ("ftp://tools.example.org/", WebhookFailure.MALFORMED),
+        ("//tools.example.org/", WebhookFailure.MALFORMED),
+        ("https://tools.example.örg/", WebhookFailure.MALFORMED),
+        ("https://tools.example.org/" + "x" * MAX_URL_LENGTH, WebhookFailure.MALFORMED),
+        ("", WebhookFailure.MALFORMED),
     ],
 )
-def test_everything_else_is_refused_with_the_reason(address: str, why: Trouble) -> None:
-    assert find_objection(address, HOSTS) is why
+def test_everything_else_is_refused_with_the_reason(address: str, why: WebhookFailure) -> None:
+    assert find_url_problem(address, HOSTS) is why
 
 
 def test_without_a_host_that_the_operator_named_there_is_nowhere_to_write_to() -> None:
-    assert find_objection("https://tools.example.org/", ()) is Trouble.UNLISTED
+    assert find_url_problem("https://tools.example.org/", ()) is WebhookFailure.UNLISTED
 
 
 @given(st.text())
 def test_an_address_that_is_understood_has_one_host_and_nothing_before_it(text: str) -> None:
     for address in (text, f"https://{text}", f"https://tools.example.org{text}"):
-        place = parse_address(address)
+        place = parse_webhook_url(address)
         if place:
             scheme, _, rest = address.partition("://")
-            assert place.secure is (scheme == "https")
+            assert place.is_https is (scheme == "https")
             assert rest.strip("[").startswith(place.host)
             assert rest.removeprefix("[")[len(place.host) :][:1] in ("", ":", "/", "]")
-            assert find_objection(address, ()) in (Trouble.UNLISTED, Trouble.INSECURE)
+            assert find_url_problem(address, ()) in (WebhookFailure.UNLISTED, WebhookFailure.INSECURE)
 
 
 def test_a_port_is_what_the_address_says_or_its_scheme_means() -> None:
-    assert parse_address("https://tools.example.org") == Destination("tools.example.org", 443, secure=True)
-    assert parse_address("http://localhost/x") == Destination("localhost", 80, secure=False)
-    assert parse_address("http://[::1]:8000/x") == Destination("::1", 8000, secure=False)
+    assert parse_webhook_url("https://tools.example.org") == Destination(
+        "tools.example.org", 443, is_https=True
+    )
+    assert parse_webhook_url("http://localhost/x") == Destination("localhost", 80, is_https=False)
+    assert parse_webhook_url("http://[::1]:8000/x") == Destination("::1", 8000, is_https=False)
 
 
 PRIVATE = [

@@ -8,7 +8,13 @@ from itertools import pairwise
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.tools.webhooks import FIRST_PAUSE, GIVES_UP, LONGEST_PAUSE, schedule_retry, sign_message
+from bot.domain.tools.webhooks import (
+    FIRST_RETRY_DELAY,
+    GIVE_UP_AFTER,
+    MAX_RETRY_DELAY,
+    schedule_retry,
+    sign_message,
+)
 
 NOW = datetime(2026, 9, 1, 9, tzinfo=UTC)
 
@@ -28,10 +34,10 @@ def test_pauses_grow_for_two_days_and_then_it_is_given_up() -> None:
         tries.append(at)
     pauses = [later - earlier for earlier, later in pairwise(tries)]
 
-    assert pauses[0] == FIRST_PAUSE
+    assert pauses[0] == FIRST_RETRY_DELAY
     assert pauses == sorted(pauses)
-    assert pauses[-1] == LONGEST_PAUSE
-    assert GIVES_UP <= tries[-1] - NOW <= GIVES_UP + LONGEST_PAUSE
+    assert pauses[-1] == MAX_RETRY_DELAY
+    assert GIVE_UP_AFTER <= tries[-1] - NOW <= GIVE_UP_AFTER + MAX_RETRY_DELAY
     assert 10 <= len(tries) <= 30
 
 
@@ -40,5 +46,5 @@ def test_whoever_asks_for_a_longer_pause_gets_it_within_reason(attempts: int, as
     later = schedule_retry(attempts, NOW, NOW, asked)
 
     assert later is not None
-    assert later - NOW >= min(asked, LONGEST_PAUSE)
-    assert FIRST_PAUSE <= later - NOW <= LONGEST_PAUSE
+    assert later - NOW >= min(asked, MAX_RETRY_DELAY)
+    assert FIRST_RETRY_DELAY <= later - NOW <= MAX_RETRY_DELAY

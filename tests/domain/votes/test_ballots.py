@@ -80,7 +80,7 @@ def test_a_press_of_a_clock_that_is_ahead_counts_from_its_arrival_and_has_no_sec
 
     assert unit.press(ahead) is CastOutcome.COUNTED
     assert unit.press(ballot("no", cast=3 * SECOND, clicked=2 * SECOND)) is CastOutcome.COUNTED
-    assert unit.press(replace(ahead, cast_at=NOW + 4 * SECOND)) is CastOutcome.AGAIN
+    assert unit.press(replace(ahead, cast_at=NOW + 4 * SECOND)) is CastOutcome.DUPLICATE
     assert unit.stands == "no"
 
 
@@ -89,7 +89,7 @@ def test_an_older_press_that_arrives_later_changes_nothing(platform: Platform) -
     unit = Unit(platform)
     unit.press(ballot("no", cast=5 * SECOND, clicked=4 * SECOND))
 
-    assert unit.press(ballot("yes", cast=9 * SECOND, clicked=2 * SECOND)) is CastOutcome.OLDER
+    assert unit.press(ballot("yes", cast=9 * SECOND, clicked=2 * SECOND)) is CastOutcome.OUTDATED
     assert unit.stands == "no"
 
 
@@ -98,7 +98,7 @@ def test_the_last_press_delivered_again_after_a_typed_ballot_leaves_the_typed_on
     unit.press(ballot("yes", cast=SECOND, clicked=SECOND))
     unit.press(ballot("no", cast=2 * SECOND))
 
-    assert unit.press(ballot("yes", cast=3 * SECOND, clicked=SECOND)) is CastOutcome.AGAIN
+    assert unit.press(ballot("yes", cast=3 * SECOND, clicked=SECOND)) is CastOutcome.DUPLICATE
     assert unit.stands == "no"
 
 
@@ -107,7 +107,7 @@ def test_the_same_press_again_changes_nothing() -> None:
     press = ballot("yes", cast=SECOND, clicked=SECOND)
     unit.press(press)
 
-    assert unit.press(replace(press, cast_at=NOW + 9 * SECOND)) is CastOutcome.AGAIN
+    assert unit.press(replace(press, cast_at=NOW + 9 * SECOND)) is CastOutcome.DUPLICATE
     assert unit.stands == "yes"
 
 
@@ -218,7 +218,7 @@ def test_on_teams_no_press_is_lost_but_a_suspected_resend(clicks: list[tuple[int
         before = unit.stands
         outcome = unit.press(ballot(choice, cast=at * SECOND, clicked=at * SECOND))
 
-        assert outcome in (CastOutcome.COUNTED, CastOutcome.RESENT, CastOutcome.AGAIN)
+        assert outcome in (CastOutcome.COUNTED, CastOutcome.RESENT, CastOutcome.DUPLICATE)
         assert unit.stands == (choice if outcome is CastOutcome.COUNTED else before)
 
 

@@ -48,11 +48,11 @@ def test_an_objection_stops_the_clock_for_seven_days() -> None:
 def test_what_remained_remains_and_never_less_than_two_days(left: float, remains: float) -> None:
     call = replay_call(at(240), [objected(240 - left)])
 
-    assert call.close_if_resumed(at(300)) == at(300 + remains)
+    assert call.deadline_if_resumed(at(300)) == at(300 + remains)
 
 
 def test_a_clock_that_runs_keeps_its_close() -> None:
-    assert ConsensusCall(at(240)).close_if_resumed(at(100)) == at(240)
+    assert ConsensusCall(at(240)).deadline_if_resumed(at(100)) == at(240)
 
 
 def test_the_clock_runs_again_only_once_nothing_stands_any_more() -> None:
@@ -70,7 +70,7 @@ def test_an_objection_after_the_clock_ran_again_stops_it_anew() -> None:
     call = replay_call(at(260), [objected(10), withdrew(30), objected(100)])
 
     assert call.stopped_at == at(100)
-    assert call.close_if_resumed(at(110)) == at(110 + 160)
+    assert call.deadline_if_resumed(at(110)) == at(110 + 160)
 
 
 @dataclass
@@ -124,7 +124,7 @@ def test_both_clocks_agree_whatever_happens(window: int, happenings: list[tuple[
         elif what == "withdraw" and ticking.withdraws(unit):
             steps.append(withdrew(now, unit))
             if not replay_call(closes_at, steps).objections:
-                closes_at = call.close_if_resumed(at(now))
+                closes_at = call.deadline_if_resumed(at(now))
         call = replay_call(closes_at, steps)
         for _ in range(hours):
             ticking.hour()

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.votes.drafts import calculate_close, has_chosen_close
+from bot.domain.votes.drafts import calculate_deadline, has_chosen_deadline
 from bot.domain.votes.votes import Vote, VoteState
 from tests.store.scene import PROFILE, RULE
 
@@ -26,12 +26,12 @@ def draft(length: timedelta, chose_close: bool | None, opens_at: datetime | None
 def test_a_usual_time_begins_with_the_opening_whatever_the_file_said_before() -> None:
     profile = replace(PROFILE, window=4 * DAY)
 
-    assert calculate_close(draft(5 * DAY, chose_close=False), profile, OPENED) == OPENED + 4 * DAY
+    assert calculate_deadline(draft(5 * DAY, chose_close=False), profile, OPENED) == OPENED + 4 * DAY
 
 
 @pytest.mark.parametrize("length", [3 * DAY, PROFILE.window])
 def test_a_chosen_close_stays(length: timedelta) -> None:
-    assert calculate_close(draft(length, chose_close=True), PROFILE, OPENED) == DRAFTED + length
+    assert calculate_deadline(draft(length, chose_close=True), PROFILE, OPENED) == DRAFTED + length
 
 
 @pytest.mark.parametrize(
@@ -44,19 +44,19 @@ def test_a_chosen_close_stays(length: timedelta) -> None:
     ids=["usual", "three people forgotten since", "chosen"],
 )
 def test_a_draft_of_0_1_0_is_told_by_its_length(length: timedelta, closes_at: datetime) -> None:
-    assert calculate_close(draft(length, chose_close=None), PROFILE, OPENED) == closes_at
+    assert calculate_deadline(draft(length, chose_close=None), PROFILE, OPENED) == closes_at
 
 
 def test_the_length_of_a_vote_of_0_1_0_counts_from_its_opening() -> None:
     planned = draft(PROFILE.window, chose_close=None, opens_at=OPENED)
 
-    assert not has_chosen_close(planned, PROFILE)
-    assert not has_chosen_close(replace(planned, opens_at=None, opened_at=OPENED), PROFILE)
+    assert not has_chosen_deadline(planned, PROFILE)
+    assert not has_chosen_deadline(replace(planned, opens_at=None, opened_at=OPENED), PROFILE)
 
 
 def test_a_vote_that_waits_for_its_meeting_keeps_its_close_until_then() -> None:
     waits = draft(PROFILE.window, chose_close=False, opens_at=DRAFTED + 3 * DAY)
 
-    assert calculate_close(waits, PROFILE, OPENED) == waits.closes_at
-    assert calculate_close(waits, replace(PROFILE, window=DAY), DRAFTED + 3 * DAY) == DRAFTED + 4 * DAY
-    assert calculate_close(waits, PROFILE, DRAFTED + 4 * DAY) == DRAFTED + 9 * DAY
+    assert calculate_deadline(waits, PROFILE, OPENED) == waits.closes_at
+    assert calculate_deadline(waits, replace(PROFILE, window=DAY), DRAFTED + 3 * DAY) == DRAFTED + 4 * DAY
+    assert calculate_deadline(waits, PROFILE, DRAFTED + 4 * DAY) == DRAFTED + 9 * DAY

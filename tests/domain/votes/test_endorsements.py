@@ -14,11 +14,11 @@ from bot.domain.profiles import Body, Kind
 from bot.domain.votes.endorsements import (
     Endorsement,
     EndorsementState,
-    Subject,
+    EndorsementSubject,
     SubjectKind,
     determine_endorsement,
     gives_endorsement,
-    is_under_way,
+    is_undecided,
 )
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote, VoteState
@@ -27,7 +27,7 @@ from tests.domain.votes import examples
 ZONE = "Europe/Rome"
 NOW = datetime(2027, 6, 1, 12, tzinfo=UTC)
 DAY = timedelta(days=1)
-SUBJECT = Subject(SubjectKind.OUTPUT, "3", 2)
+SUBJECT = EndorsementSubject(SubjectKind.OUTPUT, "3", 2)
 RULE = replace(examples.RULE, endorses=True, subject=str(SUBJECT), certified=False)
 WITHDRAWAL = replace(RULE, withdraws=True)
 
@@ -54,7 +54,7 @@ def vote(
     )  # fmt: skip
 
 
-def found(*votes: Vote, subject: Subject = SUBJECT, now: datetime = NOW) -> Endorsement:
+def found(*votes: Vote, subject: EndorsementSubject = SUBJECT, now: datetime = NOW) -> Endorsement:
     return determine_endorsement(subject, votes, now, ZONE)
 
 
@@ -92,7 +92,7 @@ def test_one_vote_sets_the_state_that_its_own_state_and_result_give(
     one = vote(1, state, result)
 
     assert found(one) == Endorsement(expected, None if expected is NONE else one)
-    assert is_under_way(one) is (expected is SOUGHT)
+    assert is_undecided(one) is (expected is SOUGHT)
 
 
 def test_an_endorsement_ends_by_a_certified_withdrawal_only() -> None:
@@ -112,7 +112,7 @@ def test_while_an_endorsement_is_voted_on_again_it_stands(
 ) -> None:
     first, again = vote(1), vote(2, state, result, rule)
 
-    assert found(first, again) == Endorsement(ENDORSED, first, contested=again)
+    assert found(first, again) == Endorsement(ENDORSED, first, pending_vote=again)
 
 
 def test_an_endorsement_not_renewed_stands_and_a_renewed_one_counts_from_its_new_vote() -> None:
@@ -231,20 +231,23 @@ def test_a_new_version_starts_at_none_and_an_earlier_one_keeps_its_own() -> None
 
 
 SUBJECTS = st.builds(
-    Subject, st.sampled_from(SubjectKind), st.sampled_from(("1", "11", "training")), st.integers(1, 12)
+    EndorsementSubject,
+    st.sampled_from(SubjectKind),
+    st.sampled_from(("1", "11", "training")),
+    st.integers(1, 12),
 )
 
 
 @given(SUBJECTS)
-def test_a_subject_reads_as_it_is_written(subject: Subject) -> None:
-    assert Subject.parse(str(subject)) == subject
+def test_a_subject_reads_as_it_is_written(subject: EndorsementSubject) -> None:
+    assert EndorsementSubject.parse(str(subject)) == subject
     assert str(subject).startswith(f"{subject.unversioned}:")
 
 
 @pytest.mark.parametrize("text", ["", "output:3", "output:3:x", "group:3:1", "output:3:1:2"])
 def test_what_is_no_subject_is_an_error(text: str) -> None:
     with pytest.raises(ValueError, match=r"unpack|literal|SubjectKind"):
-        Subject.parse(text)
+        EndorsementSubject.parse(text)
 
 
 # Only a certified and passed motion of the plenary endorses

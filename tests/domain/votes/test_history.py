@@ -12,16 +12,16 @@ from hypothesis import strategies as st
 from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import (
-    RULINGS,
-    VOIDING,
-    WITHOUT_RESULT,
-    Certificate,
+    INCONCLUSIVE_RESULTS,
+    RULING_STEPS,
+    VOIDING_STEPS,
+    CertificationState,
     Step,
     StepKind,
     awaits_chair,
-    awaits_lot,
+    awaits_random_draw,
     check_reason,
-    determine_certificate,
+    determine_certification_state,
     find_chair_deadline,
     find_challenge_deadline,
     find_last_step,
@@ -64,37 +64,42 @@ def test_a_result_is_certified_from_the_instant_on_when_it_can_be_challenged_no_
     until = CLOSED + CHALLENGE
 
     assert find_challenge_deadline(VOTE, LIFE) == until
-    assert determine_certificate(VOTE, LIFE, until - INSTANT) is Certificate.CHALLENGEABLE
-    assert determine_certificate(VOTE, LIFE, until) is Certificate.READY
+    assert determine_certification_state(VOTE, LIFE, until - INSTANT) is CertificationState.CHALLENGEABLE
+    assert determine_certification_state(VOTE, LIFE, until) is CertificationState.READY
 
 
 def test_a_close_that_is_not_among_the_steps_settles_nothing() -> None:
     assert find_challenge_deadline(VOTE, LIFE[:-1]) is None
-    assert determine_certificate(VOTE, LIFE[:-1], CLOSED + CHALLENGE) is Certificate.UNSETTLED
+    assert determine_certification_state(VOTE, LIFE[:-1], CLOSED + CHALLENGE) is CertificationState.UNSETTLED
 
 
 def test_a_rule_without_time_for_challenges_is_certified_at_once() -> None:
     vote = replace(VOTE, rule=replace(RULE, challenge=timedelta(0)))
 
-    assert determine_certificate(vote, LIFE, CLOSED) is Certificate.READY
+    assert determine_certification_state(vote, LIFE, CLOSED) is CertificationState.READY
 
 
 def test_a_challenge_holds_the_certificate_up_until_it_is_dismissed() -> None:
     late = CLOSED + 2 * CHALLENGE
     one, two = challenged(1, "o1"), challenged(2, "o2")
 
-    assert determine_certificate(VOTE, (*LIFE, one, two), late) is Certificate.CHALLENGED
-    assert determine_certificate(VOTE, (*LIFE, one, two, dismissed(3)), late) is Certificate.READY
+    assert determine_certification_state(VOTE, (*LIFE, one, two), late) is CertificationState.CHALLENGED
+    assert (
+        determine_certification_state(VOTE, (*LIFE, one, two, dismissed(3)), late) is CertificationState.READY
+    )
     again = (*LIFE, one, two, dismissed(3), challenged(4))
-    assert determine_certificate(VOTE, again, late) is Certificate.CHALLENGED
-    assert determine_certificate(VOTE, (*again, dismissed(200)), late) is Certificate.READY
+    assert determine_certification_state(VOTE, again, late) is CertificationState.CHALLENGED
+    assert determine_certification_state(VOTE, (*again, dismissed(200)), late) is CertificationState.READY
 
 
 def test_a_dismissal_gives_no_more_time_and_takes_none() -> None:
     life = (*LIFE, challenged(1), dismissed(2))
 
-    assert determine_certificate(VOTE, life, CLOSED + CHALLENGE - INSTANT) is Certificate.CHALLENGEABLE
-    assert determine_certificate(VOTE, life, CLOSED + CHALLENGE) is Certificate.READY
+    assert (
+        determine_certification_state(VOTE, life, CLOSED + CHALLENGE - INSTANT)
+        is CertificationState.CHALLENGEABLE
+    )
+    assert determine_certification_state(VOTE, life, CLOSED + CHALLENGE) is CertificationState.READY
 
 
 def test_a_challenge_by_the_same_unit_waits_again_after_a_ruling() -> None:
@@ -110,9 +115,9 @@ def test_what_made_a_vote_void_is_told_and_a_ruling_on_a_challenge() -> None:
     upheld = step(StepKind.UPHELD, CLOSED + 2 * HOUR)
     life = (*LIFE, challenged(1), dismissed(1.5), upheld, step(StepKind.RUN_AGAIN, CLOSED + 3 * HOUR))
 
-    assert find_last_step(life, VOIDING) == find_last_step(life, RULINGS) == upheld
-    assert find_last_step(life[:-2], RULINGS) == dismissed(1.5)
-    assert find_last_step(life[:-2], VOIDING) is None
+    assert find_last_step(life, VOIDING_STEPS) == find_last_step(life, RULING_STEPS) == upheld
+    assert find_last_step(life[:-2], RULING_STEPS) == dismissed(1.5)
+    assert find_last_step(life[:-2], VOIDING_STEPS) is None
 
 
 def test_a_veto_stands_with_its_last_reason_as_long_as_that_ballot_against_counts() -> None:
@@ -144,15 +149,18 @@ def test_challenges_wait_since_the_last_ruling(acts: list[str]) -> None:
 
 @pytest.mark.parametrize(("vote", "kind"), [(CHAIRED, StepKind.TIE_BROKEN), (RANKED, StepKind.LOT_DRAWN)])
 def test_what_a_chair_or_a_lot_settles_can_be_challenged_from_then_on(vote: Vote, kind: StepKind) -> None:
-    assert determine_certificate(vote, LIFE, CLOSED + 2 * CHALLENGE) is Certificate.UNSETTLED
+    assert determine_certification_state(vote, LIFE, CLOSED + 2 * CHALLENGE) is CertificationState.UNSETTLED
     assert find_challenge_deadline(vote, LIFE) is None
     settled_at = CLOSED + CHAIR
     settled = replace(vote, result=Result.PASSED if kind is StepKind.TIE_BROKEN else Result.DECIDED)
     life = (*LIFE, step(kind, settled_at))
 
     assert find_challenge_deadline(settled, life) == settled_at + CHALLENGE
-    assert determine_certificate(settled, life, settled_at + CHALLENGE - INSTANT) is Certificate.CHALLENGEABLE
-    assert determine_certificate(settled, life, settled_at + CHALLENGE) is Certificate.READY
+    assert (
+        determine_certification_state(settled, life, settled_at + CHALLENGE - INSTANT)
+        is CertificationState.CHALLENGEABLE
+    )
+    assert determine_certification_state(settled, life, settled_at + CHALLENGE) is CertificationState.READY
 
 
 @pytest.mark.parametrize("result", [Result.NO_QUORUM, Result.VOID])
@@ -162,12 +170,12 @@ def test_what_has_no_result_needs_no_certificate_and_cannot_be_challenged(result
     assert is_final(vote)
     assert find_challenge_deadline(vote, LIFE) is None
     for at in (CLOSED, CLOSED + CHALLENGE):
-        assert determine_certificate(vote, LIFE, at) is Certificate.NOT_NEEDED
+        assert determine_certification_state(vote, LIFE, at) is CertificationState.NOT_NEEDED
 
 
 def test_a_group_vote_is_final_at_its_close_and_a_plenary_one_with_its_certificate() -> None:
     assert is_final(IN_GROUP)
-    assert determine_certificate(IN_GROUP, LIFE, CLOSED + CHALLENGE) is Certificate.NOT_NEEDED
+    assert determine_certification_state(IN_GROUP, LIFE, CLOSED + CHALLENGE) is CertificationState.NOT_NEEDED
     assert not is_final(VOTE)
     assert is_final(replace(VOTE, state=VoteState.CERTIFIED))
     assert is_final(replace(VOTE, state=VoteState.VOID, result=Result.VOID))
@@ -179,18 +187,18 @@ def test_a_tie_waits_for_a_chair_only_where_the_rules_name_one_and_for_a_lot_onl
     tied = replace(VOTE, result=Result.TIED)
     choice = replace(tied, rule=replace(RULE, kind=Kind.PLURALITY))
 
-    assert (awaits_chair(CHAIRED), awaits_lot(CHAIRED)) == (True, False)
-    assert (awaits_chair(RANKED), awaits_lot(RANKED)) == (False, True)
+    assert (awaits_chair(CHAIRED), awaits_random_draw(CHAIRED)) == (True, False)
+    assert (awaits_chair(RANKED), awaits_random_draw(RANKED)) == (False, True)
     for vote in (tied, choice):
-        assert (awaits_chair(vote), awaits_lot(vote)) == (False, False)
-        assert determine_certificate(vote, LIFE, CLOSED + CHALLENGE) is Certificate.READY
+        assert (awaits_chair(vote), awaits_random_draw(vote)) == (False, False)
+        assert determine_certification_state(vote, LIFE, CLOSED + CHALLENGE) is CertificationState.READY
     for vote in (CHAIRED, RANKED):
         group = replace(vote, rule=replace(vote.rule, certified=False))
         assert not is_final(group)
         assert is_final(replace(group, result=Result.NOT_PASSED))
         for state in (VoteState.OPEN, VoteState.VOID):
             gone = replace(vote, state=state)
-            assert (awaits_chair(gone), awaits_lot(gone)) == (False, False)
+            assert (awaits_chair(gone), awaits_random_draw(gone)) == (False, False)
 
 
 @pytest.mark.parametrize("vote", [CHAIRED, RANKED])
@@ -207,7 +215,7 @@ def test_a_chair_is_waited_for_three_days_from_the_close_and_only_as_long_as_not
 def test_a_vote_without_a_result_is_run_again_once_and_any_other_never(result: Result) -> None:
     closed = replace(VOTE, result=result)
 
-    assert may_run_again(closed, is_rerun=False) == (result in WITHOUT_RESULT)
+    assert may_run_again(closed, is_rerun=False) == (result in INCONCLUSIVE_RESULTS)
     assert not may_run_again(closed, is_rerun=True)
     for state in (VoteState.OPEN, VoteState.CERTIFIED):
         assert not may_run_again(replace(closed, state=state), is_rerun=False)

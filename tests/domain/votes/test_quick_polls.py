@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.domain.votes.quick_polls import (
-    LONGEST_OPTION,
-    MOST_OPTIONS,
+    MAX_OPTION_LENGTH,
+    MAX_POLL_OPTIONS,
     QuickPoll,
     change_answer,
     check_options,
@@ -23,7 +23,7 @@ POLL = QuickPoll(
     1, 1, 1, "Lunch?", ("soup", "rice", "bread"),
     several=False, anonymous=False, dates=False, opened_at=OPENED, closes_at=CLOSES,
 )  # fmt: skip
-MOST = tuple(map(str, range(MOST_OPTIONS)))
+MOST = tuple(map(str, range(MAX_POLL_OPTIONS)))
 
 
 def test_a_poll_is_open_until_its_close_unless_somebody_has_closed_it() -> None:
@@ -37,7 +37,7 @@ def test_a_poll_is_open_until_its_close_unless_somebody_has_closed_it() -> None:
     [
         (("Hot soup", " ", "rice", " hot  soup "), ("hot soup", "rice")),
         (MOST, MOST),
-        (("a", "b" * LONGEST_OPTION), ("a", "b" * LONGEST_OPTION)),
+        (("a", "b" * MAX_OPTION_LENGTH), ("a", "b" * MAX_OPTION_LENGTH)),
     ],
 )
 def test_a_poll_keeps_each_option_once(given: tuple[str, ...], kept: tuple[str, ...]) -> None:
@@ -49,7 +49,7 @@ def test_a_poll_keeps_each_option_once(given: tuple[str, ...], kept: tuple[str, 
     [
         (("a", "A"), "at least"),
         ((*MOST, "a"), "can have up to"),
-        (("a", "b" * (LONGEST_OPTION + 1)), "too long"),
+        (("a", "b" * (MAX_OPTION_LENGTH + 1)), "too long"),
     ],
 )
 def test_too_few_too_many_and_too_long_options_are_refused(given: tuple[str, ...], why: str) -> None:

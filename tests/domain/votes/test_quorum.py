@@ -16,7 +16,7 @@ from bot.domain.votes.quorum import (
     count_missing,
     count_needed,
     is_quorum_met,
-    list_usual_voters,
+    list_regular_voters,
 )
 from bot.domain.votes.votes import Unit
 
@@ -94,8 +94,8 @@ def test_who_has_voted_in_more_than_half_of_the_votes_they_could_usually_votes()
         (old | {"l"}, frozenset("ahl")),
     ]
 
-    assert list_usual_voters([new, never, late, half, always], past) == [late, always]
-    assert list_usual_voters([always], []) == []
+    assert list_regular_voters([new, never, late, half, always], past) == [late, always]
+    assert list_regular_voters([always], []) == []
 
 
 @pytest.mark.parametrize(("here", "missing"), [(0, 4), (3, 1), (4, 0), (7, 0)])

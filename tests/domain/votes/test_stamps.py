@@ -6,7 +6,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.votes.stamps import StampMatch, drop_stamp, match_stamp, parse_vote_number, stamp_number
+from bot.domain.votes.stamps import (
+    StampMatch,
+    drop_stamp,
+    format_stamped_number,
+    match_stamp,
+    parse_vote_number,
+)
 from bot.domain.votes.votes import Vote, VoteState
 from tests.domain.votes.examples import RULE
 
@@ -18,8 +24,8 @@ def vote(stamp: str = "9f0c31d2") -> Vote:
 
 
 def test_a_ballot_names_its_vote_by_number_and_stamp() -> None:
-    assert stamp_number(vote()) == "12~9f0c31d2"
-    assert stamp_number(vote("")) == "12"
+    assert format_stamped_number(vote()) == "12~9f0c31d2"
+    assert format_stamped_number(vote("")) == "12"
 
 
 @pytest.mark.parametrize(
@@ -47,15 +53,15 @@ def test_nobody_reads_a_stamp(word: str, said: str) -> None:
 @pytest.mark.parametrize(
     ("stamp", "carried", "expected"),
     [
-        ("9f0c31d2", ("12~9f0c31d2",), StampMatch.THIS),
-        ("9f0c31d2", ("7~00000000", "12~9f0c31d2"), StampMatch.THIS),
-        ("9f0c31d2", ("12~00000000",), StampMatch.ANOTHER),
-        ("9f0c31d2", ("12",), StampMatch.UNSAID),
-        ("9f0c31d2", (), StampMatch.UNSAID),
-        ("9f0c31d2", ("7~9f0c31d2",), StampMatch.UNSAID),
-        ("", ("12",), StampMatch.THIS),
-        ("", (), StampMatch.THIS),
-        ("", ("12~9f0c31d2",), StampMatch.ANOTHER),
+        ("9f0c31d2", ("12~9f0c31d2",), StampMatch.THIS_VOTE),
+        ("9f0c31d2", ("7~00000000", "12~9f0c31d2"), StampMatch.THIS_VOTE),
+        ("9f0c31d2", ("12~00000000",), StampMatch.OTHER_VOTE),
+        ("9f0c31d2", ("12",), StampMatch.NO_STAMP),
+        ("9f0c31d2", (), StampMatch.NO_STAMP),
+        ("9f0c31d2", ("7~9f0c31d2",), StampMatch.NO_STAMP),
+        ("", ("12",), StampMatch.THIS_VOTE),
+        ("", (), StampMatch.THIS_VOTE),
+        ("", ("12~9f0c31d2",), StampMatch.OTHER_VOTE),
     ],
 )
 def test_a_ballot_is_for_the_vote_whose_stamp_it_carries(

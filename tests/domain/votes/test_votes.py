@@ -16,7 +16,7 @@ from bot.domain.profiles import Base, Body, Kind, Profile, Quorum, QuorumOf, Sec
 from bot.domain.votes.drafts import choose_profile
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.rule import Option, Rule, draft_rule, read_rule
-from bot.domain.votes.votes import may_close_after
+from bot.domain.votes.votes import is_open_long_enough
 from tests.store.scene import PROFILE
 
 NOW = datetime(2026, 4, 21, 12, tzinfo=UTC)
@@ -210,8 +210,8 @@ def test_a_draft_takes_its_rule_from_the_profile_and_has_no_roll() -> None:
     assert rule == replace(
         PINNED, body="seats", secrecy=Secrecy.CONFIDENTIAL, profile="p", tie_break=True, units=()
     )
-    assert may_close_after(profile, NOW, NOW + timedelta(days=2))
-    assert not may_close_after(profile, NOW, NOW + timedelta(days=2) - SECOND)
+    assert is_open_long_enough(profile, NOW, NOW + timedelta(days=2))
+    assert not is_open_long_enough(profile, NOW, NOW + timedelta(days=2) - SECOND)
 
 
 FLAGS = ("straw", "certified", "tie_break", "early_close", "recorded", "endorses", "recusal")
@@ -254,6 +254,6 @@ def test_only_an_open_ballot_may_have_a_reason(secrecy: Secrecy) -> None:
 def test_a_decision_is_by_yes_or_no_if_the_group_has_such_rules() -> None:
     consensus = replace(PROFILE, kind=Kind.CONSENSUS)
 
-    assert choose_profile((consensus, PROFILE), options=False, secret=False) == PROFILE
-    assert choose_profile((consensus,), options=False, secret=False) == consensus
-    assert choose_profile((consensus, PROFILE), options=True, secret=False) is None
+    assert choose_profile((consensus, PROFILE), has_options=False, wants_secrecy=False) == PROFILE
+    assert choose_profile((consensus,), has_options=False, wants_secrecy=False) == consensus
+    assert choose_profile((consensus, PROFILE), has_options=True, wants_secrecy=False) is None

@@ -36,7 +36,7 @@ from adapters.formats.community.schema import CommunityShape
 from adapters.program import startup
 from adapters.program.settings import SettingsErrors, read_settings
 from bot.commands.context import Context
-from bot.domain.instants import read_instant
+from bot.domain.instants import parse_instant
 from bot.domain.refusal import Refusal
 from bot.requests import ConversationKey, IdentityKey, Platform, Request, split_command
 
@@ -137,7 +137,7 @@ def _words() -> Tree:
 
 def _time(words: str) -> str:
     """The instant for a text typed in Paris at `TYPED_AT`."""
-    return read_instant(words, TYPED_AT, "Europe/Paris").isoformat()
+    return parse_instant(words, TYPED_AT, "Europe/Paris").isoformat()
 
 
 def _settings(line: str) -> Tree:

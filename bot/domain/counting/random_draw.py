@@ -1,4 +1,8 @@
-"""Draws a lot that anybody can repeat (RFC 3797)."""
+"""A random draw for settling ties, which anybody can reproduce (RFC 3797).
+
+The draw is deterministic: its key is built from numbers that are published afterwards, and hashes of that key
+pick the candidates one by one.
+"""
 
 from __future__ import annotations
 
@@ -9,40 +13,50 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Lot:
-    """A lot. Its order depends only on its RFC 3797 key."""
+class RandomDraw:
+    """A random draw. Its outcome depends only on its RFC 3797 key."""
 
     key: str
 
     def order(self, candidates: Iterable[str]) -> tuple[str, ...]:
-        """The candidates in the drawn order. They are first sorted by name."""
+        """Returns the candidates in the drawn order.
+
+        They are sorted first, so the given order does not matter.
+        """
         pool = sorted(candidates)
         return tuple(pool[number - 1] for number in draw_numbers(self.key, len(pool)))
 
 
-def make_key(sources: Iterable[Sequence[int]]) -> str:
-    """The key string of RFC 3797 §4.1, such as `9319./2.5.8.10.12./`, from the numbers of each source."""
+def build_draw_key(sources: Iterable[Sequence[int]]) -> str:
+    """Builds the key string of RFC 3797 §4.1, such as `9319./2.5.8.10.12./`, from each source's numbers."""
     return "".join("".join(f"{number}." for number in sorted(source)) + "/" for source in sources)
 
 
-def is_key(text: str) -> bool:
+def is_draw_key(text: str) -> bool:
     """Whether `text` is a key string of RFC 3797 with whole numbers."""
     return re.fullmatch(r"((\d+\.)+/)+", text, re.ASCII) is not None
 
 
 def hash_commitment(code: str, number: int) -> str:
-    """The hash shown while a number is secret: the SHA-256, in hexadecimal, of "CODE:NUMBER"."""
+    """Returns the hash that is shown while a number is still secret: the hexadecimal SHA-256 of
+    "CODE:NUMBER".
+
+    It proves later that the number was not changed.
+    """
     return hashlib.sha256(f"{code}:{number}".encode()).hexdigest()
 
 
 def draw_numbers(key: str, size: int) -> tuple[int, ...]:
-    """The numbers 1 to `size` in the order of RFC 3797 §4."""
+    """Returns the numbers 1 to `size` in the order that RFC 3797 §4 draws them."""
     pool = list(range(1, size + 1))
     return tuple(pool.pop(_hash_turn(key, turn) % len(pool)) for turn in range(size))
 
 
 def _hash_turn(key: str, turn: int) -> int:
-    """MD5 is the RFC's choice. The lot is safe because nobody knows the key before the close."""
+    """Returns the random number for one turn of the draw.
+
+    The RFC prescribes MD5. The draw is safe because nobody knows the key before the vote closes.
+    """
     index = turn.to_bytes(2, "big")
     digest = hashlib.md5(index + key.encode("ascii") + index, usedforsecurity=False).digest()
     return int.from_bytes(digest, "big")
