@@ -23,7 +23,7 @@ from yarl import URL
 
 from adapters.encryption.vault import Locked, Vault
 from bot.domain.tools.webhooks import Webhook, WebhookFailure, can_connect, find_url_problem, sign_message
-from bot.ports.webhooks import CallFailed
+from bot.ports.webhooks import WebhookCallFailed
 
 TIMEOUT = ClientTimeout(total=15, sock_connect=5)
 READ = 4096
@@ -47,7 +47,7 @@ class CheckedResolver(AbstractResolver):
         addresses = await self._inner.resolve(host, port, family)
         allowed = [address for address in addresses if can_connect(host, address["host"], self._hosts)]
         if addresses and not allowed:
-            raise CallFailed(WebhookFailure.INSIDE)
+            raise WebhookCallFailed(WebhookFailure.INSIDE)
         return allowed
 
     async def close(self) -> None:
@@ -55,7 +55,7 @@ class CheckedResolver(AbstractResolver):
 
 
 class Webhooks:
-    """Implements `bot.ports.webhooks.Caller`."""
+    """Implements `bot.ports.webhooks.WebhookCaller`."""
 
     def __init__(self, hosts: Collection[str], vault: Vault) -> None:
         self.hosts = frozenset(hosts)
@@ -71,13 +71,13 @@ class Webhooks:
             return None
         return None if self._vault.is_current(webhook.secret) else self.seal(secret, webhook.address)
 
-    async def tell(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
+    async def send(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
         if trouble := find_url_problem(webhook.address, self.hosts):
-            raise CallFailed(trouble)
+            raise WebhookCallFailed(trouble)
         try:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
         except Locked:
-            raise CallFailed(WebhookFailure.LOCKED) from None
+            raise WebhookCallFailed(WebhookFailure.LOCKED) from None
         body, at = orjson.dumps(content), int(time.time())
         headers = {
             "content-type": "application/json",
@@ -88,7 +88,7 @@ class Webhooks:
         }
         status, wait = await self._post(webhook.address, body, headers)
         if not 200 <= status < 300:
-            raise CallFailed(str(status), wait)
+            raise WebhookCallFailed(str(status), wait)
 
     async def _post(self, address: str, body: bytes, headers: Mapping[str, str]) -> tuple[int, timedelta]:
         """Returns the status of the answer and the pause that it asks for. Does not read its body."""
@@ -107,10 +107,10 @@ class Webhooks:
                 later = answer.headers.get("retry-after", "")
                 return answer.status, timedelta(seconds=int(later[:6]) if later.isdecimal() else 0)
         except ClientConnectorDNSError:
-            raise CallFailed(WebhookFailure.UNKNOWN) from None
+            raise WebhookCallFailed(WebhookFailure.UNKNOWN) from None
         except ClientSSLError:
-            raise CallFailed(WebhookFailure.CERTIFICATE) from None
+            raise WebhookCallFailed(WebhookFailure.CERTIFICATE) from None
         except TimeoutError:
-            raise CallFailed(WebhookFailure.SILENT) from None
+            raise WebhookCallFailed(WebhookFailure.SILENT) from None
         except (ClientError, OSError):
-            raise CallFailed(WebhookFailure.UNREACHABLE) from None
+            raise WebhookCallFailed(WebhookFailure.UNREACHABLE) from None

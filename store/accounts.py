@@ -81,7 +81,7 @@ class Accounts(Subject):
         noted = _note_use(self._sql, row, here, hints)
         admitted = key.platform is Platform.WEB or row.admitted
         person = KnownPerson(Identity(row.identity, key, row.id), read_member(row), admitted, noted)
-        return replace(person, before=_read_earlier_hints(row)) if noted else person
+        return replace(person, previous_hints=_read_earlier_hints(row)) if noted else person
 
     def introduce(self, key: IdentityKey, member_id: int, hints: Hints) -> Identity:
         """Stores a new identity of an existing member, and its tenant.

@@ -31,7 +31,7 @@ from bot.domain.meetings.search import (
     Term,
     split_for_index,
 )
-from bot.ports.record import Place
+from bot.ports.record import PageCursor
 from store.schema.archive import archive
 from store.schema.types import Id
 from store.statements.subject import Subject
@@ -100,8 +100,8 @@ class Archive(Subject):
         return [row.number for row in self._sql.rows(_votes, group=group_id, since=since, limit=limit)]
 
     def list_after(
-        self, place: Place | None, wanted: SearchCriteria, limit: int
-    ) -> Sequence[tuple[Place, Piece]]:
+        self, place: PageCursor | None, wanted: SearchCriteria, limit: int
+    ) -> Sequence[tuple[PageCursor, Piece]]:
         """The entries after a place in the list, newest first. Late pages are as fast as the first."""
         at = type_coerce(archive.c.at, Id)
         query = select(archive.c.kind, archive.c.number, at.label("at"), archive.c.id)

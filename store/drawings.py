@@ -31,8 +31,8 @@ from sqlalchemy import (
 from bot.domain.keys import Key, join_key, split_key
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.ports import MAIL
-from bot.ports.outgoing import Notice, Redrawn, Rendering, SentMessage, Shown
+from bot.ports import EMAIL_TENANT
+from bot.ports.outgoing import PostedSlot, Rendering, RerenderResult, SentMessage, ShownContent
 from store.deliveries import read_prompt
 from store.messages import NUMBER
 from store.schema.outgoing import SENT, SUSPECT, UNKNOWN, deliveries, drawings, slots, writes
@@ -90,20 +90,22 @@ class Renderings(Subject):
 
     # What was sent. A new message is checked at once, because the facts may have changed on its way.
 
-    def note_slot(self, slot_id: int, key: str, shown: Shown, drawn_at: datetime) -> None:
+    def note_slot(self, slot_id: int, key: str, shown: ShownContent, drawn_at: datetime) -> None:
         self._note(_note_slot, shown, drawn_at, slot=slot_id, subject=_read_number(key))
 
-    def note_prompt(self, prompt: Prompt, shown: Shown, drawn_at: datetime, *, is_old: bool) -> None:
+    def note_prompt(self, prompt: Prompt, shown: ShownContent, drawn_at: datetime, *, is_old: bool) -> None:
         """An old message follows only its own subject, the clock, and what is taken back."""
         until = self._sql.now if is_old else max(prompt.deadline, self._sql.now) + RECENT
         self._note(_note_prompt, shown, drawn_at, key=prompt.key, subject=prompt.subject_id, until=until)
         self.note_actor(prompt.member_id or 0)
         self._sql.written.add(INBOX)
 
-    def _note(self, build: Callable[[], Insert], shown: Shown, drawn_at: datetime, **values: object) -> None:
+    def _note(
+        self, build: Callable[[], Insert], shown: ShownContent, drawn_at: datetime, **values: object
+    ) -> None:
         now = self._sql.now
         values = {"until": now + RECENT, "drawn": drawn_at, "since": drawn_at - JUST_BEFORE, **values}
-        self._sql.run(build, shows=shown.digest, says=shown.words, now=now, **values)
+        self._sql.run(build, shows=shown.digest, says=shown.text_json, now=now, **values)
 
     def adopt(self, besides: Collection[str]) -> None:
         """Adds the messages that an earlier version has sent, except prompts of some kinds."""
@@ -121,7 +123,11 @@ class Renderings(Subject):
         recent_until = type_coerce(row.deadline, Id) + RECENT // MICROSECOND
         constants = (literal(value, drawings.c[name].type) for name, value in new.items())
         sent = select(row.id, row.subject_id, recent_until, *constants).where(
-            SENT, row.reference != "", row.tenant != MAIL, row.sent_to.is_not(None), row.kind.not_in(besides)
+            SENT,
+            row.reference != "",
+            row.tenant != EMAIL_TENANT,
+            row.sent_to.is_not(None),
+            row.kind.not_in(besides),
         )
         sent = sent.where(~exists().where(drawings.c.delivery_id == row.id))
         added = insert_or(drawings).from_select(["delivery_id", "subject_id", "recent_until", *new], sent)
@@ -162,28 +168,30 @@ class Renderings(Subject):
             self._sql.run(_lease, claimed=[row.drawing for row in rows], now=now, until=now + LEASE)
         return [_read_drawing(row, self._sql.now) for row in rows]
 
-    def trace(self, claimed: Sequence[Rendering], draw: Callable[[Rendering], Shown | None]) -> list[Redrawn]:
+    def trace(
+        self, claimed: Sequence[Rendering], draw: Callable[[Rendering], ShownContent | None]
+    ) -> list[RerenderResult]:
         """What each drawing would show now, and what that depends on."""
         now = self._sql.watch_clock()
         checked = []
         for drawing in claimed:
             shown, sources = self._sql.trace(partial(draw, drawing))
             tables = _ALWAYS | {source for source in sources if isinstance(source, str)}
-            checked.append(Redrawn(drawing, shown, tables, _find_wake(drawing, sources, now)))
+            checked.append(RerenderResult(drawing, shown, tables, _find_wake(drawing, sources, now)))
         return checked
 
-    def settle(self, checked: Sequence[Redrawn]) -> None:
+    def settle(self, checked: Sequence[RerenderResult]) -> None:
         """Stores the sources of drawings, and when the clock may change them next."""
         rows = [
-            {"drawing": one.drawing.id, "read": join_names(one.sources), "wake": one.wake_at}
+            {"drawing": one.rendering.id, "read": join_names(one.sources), "wake": one.wake_at}
             for one in checked
         ]
         self._sql.run_each(_settle, rows)
 
-    def replace(self, drawing: Rendering, shown: Shown) -> bool:
+    def replace(self, drawing: Rendering, shown: ShownContent) -> bool:
         """Stores another digest. False if a sender or another replica has done so since the claim."""
         unchanged = update_row(drawings, drawing.id).where(drawings.c.digest == drawing.digest)
-        words = func.coalesce(func.nullif(drawings.c.words, ""), shown.words)
+        words = func.coalesce(func.nullif(drawings.c.words, ""), shown.text_json)
         return bool(self._sql.change(unchanged.values(digest=shown.digest, words=words)))
 
 
@@ -242,9 +250,9 @@ def _find_wake(drawing: Rendering, sources: Collection[Source], now: datetime) -
 
 
 def _read_drawing(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a row
-    of: Notice | SentMessage
+    of: PostedSlot | SentMessage
     if row.slot_id:
-        of = Notice(row.slot_id, row.slot_key, tuple(row.languages))
+        of = PostedSlot(row.slot_id, row.slot_key, tuple(row.languages))
     else:
         connection = Platform(row.platform), row.tenant
         of = SentMessage(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))

@@ -11,8 +11,8 @@ from sqlalchemy import ColumnElement, Integer, Select, bindparam, func, select
 
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.ports.messenger import BY_MAIL
-from bot.ports.outgoing import AS_INVITATION, SentMessage
+from bot.ports.messenger import EMAIL_CONNECTION
+from bot.ports.outgoing import INVITATION_ONLY_REASON, SentMessage
 from store.deliveries import read_prompt
 from store.schema.meetings import meeting_moves, meetings
 from store.schema.outgoing import SENT, deliveries
@@ -34,9 +34,9 @@ class Messages(Subject):
         An email that still waits does not count, and neither does the short one for invited people.
         """
         row = deliveries.c
-        platform, tenant = BY_MAIL
+        platform, tenant = EMAIL_CONNECTION
         about = row.kind.in_(kinds), row.subject_id == subject_id, row.sent_to.is_not(None)
-        by_mail = row.platform == platform.value, row.tenant == tenant, row.reason != AS_INVITATION
+        by_mail = row.platform == platform.value, row.tenant == tenant, row.reason != INVITATION_ONLY_REASON
         query = select(row.sent_to, row.sent_at).where(*about, *by_mail).order_by(row.sent_at)
         return {sent.sent_to: sent.sent_at for sent in self._sql.execute(query)}
 

@@ -25,7 +25,13 @@ from sqlalchemy import (
 
 from bot.domain.people.people import Platform
 from bot.ports.messenger import Address, Connection
-from bot.ports.rosters import OUTDATED_AFTER, RENEWED_EVERY, Entrance, KnownChannel, RosterLease
+from bot.ports.rosters import (
+    MAX_ROSTER_AGE,
+    ROSTER_REFRESH_INTERVAL,
+    ChannelAccess,
+    KnownChannel,
+    RosterLease,
+)
 from bot.requests import ConversationKey
 from store.people import is_open
 from store.schema.people import channel_members, conversations, identities, rosters
@@ -41,7 +47,9 @@ class Rosters(Subject):
     def list_known(self, group_id: int) -> Sequence[KnownChannel]:
         """The channels that follow a group and whose members we know."""
         return [
-            KnownChannel(row.conversation_id, (Platform(row.platform), row.tenant), read_row(Entrance, row))
+            KnownChannel(
+                row.conversation_id, (Platform(row.platform), row.tenant), read_row(ChannelAccess, row)
+            )
             for row in self._sql.rows(_known, group_id=group_id)
         ]
 
@@ -63,7 +71,7 @@ class Rosters(Subject):
     @remembered
     def is_catching_up(self) -> bool:
         """Whether somebody is making the first attempt to read a missing or outdated list."""
-        is_old = or_(rosters.c.read_at.is_(None), rosters.c.read_at < self._sql.now - OUTDATED_AFTER)
+        is_old = or_(rosters.c.read_at.is_(None), rosters.c.read_at < self._sql.now - MAX_ROSTER_AGE)
         query = select(rosters).where(rosters.c.lease_until > self._sql.now, rosters.c.failures == 0, is_old)
         return self._has(query)
 
@@ -81,7 +89,7 @@ class Rosters(Subject):
             still_due = update(rosters).where(rosters.c.conversation_id == row.id, _is_due(**times))
             with self._sql.unnoticed():
                 is_ours = self._sql.change(
-                    still_due.values(lease_until=now + LEASE, due_at=now + RENEWED_EVERY)
+                    still_due.values(lease_until=now + LEASE, due_at=now + ROSTER_REFRESH_INTERVAL)
                 )
             if is_ours:
                 key = ConversationKey(*connection, row.external, personal=False)
@@ -92,13 +100,17 @@ class Rosters(Subject):
     def watch(self, conversation_id: int) -> None:
         """Keeps a roster of this channel from now on, even if it follows no group."""
         self._sql.insert_if_new(
-            rosters, conversation_id=conversation_id, due_at=self._sql.now, failures=0, **asdict(Entrance())
+            rosters,
+            conversation_id=conversation_id,
+            due_at=self._sql.now,
+            failures=0,
+            **asdict(ChannelAccess()),
         )
 
     def _name_times(self) -> dict[str, datetime]:
-        return {"now": self._sql.now, "too_late": self._sql.now + 2 * RENEWED_EVERY}
+        return {"now": self._sql.now, "too_late": self._sql.now + 2 * ROSTER_REFRESH_INTERVAL}
 
-    def save(self, lease: RosterLease, entrance: Entrance, users: Iterable[str]) -> None:
+    def save(self, lease: RosterLease, entrance: ChannelAccess, users: Iterable[str]) -> None:
         """Replaces a channel's members."""
         ended = _end(lease).values(read_at=self._sql.now, failures=0)
         with self._sql.unnoticed():  # most readings find nothing new
@@ -106,7 +118,7 @@ class Rosters(Subject):
         if row is None:
             return
         place = {"conversation_id": lease.conversation_id}
-        if lease.read_at is None or read_row(Entrance, row) != entrance:
+        if lease.read_at is None or read_row(ChannelAccess, row) != entrance:
             self._sql.execute(update(rosters).filter_by(**place).values(**asdict(entrance)))
         before = {
             row.hash for row in self._sql.rows_by(channel_members.c.conversation_id, lease.conversation_id)

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Select, bindparam, select, update
 
 from bot.domain.votes.history import Step, StepKind
-from bot.ports.votes import CommittedLot
+from bot.ports.votes import RandomDrawSeed
 from store.schema.votes import lots, reruns, steps
 from store.statements.subject import Subject, remembered
 
@@ -57,9 +57,9 @@ class VoteHistory(Subject):
         if not self._sql.change(entered.values(entered=number)):
             raise LookupError(f"no lot of vote {vote_id} waits for a number")
 
-    def lot(self, vote_id: int) -> CommittedLot | None:
+    def lot(self, vote_id: int) -> RandomDrawSeed | None:
         row = self._sql.row(_lot, vote=vote_id)
-        return None if row is None else CommittedLot(row.committed, row.entered)
+        return None if row is None else RandomDrawSeed(row.committed, row.entered)
 
 
 def _rerun_original() -> Select[Any]:

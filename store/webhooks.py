@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Select, bindparam, delete, func, select
 
 from bot.domain.tools.webhooks import Webhook, WebhookTopic
-from bot.ports.webhooks import Call, RecordEntry
+from bot.ports.webhooks import RecordEntry, WebhookCall
 from store.schema.record import events
 from store.schema.tools import NEWS, webhooks
 from store.schema.types import Instant
@@ -52,7 +52,7 @@ class Webhooks(Subject):
         """Webhooks for which there may be news and that are not leased."""
         return [row.id for row in self._sql.rows(_ready, now=self._sql.now) if self._find_next_entry(row)]
 
-    def claim(self, webhook_id: int, time: timedelta) -> Call | None:
+    def claim(self, webhook_id: int, time: timedelta) -> WebhookCall | None:
         """Leases a webhook with its next entry; None if there is none, or another process has the lease."""
         ready = _ready().where(webhooks.c.id == webhook_id).with_for_update(skip_locked=True)
         row = self._sql.execute(ready, {"now": self._sql.now}).first()
@@ -60,15 +60,15 @@ class Webhooks(Subject):
         if row is None or entry is None:
             return None
         until = self._sql.lease(webhooks, [row], time)
-        return Call(_read_webhook(row), entry, row.attempts + 1, until)
+        return WebhookCall(_read_webhook(row), entry, row.attempts + 1, until)
 
-    def mark_told(self, call: Call, *, heard: bool = True) -> None:
+    def mark_told(self, call: WebhookCall, *, heard: bool = True) -> None:
         """Moves a webhook past an entry. It has `heard` the entry, or the entry was no news for it."""
         now = self._sql.now
         well = {"heard_at": now, "trouble": "", "trouble_since": None} if heard else {}
         self._settle(call, heard=call.entry.number, attempts=0, next_at=now, **well)
 
-    def mark_failed(self, call: Call, trouble: str, next_at: datetime | None) -> None:
+    def mark_failed(self, call: WebhookCall, trouble: str, next_at: datetime | None) -> None:
         """Stores a failed call. The next one is at `next_at`; None pauses the webhook."""
         since = call.webhook.trouble_since or self._sql.now
         self._settle(call, next_at=next_at, trouble=trouble, trouble_since=since)
@@ -79,7 +79,7 @@ class Webhooks(Subject):
         after = select(*columns).where(NEWS, events.c.number > row.heard).order_by(events.c.number)
         return self._first(partial(read_row, RecordEntry), after.limit(1))
 
-    def _settle(self, call: Call, **values: Any) -> None:  # noqa: ANN401 - columns of any type
+    def _settle(self, call: WebhookCall, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         settled = update_leased(webhooks, call.webhook.id, call.lease_until)
         self._sql.execute(settled.values(lease_until=None, **values))
 

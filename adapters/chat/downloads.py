@@ -14,7 +14,7 @@ from adapters.chat.http_client import explain_outage
 from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, FileProblem
 from bot.domain.prose import Run
 from bot.ports import Deferred, Uncertain
-from bot.ports.files import Content, FileNotKept
+from bot.ports.files import ByteStream, FileNotKept
 from bot.requests import Download, Written
 
 log = logging.getLogger("plenary.downloads")
@@ -61,7 +61,7 @@ def refuse_download(reason: str) -> FileNotKept:
     return FileNotKept(FileProblem.DOWNLOAD_FAILED)
 
 
-async def stream_file(session: ClientSession, source: str, hosts: FileHosts) -> Content:
+async def stream_file(session: ClientSession, source: str, hosts: FileHosts) -> ByteStream:
     """The content at a URL. Raises the exceptions of a `FileSource`."""
     try:
         async with await _follow_redirects(session, source, hosts) as response:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from adapters.demo.cast import CAST
 from bot.ports import Address
-from bot.ports.rosters import Entrance, RosterPage
+from bot.ports.rosters import ChannelAccess, RosterPage
 from bot.requests import ConversationKey
 
 
@@ -15,9 +15,9 @@ class CastMessenger:
         """Finds nothing, because no delivery is ever interrupted."""
         return ""
 
-    async def find_entrance(self, address: Address) -> Entrance:  # noqa: ARG002
+    async def find_entrance(self, address: Address) -> ChannelAccess:  # noqa: ARG002
         """No link could open an invented channel."""
-        return Entrance()
+        return ChannelAccess()
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:  # noqa: ARG002
         """Everybody of the cast is in the channels of their own workspace."""

@@ -25,7 +25,7 @@ from adapters.web.messenger import WebMessenger
 from bot.domain.people.people import Platform
 from bot.phrases import Localizers
 from bot.ports import Store
-from bot.ports.messenger import BY_MAIL, Connection
+from bot.ports.messenger import EMAIL_CONNECTION, Connection
 from bot.service.dispatch import Dispatch
 
 
@@ -68,9 +68,11 @@ async def open_platforms(
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"
-        messengers[BY_MAIL] = mail = MailMessenger(server, localizers, settings.url, origin, real_now, signer)
+        messengers[EMAIL_CONNECTION] = mail = MailMessenger(
+            server, localizers, settings.url, origin, real_now, signer
+        )
         if mail.login:
-            logins[BY_MAIL] = mail.login
+            logins[EMAIL_CONNECTION] = mail.login
     apps, installers, limits = [], {}, Limits()
     for chat in PLATFORMS:
         if ours := settings.connections(chat):

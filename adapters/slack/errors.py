@@ -19,7 +19,7 @@ from bot.ports import (
     Uncertain,
     Undelivered,
 )
-from bot.ports.messenger import Call
+from bot.ports.messenger import MessengerCall
 
 UNABLE = frozenset(
     {
@@ -83,7 +83,7 @@ def explain_error_code(word: str) -> Undelivered:
 
 PAUSE_SECONDS = 30.0  # if Slack asks for a pause without a duration
 LONGEST_PAUSE_SECONDS = 3600.0
-CALLS: Mapping[str, Call] = {"chat.postMessage": "post", "chat.update": "edit"}
+CALLS: Mapping[str, MessengerCall] = {"chat.postMessage": "post", "chat.update": "edit"}
 """Slack limits each method separately. Only these two delay messages."""
 
 

@@ -22,7 +22,7 @@ from adapters.slack.tokens import inspect_token
 from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.prose import Run
 from bot.ports import ConnectionBroken, ContentRejected, Gone, Undelivered
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from bot.requests import Download, Request
 
 FILES_SCOPE = "files:read"
@@ -66,7 +66,7 @@ class Files:
             files[files.index(stub.file)] = found.file if isinstance(found, Download) else found
         return replace(request, written=replace(written, files=tuple(files), downloads=tuple(downloads)))
 
-    async def download(self, source: str) -> Content:
+    async def download(self, source: str) -> ByteStream:
         """`source` is a URL, or the id of a stub. Raises the exceptions of a `FileSource`."""
         url = source if "://" in source else await self._find_url(source)
         hosts = FileHosts(self._is_allowed, self._gets_token, self._connection.bot_token)

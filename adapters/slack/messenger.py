@@ -21,9 +21,9 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, UnreachableReason
 from bot.phrases import Localizers
 from bot.ports import Address, ConnectionBroken, ContentRejected, Gone, Undelivered
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
-from bot.ports.rosters import Entrance, RosterPage
+from bot.ports.rosters import ChannelAccess, RosterPage
 from bot.requests import NO_PROFILE, Hints
 from bot.views import Card
 
@@ -58,7 +58,7 @@ class SlackMessenger:
         if repeat:
             card = mark_repeated(card, self._localizers(card.language))
         channel = address.person.user if address.person else address.conversation.id
-        thread = address.under.partition(":")[2] or None
+        thread = address.thread.partition(":")[2] or None
         metadata = {"event_type": EVENT_TYPE, "event_payload": {"mark": mark}}
 
         async def send(content: Json) -> AsyncSlackResponse:
@@ -86,7 +86,7 @@ class SlackMessenger:
         """
         try:
             channel, client = await self._find_channel(address), self._client
-            if thread := address.under.partition(":")[2]:
+            if thread := address.thread.partition(":")[2]:
                 limit = MOST_REPLIES
                 looking = client.conversations_replies(
                     channel=channel, ts=thread, limit=limit, include_all_metadata=True
@@ -107,7 +107,7 @@ class SlackMessenger:
                 return f"{channel}:{message['ts']}"
         return None if answer.get("has_more") and len(answer["messages"]) < limit else ""
 
-    async def find_entrance(self, address: Address) -> Entrance:
+    async def find_entrance(self, address: Address) -> ChannelAccess:
         """Slack also lists the members of archived channels, and of public ones that we are not in."""
         channel = address.conversation.id
         about = value_at((await call_slack(self._client.conversations_info(channel=channel))).data, "channel")
@@ -119,7 +119,7 @@ class SlackMessenger:
         name = "" if value_at(about, "is_mpim") is True else optional_text_at(about, "name")
         is_private = value_at(about, "is_private")
         written = f"#{name}" if name else None
-        return Entrance(link, is_open=is_private is False, name=written, is_private=is_private is True)
+        return ChannelAccess(link, is_open=is_private is False, name=written, is_private=is_private is True)
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         """In a shared channel, this includes the people of other workspaces."""
@@ -136,7 +136,7 @@ class SlackMessenger:
         is_colleague = profile.is_person_of(self._connection.team) and not profile.is_invited
         return profile.hints if is_colleague else NO_PROFILE
 
-    def download(self, connection: Connection, source: str) -> Content:  # noqa: ARG002
+    def download(self, connection: Connection, source: str) -> ByteStream:  # noqa: ARG002
         return self._files.download(source)
 
     async def is_closed(self, address: Address) -> bool:

@@ -22,7 +22,7 @@ from adapters.teams.files import download_file
 from adapters.teams.payloads import as_object
 from adapters.teams.reference import Reference
 from bot.ports import Deferred, Gone
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 
 TIMEOUT = aiohttp.ClientTimeout(total=10, sock_connect=2)
 log = logging.getLogger("plenary.teams")
@@ -53,7 +53,7 @@ class Connector:
         """Reads a `path` below the team of a channel; raises the exceptions of a `Messenger`."""
         return await self._call("GET", target, f"teams/{quote(target.team, safe='')}{path}", None)
 
-    def download(self, url: str) -> Content:
+    def download(self, url: str) -> ByteStream:
         """Raises the exceptions of a `FileSource`."""
         return download_file(url, self.connection, self._session, self._login)
 

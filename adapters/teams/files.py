@@ -16,7 +16,7 @@ from adapters.teams.payloads import LONGEST_ID, Json, as_text
 from bot.domain.prose import Run
 from bot.domain.spelling import hash_text
 from bot.ports import Deferred
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from bot.requests import Download
 
 _PICTURE_PATH = re.compile(r"(?:/[\w-]+)*/v3/attachments/(?P<id>[\w:=-]+)(?:/views/\w+)?", re.ASCII)
@@ -56,7 +56,7 @@ def split_source(source: str) -> tuple[str, str]:
     return app_id, url
 
 
-async def download_file(url: str, bot: TeamsConnection, session: ClientSession, login: Login) -> Content:
+async def download_file(url: str, bot: TeamsConnection, session: ClientSession, login: Login) -> ByteStream:
     """Only a picture at the Bot Connector gets our token. Raises the exceptions of a `FileSource`."""
 
     def is_allowed(url: URL) -> bool:

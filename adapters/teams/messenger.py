@@ -28,9 +28,9 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Localizers
 from bot.ports import Address, ContentRejected, Deferred, Gone, Uncertain, Undelivered
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
-from bot.ports.rosters import Entrance, RosterPage
+from bot.ports.rosters import ChannelAccess, RosterPage
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, View
 
@@ -81,7 +81,7 @@ class TeamsMessenger:
         """Returns None for “unknown”, because bots cannot read old messages in Teams."""
         return None
 
-    async def find_entrance(self, address: Address) -> Entrance:
+    async def find_entrance(self, address: Address) -> ChannelAccess:
         """No channel counts as open, because bots cannot tell whether a team is public."""
         place = _load_reference(address, self._connection)
         return await fetch_entrance(self._connector, place)
@@ -105,7 +105,7 @@ class TeamsMessenger:
             return True
         return False
 
-    def download(self, connection: Connection, source: str) -> Content:  # noqa: ARG002
+    def download(self, connection: Connection, source: str) -> ByteStream:  # noqa: ARG002
         _, url = split_source(source)
         return self._connector.download(url)
 
@@ -201,8 +201,8 @@ class TeamsMessenger:
 
     async def _find_target(self, address: Address) -> Reference:
         reference = _load_reference(address, self._connection)
-        if address.under and reference.kind == CHANNEL:  # other conversations have no threads
-            first = Posted.load(address.under).message
+        if address.thread and reference.kind == CHANNEL:  # other conversations have no threads
+            first = Posted.load(address.thread).message
             return replace(reference, conversation=f"{reference.conversation}{THREAD}{first}")
         if address.person is None or reference.kind == PERSONAL:
             return reference
@@ -236,7 +236,7 @@ def _load_reference(address: Address, connection: TeamsConnection) -> Reference:
 def _list_references(address: Address) -> list[Reference]:
     """The references in an address that we can read."""
     references = []
-    for text in (address.reference, *address.near):
+    for text in (address.reference, *address.nearby_references):
         with suppress(ValueError):
             references.append(Reference.load(text))
     return references
@@ -265,7 +265,7 @@ class Bots:
     async def find(self, address: Address, mark: str) -> str | None:
         return await self._find_bot(address).find(address, mark)
 
-    async def find_entrance(self, address: Address) -> Entrance:
+    async def find_entrance(self, address: Address) -> ChannelAccess:
         return await self._find_bot(address).find_entrance(address)
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
@@ -274,7 +274,7 @@ class Bots:
     async def is_closed(self, address: Address) -> bool:
         return await self._find_bot(address).is_closed(address)
 
-    def download(self, connection: Connection, source: str) -> Content:
+    def download(self, connection: Connection, source: str) -> ByteStream:
         app_id, _ = split_source(source)
         return self._get_bot(app_id).download(connection, source)
 

@@ -21,7 +21,7 @@ from adapters.uploads.inspection import inspect
 from adapters.uploads.recognition import HEAD, check_head
 from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, MEGABYTE, FileProblem, StoredFile
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
-from bot.ports.files import Content, FileNotKept
+from bot.ports.files import ByteStream, FileNotKept
 from bot.sending import RetryingStore
 
 CHUNK = 256 * KILOBYTE
@@ -66,7 +66,7 @@ class DatabaseFiles:
         has_room = await self._store.read(partial(self._fits_quota, size=max(size, 1)))
         return None if has_room else FileProblem.QUOTA
 
-    async def save(self, file: StoredFile, content: Content) -> None:
+    async def save(self, file: StoredFile, content: ByteStream) -> None:
         """See `FileStorage.save`. A later attempt for the same file makes this one raise `Overloaded`."""
         async with aclosing(content):
             self._require_disk_space(file.size)
@@ -76,7 +76,7 @@ class DatabaseFiles:
                 async with self._writing:
                     await self._write(inspected, spool)
 
-    async def read(self, file: StoredFile, part: range | None = None) -> Content:
+    async def read(self, file: StoredFile, part: range | None = None) -> ByteStream:
         """The content of a kept file, or a part of it. Raises `FileGone` if it is removed on the way."""
         part = range(file.size) if part is None else part
         for number in range(part.start // CHUNK, math.ceil(part.stop / CHUNK)):
@@ -103,7 +103,7 @@ class DatabaseFiles:
     def _fits_quota(self, tx: Transaction, size: int) -> bool:
         return tx.file_contents.count_bytes() + size <= self._quota
 
-    async def _receive(self, name: str, content: Content, spool: BufferedRandom) -> None:
+    async def _receive(self, name: str, content: ByteStream, spool: BufferedRandom) -> None:
         """Copies the content, and stops as soon as its size or its first bytes show a problem."""
         head = b""
         async for piece in content:

@@ -11,7 +11,7 @@ from python_multipart.multipart import MultipartParser, parse_options_header
 from starlette.requests import Request as HttpRequest
 
 from adapters.chat.asgi import Disconnected, Refused
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 
 STALL_SECONDS = 120.0
 """An upload ends if nothing arrives for so long. It may take any time in all."""
@@ -53,7 +53,7 @@ class MultipartBody:
         self._is_in_part = True
         return event
 
-    async def read_content(self) -> Content:
+    async def read_content(self) -> ByteStream:
         """What is left of the current part."""
         while self._is_in_part:
             event = await self._read_event()

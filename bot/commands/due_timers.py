@@ -14,7 +14,7 @@ from bot.domain.counting.figures import Contest
 from bot.domain.votes.votes import Vote
 from bot.phrases import Localizers
 from bot.ports import Transaction
-from bot.ports.timers import Occurrences
+from bot.ports.timers import ListOccurrences
 from bot.ports.votes import Seals
 
 
@@ -49,7 +49,7 @@ class DueTimer:
     """The keys that encrypt the ballots of secret votes."""
     after_vote: AfterVote
     localizers: Localizers
-    occurrences: Occurrences
+    occurrences: ListOccurrences
     """Lists the dates of a calendar rule."""
 
 

@@ -6,14 +6,14 @@ from collections.abc import Iterator
 
 from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Identity, IdentityKey, Member, Platform
-from bot.ports import MAIL, Address, Transaction
-from bot.ports.messenger import BY_MAIL, Connection
+from bot.ports import EMAIL_TENANT, Address, Transaction
+from bot.ports.messenger import EMAIL_CONNECTION, Connection
 from bot.requests import ConversationKey
 
 
 def build_mail_address(to: str, member: Member, person: IdentityKey | None = None) -> Address:
     """The address for mail. `person` is the account of somebody who reads it there."""
-    return Address(ConversationKey(Platform.WEB, MAIL, to, personal=True), "", member.zone, person)
+    return Address(ConversationKey(Platform.WEB, EMAIL_TENANT, to, personal=True), "", member.zone, person)
 
 
 def find_private_address(
@@ -60,17 +60,17 @@ def _address_new_chat(tx: Transaction, identity: Identity, member: Member) -> Ad
     needs_search = platform is Platform.TEAMS and not identity.contact
     near = tx.conversations.list_shared_references(platform, tenant) if needs_search else ()
     key = ConversationKey(platform, tenant, "", personal=True)
-    return Address(key, identity.contact, member.zone, identity.key, near=near)
+    return Address(key, identity.contact, member.zone, identity.key, nearby_references=near)
 
 
 def is_notifying(connection: Connection) -> bool:
     """Whether people learn of a message without opening Plenary's pages."""
-    return connection == BY_MAIL or connection[0] is not Platform.WEB
+    return connection == EMAIL_CONNECTION or connection[0] is not Platform.WEB
 
 
 def is_reachable(tx: Transaction, member: Member) -> bool:
     cut = tx.senders.list_broken()
-    way = find_private_address(tx, member, mails=BY_MAIL in cut)
+    way = find_private_address(tx, member, mails=EMAIL_CONNECTION in cut)
     return way is not None and way.connection not in cut
 
 
@@ -83,7 +83,7 @@ def reads_in_chat(tx: Transaction, member: Member) -> bool:
 def find_calendar_address(tx: Transaction, member: Member) -> Address | None:
     """Where calendar invitations can go, also for people in a chat. None if mail does not reach them."""
     way = find_private_address(tx, member, mails=True)
-    if way is None or way.connection == BY_MAIL:
+    if way is None or way.connection == EMAIL_CONNECTION:
         return way
     to = tx.mailboxes.get(member.id).address or member.mail
     return build_mail_address(to, member) if is_email_address(to) and not member.has_stopped_mail else None

@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import CALENDAR_KEY_PREFIX, Occurrence, Sitting, read_planned_day
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.ports import Transaction
-from bot.ports.timers import Occurrences
+from bot.ports.timers import ListOccurrences
 
 AHEAD = 2
 """How many meetings are always planned ahead."""
@@ -40,7 +40,7 @@ class CalendarPlan:
     """the ids of the next meetings that exist already"""
 
 
-def compare_calendar(tx: Transaction, community: Community, occurrences: Occurrences) -> CalendarPlan:
+def compare_calendar(tx: Transaction, community: Community, occurrences: ListOccurrences) -> CalendarPlan:
     """A meeting follows the calendar that planned it until it begins, or somebody moves or cancels it.
 
     It keeps its day if that is one of the next dates. The others get the remaining dates, in their order.

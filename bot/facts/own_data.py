@@ -17,7 +17,7 @@ def collect_own_data(tx: Transaction, member: Member) -> Mapping[PersonalDataKin
     """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
     by_kind: dict[PersonalDataKind, list[StoredRow]] = {kept: [] for kept in PersonalDataKind}
     for row in tx.personal_data.list_rows(member.id, with_shared=member.is_in_community):
-        by_kind[row.kept].append(_remove_sealed_choice(tx, row))
+        by_kind[row.kind].append(_remove_sealed_choice(tx, row))
     return {kept: rows for kept, rows in by_kind.items() if rows}
 
 

@@ -49,7 +49,7 @@ from bot.facts.groups import list_groups_of
 from bot.facts.hall import list_gone_before, list_in_room, list_voters_in_hall
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.ports import Transaction
-from bot.ports.record import VOTE_CLOSED
+from bot.ports.record import VOTE_CLOSED_EVENT
 from bot.views import Person, Span, Strong
 
 GROUP_NOTICE = "group-vote"
@@ -320,7 +320,7 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
     if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
         if vote.closed_at is None:
             present |= list_voters_in_hall(tx, read_meeting(tx, vote.meeting_id))
-        closings = tx.log.list_since(vote.closed_at, VOTE_CLOSED) if vote.closed_at else ()
+        closings = tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT) if vote.closed_at else ()
         for event in closings:
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                 return int(event.payload["present"])

@@ -87,7 +87,7 @@ def _list_told(tx: Transaction, update: Update) -> set[int | None]:
     return {
         planned.prompt.member_id
         for planned in tx.deliveries.list_about(current.list_names(), update.id)
-        if planned.fate is PromptState.NEW or current.from_prompt(planned.prompt) == current
+        if planned.state is PromptState.NEW or current.from_prompt(planned.prompt) == current
     }
 
 

@@ -44,7 +44,7 @@ class CallAnswer(CallNotification):
         to_host = [one for one in messages if one.prompt.member_id == ctx.reader.id]
         if any(one.prompt.key == ctx.key for one in to_host[:-1]):
             return False
-        read = [one.prompt for one in to_host if one.fate is PromptState.SENT and one.prompt.key != ctx.key]
+        read = [one.prompt for one in to_host if one.state is PromptState.SENT and one.prompt.key != ctx.key]
         return self.name != (read[-1].kind if read else CallRejoined.name)
 
 

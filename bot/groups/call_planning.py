@@ -66,7 +66,7 @@ def tell_of_change(tx: Transaction, before: Call, call: Call, actor_id: int | No
 def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
     """Who still awaits the first message about a call or series. It will show what is true then."""
     news = tx.deliveries.list_about(CallPlanned.list_names(), call_id)
-    return {one.prompt.member_id for one in news if one.fate is PromptState.NEW}
+    return {one.prompt.member_id for one in news if one.state is PromptState.NEW}
 
 
 def _set_timers(tx: Transaction, call: Call) -> None:

@@ -222,7 +222,7 @@ def _list_freshly_told(tx: Transaction, call: Call) -> set[int | None]:
     if call.series_id:
         news += tx.deliveries.list_about((CallSeriesChanged.name,), call.series_id)
     fresh = (one for one in news if (one.sent_at or one.prompt.due_at) > since)
-    told = {one.prompt.member_id for one in fresh if one.fate in (PromptState.NEW, PromptState.SENT)}
+    told = {one.prompt.member_id for one in fresh if one.state in (PromptState.NEW, PromptState.SENT)}
     return told | {call.member_id} if call.planned_at > since else told
 
 

@@ -28,7 +28,7 @@ def list_untold(
         posted.prompt.member_id
         for posted in tx.deliveries.list_about([kind.name for kind in kinds], meeting_id)
         if (posted.sent_at or BEGINNING_OF_TIME) >= since
-        or (posted.fate is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
+        or (posted.state is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
     }
     return {*ids} - informed
 

@@ -145,7 +145,7 @@ def list_briefing_times(tx: Transaction, meeting: Meeting) -> dict[int, list[dat
     """When members have got the briefing, or when it is due if it waits in the outbox. By their ids."""
     times: dict[int, list[datetime]] = {}
     for posted in tx.deliveries.list_about([kind.name for kind in _BRIEFINGS], meeting.id):
-        at = posted.prompt.due_at if posted.fate is PromptState.NEW else posted.sent_at
+        at = posted.prompt.due_at if posted.state is PromptState.NEW else posted.sent_at
         if at and posted.prompt.member_id:
             times.setdefault(posted.prompt.member_id, []).append(at)
     return times

@@ -124,7 +124,7 @@ def _find_notice_start(tx: Transaction, notice: RoutineNotice) -> datetime:
     own = [one for one in planned if one.prompt.deadline == notice.announced_at + ROUTINE_NOTICE_PERIOD]
     if sent := [one.sent_at for one in own if one.sent_at]:
         return min(sent)
-    return tx.now if any(one.fate is PromptState.NEW for one in own) else notice.announced_at
+    return tx.now if any(one.state is PromptState.NEW for one in own) else notice.announced_at
 
 
 def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:

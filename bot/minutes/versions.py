@@ -227,6 +227,6 @@ def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
         return
     planned = tx.deliveries.list_about(MinutesStepDue.list_names(), meeting_id)
     # A message that is still to be sent will show this step too.
-    waiting = {one.prompt.member_id for one in planned if one.fate is PromptState.NEW}
+    waiting = {one.prompt.member_id for one in planned if one.state is PromptState.NEW}
     readers = (member.id for member in list_certifiers(tx) if member.id not in waiting)
     MinutesStepDue(meeting_id).send(tx, readers, key=Key.MINUTES.of(meeting_id, occasion))

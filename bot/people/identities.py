@@ -55,12 +55,12 @@ def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
     known = tx.accounts.meet(request.identity, request.conversation, request.hints)
     if known is None:
         return None
-    if known.before is not None:
-        known = _update_profile(tx, known, known.before, request.hints)
-    if not known.admitted:
+    if known.previous_hints is not None:
+        known = _update_profile(tx, known, known.previous_hints, request.hints)
+    if not known.is_admitted:
         if request.hints.workspace:
             _name_tenant(tx, request)
-        return replace(known, admitted=is_admitted_alone(tx, known.member))
+        return replace(known, is_admitted=is_admitted_alone(tx, known.member))
     if request.hints.mail:
         known = _recognise(tx, known, request)
     return _enrol_sender(tx, known, request)
@@ -110,7 +110,7 @@ def _update_profile(tx: Transaction, sender: KnownPerson, before: Hints, now: Hi
     says = {
         "name": now.name,
         "zone": now.zone if zones.is_iana_zone(now.zone) else "",
-        "mail": now.mail if sender.admitted else "",
+        "mail": now.mail if sender.is_admitted else "",
     }
     changes = find_profile_changes(sender.member, was, says)
     if not changes:
@@ -125,7 +125,7 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
     This happens until the person is confirmed, because a list may be loaded later, and whenever the address
     changes.
     """
-    is_new_address = sender.before is not None and sender.before.mail != request.hints.mail
+    is_new_address = sender.previous_hints is not None and sender.previous_hints.mail != request.hints.mail
     if sender.member.organisation_id is not None and not is_new_address:
         return sender
     others = [m for m in tx.people.find_by_address(request.hints.mail) if m.id != sender.member.id]

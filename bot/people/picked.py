@@ -17,7 +17,7 @@ def introduce_picked(tx: Transaction, request: Request, localizers: Localizers) 
     if not tx.community.is_club:
         return
     sender = identify_sender(tx, request, localizers)
-    if not (sender.admitted and "secretary" in sender.member.community_roles):
+    if not (sender.is_admitted and "secretary" in sender.member.community_roles):
         return
     here = replace(request.conversation, personal=False)  # it must not become their private conversation
     for user, hints in request.picked.items():

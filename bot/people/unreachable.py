@@ -11,7 +11,7 @@ from bot.facts.addresses import find_private_address
 from bot.facts.closed_accounts import list_kept_accounts
 from bot.people.cards.code_mails import InvitationMail
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.outgoing import PromptState
 
 LOOKED_AT = 20
@@ -31,10 +31,10 @@ def find_obstacle(
 ) -> UnreachableReason | None:
     """Why messages do not reach a member; None if they do. `invited` saves a query for each member."""
     cut = tx.senders.list_broken()
-    if way := find_private_address(tx, member, mails=BY_MAIL in cut):
+    if way := find_private_address(tx, member, mails=EMAIL_CONNECTION in cut):
         if way.connection not in cut:
             return None
-        return UnreachableReason.UNMAILED if way.connection == BY_MAIL else UnreachableReason.CUT
+        return UnreachableReason.UNMAILED if way.connection == EMAIL_CONNECTION else UnreachableReason.CUT
     accounts = list_kept_accounts(tx, member.id)
     if known := next((account.unreachable for account in accounts if account.unreachable), None):
         return known
@@ -44,7 +44,7 @@ def find_obstacle(
         return UnreachableReason.ADDRESSLESS
     if invited is None:
         mails = tx.deliveries.list_about((InvitationMail.name,), member.id)
-        fate: str = mails[-1].fate if mails else ""
+        fate: str = mails[-1].state if mails else ""
     else:
         _, fate = invited.get(member.id, (None, ""))
     return _INVITED.get(fate, UnreachableReason.NEW)

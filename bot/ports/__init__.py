@@ -1,4 +1,7 @@
-"""What the core needs from outside: the store, messengers, and the values they exchange."""
+"""The interfaces through which the core uses the store and the messengers, and their values.
+
+`store/` and `adapters/` implement them, so that `bot/` does not have to import either.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ from collections.abc import Callable, Hashable
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from bot.ports.messenger import (
-    MAIL,
+    EMAIL_TENANT,
     Address,
     ConnectionBroken,
     ContentRejected,
@@ -26,7 +29,7 @@ else:
     Transaction = object  # the core needs the type, but must not import the store
 
 __all__ = [
-    "MAIL",
+    "EMAIL_TENANT",
     "Address",
     "CommitUnknown",
     "ConnectionBroken",
@@ -53,37 +56,42 @@ class Overloaded(Exception):
 
 
 class CommitUnknown(Exception):
-    """The connection or the disk failed during the commit. Nobody knows yet whether the work is done."""
+    """The connection or the disk failed during the commit, so it is unknown whether the work was saved."""
 
 
 class WouldWrite(Exception):
-    """Work has come to its first change after `forbid_writing`."""
+    """Stops a dry run: the transaction attempted its first write after `forbid_writing`."""
 
 
 class Store(Protocol):
-    """The store. Asynchronous code can only use it through `run` and `read`."""
+    """The database. Asynchronous code can only use it through `run` and `read`."""
 
     async def run(self, work: Callable[[Transaction], T], *, batched: bool = False) -> T:
-        """Runs `work` in a durable transaction and answers after its commit; an exception rolls back.
+        """Runs `work` in a durable transaction, and returns its result after the commit.
 
-        If it conflicts with another transaction, it is rolled back and runs again, so it must change nothing
-        else. Work that is `batched` may share its transaction with other such work. It claims what it locks.
+        An exception rolls the transaction back. After a conflict with another transaction, `work` is rolled
+        back and run again, so it must have no other side effects. With `batched`, it may share its
+        transaction with other batched work. It must then also `claim` whatever it locks, which keeps out the
+        other work of the batch.
 
-        Raises `Overloaded` if the work could not begin in time or the database was lost before the commit. It
-        was not done then. Raises `CommitUnknown` if nobody can tell.
+        Raises `Overloaded` if the work could not begin in time, or if the database was lost before the
+        commit; nothing was saved then. Raises `CommitUnknown` if the outcome is unknown.
         """
 
     async def read(self, work: Callable[[Transaction], T]) -> T:
         """Runs `work` on a snapshot; writing in it is an error. Never waits for the writer."""
 
     async def read_version(self) -> Hashable:
-        """A value that differs from all earlier ones once anybody has committed a change."""
+        """Returns a value that differs from all earlier ones once any process has committed a change."""
 
     def listen(self, heard: Callable[[], None]) -> None:
-        """Calls `heard` in the running event loop whenever another process has numbered events."""
+        """Calls `heard` in the running event loop whenever another process has added events to the record.
+
+        It may also be called for this process's own events, and after a reconnect.
+        """
 
     async def healthy(self) -> bool:
-        """Whether the database answers, asked now."""
+        """Queries the database, and returns whether it answers."""
 
     async def close(self) -> None:
         """Finishes all work and closes the database."""

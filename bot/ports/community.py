@@ -1,4 +1,4 @@
-"""The port through which the store reads a community."""
+"""The interface through which the store parses a community file."""
 
 from __future__ import annotations
 
@@ -10,4 +10,7 @@ from bot.domain.settings import Settings
 
 class ReadCommunity(Protocol):
     def __call__(self, source: str, settings: Settings = ..., /) -> Community:
-        """Reads the text of a file with the values from chat. Raises FileRefused if they do not fit it."""
+        """Parses the text of a community file, and applies the `settings` that were changed in chat.
+
+        Raises `CommunityFileRefused` if they do not fit the file.
+        """

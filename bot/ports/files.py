@@ -1,4 +1,4 @@
-"""How the content of a file gets from a platform into the store."""
+"""The interfaces for downloading an attached file from a platform and storing its content."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from typing import Protocol, runtime_checkable
 from bot.domain.files import FileProblem, StoredFile
 from bot.ports.messenger import Connection
 
-Content = AsyncGenerator[bytes, None]
-"""The bytes of a file in pieces, so that no file has to fit into memory."""
+ByteStream = AsyncGenerator[bytes, None]
+"""The bytes of a file in chunks, so that no file has to fit into memory."""
 
 
 class FileNotKept(Exception):
-    """A file cannot be kept, and trying again would not help."""
+    """A file cannot be stored, and a retry would not help."""
 
     def __init__(self, problem: FileProblem) -> None:
         super().__init__(problem.value)
@@ -28,16 +28,17 @@ class DueDownload:
     file: StoredFile
     connection: Connection
     source: str
+    """Tells the platform's messenger where to fetch the file."""
     attempts: int
-    """including this one"""
+    """The number of attempts, including this one."""
 
 
 @runtime_checkable
 class FileSource(Protocol):
     """A messenger whose platform has files."""
 
-    def download(self, connection: Connection, source: str) -> Content:
-        """The content of a `Download.source`.
+    def download(self, connection: Connection, source: str) -> ByteStream:
+        """Streams the file at `source`, which is the value that the adapter put into `Download.source`.
 
         Raises `FileNotKept` if the platform refuses, and `Undelivered` if a later attempt may succeed.
         """
@@ -46,9 +47,9 @@ class FileSource(Protocol):
 class FileStorage(Protocol):
     """Checks the content of files, and stores it."""
 
-    async def save(self, file: StoredFile, content: Content) -> None:
-        """Stores the content of a waiting file, and marks it as kept. It closes `content`.
+    async def save(self, file: StoredFile, content: ByteStream) -> None:
+        """Stores the content of a pending file, marks the file as stored, and closes `content`.
 
-        Raises `FileNotKept`, or the error of `content`. The file is then still waiting. If the file
-        has stopped waiting in the meantime, this changes nothing.
+        Raises `FileNotKept`, or the error of `content`; the file then stays pending. If the file has stopped
+        being pending in the meantime, nothing changes.
         """

@@ -1,4 +1,4 @@
-"""Values that the store returns about people: accounts, tenants, installations, stored data."""
+"""Values that the store returns about people, their workspaces and their personal data."""
 
 from __future__ import annotations
 
@@ -15,56 +15,63 @@ from bot.requests import ConversationKey, Hints
 
 @dataclass(frozen=True, slots=True)
 class Conversation:
+    """A stored channel or private chat."""
+
     id: int
     key: ConversationKey
     reference: str
+    """The messenger's own details for reaching it."""
     zone: str
     follows: int | None = None
+    """The id of the group that the channel follows, if any."""
     languages: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Tenant:
-    """A Slack workspace or Teams tenant, as it calls itself; admitted or waiting."""
+    """A Slack workspace or Teams tenant. `name` is the name that it gives itself."""
 
     id: int
     platform: Platform
     key: str
     name: str
     admitted_at: datetime | None
+    """When it was admitted to the community; None while that is pending."""
     organisation_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class KnownPerson:
+    """The sender of a request whose account is already stored."""
+
     identity: Identity
     member: Member
-    admitted: bool
-    """whether their workspace or tenant is admitted; on the web each member signs in"""
-    noted: bool
-    """whether something about them has changed and was stored"""
-    before: Hints | None = None
-    """the details that were stored before, if something has changed"""
+    is_admitted: bool
+    """Whether their workspace or tenant is admitted. Always true on the web, where each member signs in."""
+    has_changed: bool
+    """Whether the request brought new details about their account, which were stored."""
+    previous_hints: Hints | None = None
+    """The profile details that were stored before; only set if `has_changed`."""
 
 
 class NotIntroduced(Exception):
-    """This transaction is read-only, but the identity or conversation must first be stored."""
+    """The sender's account or conversation must be stored first, but this transaction is read-only."""
 
 
 @dataclass(frozen=True, slots=True)
 class Installation:
-    """Our app in somebody's workspace."""
+    """An installation of Plenary's app in a workspace."""
 
     connection: Connection
     app: str
     name: str
-    """of the workspace"""
+    """The name of the workspace."""
     installer: str
-    """who installed it, as the platform knows them"""
+    """The person who installed it, as the platform identifies them."""
     scopes: str
     installed_at: datetime
     token: str = field(repr=False)
-    """sealed; empty once the app was removed there"""
+    """The encrypted token; empty once the app has been removed from the workspace."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,23 +79,25 @@ class StoredRow:
     """A stored row about a person, without data about others."""
 
     table: str
-    kept: PersonalDataKind
+    kind: PersonalDataKind
     values: Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
 class Erasure:
+    """A scheduled or completed erasure of a member's personal data."""
+
     member_id: int
     asked_at: datetime
     due_at: datetime
     asked_by: int | None = None
-    """None if they were inactive for too long"""
+    """The member who requested it; None if the reason is long inactivity."""
     done_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Mention:
-    """The place in the database of a text that names somebody."""
+    """The location of a stored text that contains somebody's name. `key` identifies the row."""
 
     table: str
     column: str
@@ -97,6 +106,8 @@ class Mention:
 
 @dataclass(frozen=True, slots=True)
 class VoteExport:
+    """A log entry which says that a member exported the votes of `subject`, such as "meeting:3"."""
+
     at: datetime
     subject: str
     member_id: int
@@ -104,7 +115,7 @@ class VoteExport:
 
 @dataclass(frozen=True, slots=True)
 class Enquiry:
-    """What somebody wrote to the secretariat, and its reply."""
+    """A member's message to the secretariat, and the secretariat's reply."""
 
     id: int
     member_id: int

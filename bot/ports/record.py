@@ -1,4 +1,8 @@
-"""Values that the store returns about the log, its numbered record and restored backups."""
+"""Values that the store returns about the event log, the record and restored backups.
+
+Commands append events to the log. Once they are numbered, they are the entries of the record. The entries'
+hashes are the leaves of a Merkle tree (RFC 6962), so that a later change can be detected.
+"""
 
 from __future__ import annotations
 
@@ -7,12 +11,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-VOTE_CLOSED = "vote-closed"
-"""The kind of event after which the vote's messages show the tree."""
+VOTE_CLOSED_EVENT = "vote-closed"
+"""The kind of event after which the vote's messages show a `Witness`."""
 
 
 @dataclass(frozen=True, slots=True)
 class Event:
+    """An event in the log. `subject` is the key of what it is about, such as "vote:12"."""
+
     at: datetime
     kind: str
     subject: str
@@ -22,44 +28,47 @@ class Event:
 
 @dataclass(frozen=True, slots=True)
 class Entry:
+    """A numbered entry of the record."""
+
     number: int
     at: int
-    """microseconds since 1970"""
+    """In microseconds since 1970."""
     kind: str
     subject: str
     nonce: str
     leaf: str
+    """The entry's hash in the Merkle tree."""
     canonical: str | None
-    """the text whose hash is the leaf; None if it was erased"""
+    """The text whose hash is `leaf`; None if it was erased."""
 
 
 @dataclass(frozen=True, slots=True)
 class Witness:
-    """The tree after the close of a vote, for the vote's messages."""
+    """The size and root hash of the Merkle tree after a vote has closed. The vote's messages show them."""
 
     size: int
     root: str
     key: str
-    """the public key of the record; empty if there was none yet"""
+    """The public key of the record; empty if there was none yet."""
 
 
 @dataclass(frozen=True, slots=True)
 class Quote:
-    """A text that the record contains only as a salted digest."""
+    """A text that the record contains only as a salted digest, with its salt."""
 
-    words: str
+    text: str
     salt: str
 
 
 @dataclass(frozen=True, slots=True)
 class Epoch:
-    """An epoch of the database: the first, or one that began with a restored backup."""
+    """A period in the life of the database. Each restore of a backup begins a new one."""
 
     number: int
     backed_up_at: datetime | None = None
-    """the time of the backup; what happened after it is missing"""
+    """When the restored backup was made. Everything that happened after that is missing."""
     began_at: datetime | None = None
 
 
-Place = tuple[int, int]
-"""A position in a list that begins with the newest entry. New entries do not change it."""
+PageCursor = tuple[int, int]
+"""A position in a list that is sorted newest first, as (time, row id). New entries do not shift it."""

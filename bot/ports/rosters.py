@@ -1,4 +1,7 @@
-"""Rosters: who is in a channel, according to its platform."""
+"""The interfaces and values for rosters: the lists of who is in each channel.
+
+Plenary reads a channel's roster from its platform, stores it, and refreshes it regularly.
+"""
 
 from __future__ import annotations
 
@@ -11,43 +14,43 @@ from bot.domain.people.people import IdentityKey
 from bot.ports.messenger import Address, Connection
 from bot.requests import ConversationKey, Hints
 
-RENEWED_EVERY = timedelta(hours=6)
-"""Events tell us about most changes earlier, but they can get lost, and older Slack apps get fewer."""
-OUTDATED_AFTER = timedelta(days=1)
-"""A list of this age is dropped if the platform does not renew it."""
+ROSTER_REFRESH_INTERVAL = timedelta(hours=6)
+"""The platform's events report most changes sooner, but they can get lost, and older Slack apps get fewer."""
+MAX_ROSTER_AGE = timedelta(days=1)
+"""A roster of this age is dropped if it cannot be refreshed."""
 
 
 @dataclass(frozen=True, slots=True)
-class Entrance:
-    """How people get into a channel."""
+class ChannelAccess:
+    """A channel's name and link, and who can open it."""
 
     link: str = ""
     is_open: bool = False
-    """whether everybody in its workspace can open it"""
+    """Whether everybody in its workspace can open it."""
     parent: str = ""
-    """the id of the team whose members it may share"""
+    """In Teams, the id of the team whose members the channel may share."""
     name: str | None = None
-    """as people write it, such as “#general”"""
+    """The name as people write it, such as “#general”."""
     is_private: bool = False
-    """whether the platform says that only invited people can read it"""
+    """Whether the platform says that only invited people can read it."""
 
 
 @dataclass(frozen=True, slots=True)
 class RosterPage:
     users: Sequence[str]
-    """the platform's ids of accounts. They are unique across tenants, which may share a channel"""
+    """The platform's ids of the accounts. They are unique across tenants, which may share a channel."""
     cursor: str = ""
-    """names the next page; empty on the last one"""
+    """Identifies the next page; empty on the last one."""
     profiles: Mapping[str, Hints] = field(default_factory=dict)
-    """by user, if the platform sends them with the list; see `ProfileReader`"""
+    """The profiles by account id, if the platform sends them with the list. Otherwise see `ProfileReader`."""
 
 
 @runtime_checkable
 class RosterReader(Protocol):
     """A messenger whose platform has channels. Each call may raise `Undelivered`."""
 
-    async def find_entrance(self, address: Address) -> Entrance:
-        """Describes a channel; raises `Gone` if the platform says that we cannot write there."""
+    async def find_entrance(self, address: Address) -> ChannelAccess:
+        """Returns the details of a channel. Raises `Gone` if the bot cannot write there."""
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         """Returns one page of a channel's members; the first one for an empty `cursor`."""
@@ -58,31 +61,31 @@ class ProfileReader(Protocol):
     """A messenger whose platform lists only the ids of a channel's members."""
 
     async def read_profile(self, user: str) -> Hints:
-        """Bots, closed accounts, open invitations and people of other workspaces count as guests.
+        """Fetches the profile of an account. May raise `Undelivered`.
 
-        May raise `Undelivered`.
+        Bots, closed accounts, pending invitations and people from other workspaces are reported as guests.
         """
 
 
 @dataclass(frozen=True, slots=True)
 class RosterLease:
-    """The right to ask who is in a channel. Only its holder stores the answer."""
+    """One process's temporary right to refresh a channel's roster. Only its holder stores the result."""
 
     conversation_id: int
     address: Address
     read_at: datetime | None
-    """when the stored list was read; None if there is none"""
+    """When the stored roster was read; None if there is none."""
     failures: int
     until: datetime
 
 
 @dataclass(frozen=True, slots=True)
 class KnownChannel:
-    """A channel whose members we know."""
+    """A channel whose roster is stored."""
 
     conversation_id: int
     connection: Connection
-    entrance: Entrance
+    entrance: ChannelAccess
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,14 +96,18 @@ class ClubChannel:
     key: ConversationKey
     name: str
     follows: int | None
+    """The id of the group that the channel follows, if any."""
     is_loading: bool
-    """whether some of its people have not been looked up yet"""
+    """Whether its roster, or the profile of somebody in it, has not been fetched yet."""
     is_unreadable: bool
+    """Whether there is no roster because fetching it has failed."""
 
 
 @dataclass(frozen=True, slots=True)
 class ChannelPerson:
+    """An account in a channel's roster, with its profile (`hints`)."""
+
     code: str
-    """a short id for forms"""
+    """A short id for use in forms."""
     key: IdentityKey
     hints: Hints

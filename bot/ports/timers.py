@@ -1,4 +1,7 @@
-"""The kinds of timers, and a timer that is due."""
+"""The kinds of timers, and a timer that is due.
+
+A timer is a stored row that makes the scheduler act on a subject at a given time, such as closing a vote.
+"""
 
 from __future__ import annotations
 
@@ -54,10 +57,13 @@ class Timer:
 
     key: str
     kind: str
-    """a `TimerKind`, or the name of one from a newer version"""
+    """The value of a `TimerKind`, or an unknown one that a newer version has stored."""
     subject_id: int
     due_at: datetime
 
 
-Occurrences = Callable[[Community, datetime], Iterable[Occurrence]]
-"""Lists meetings of the calendar rule that end after an instant, in order and possibly without end."""
+ListOccurrences = Callable[[Community, datetime], Iterable[Occurrence]]
+"""A function that yields the meetings of a community's calendar rule that end after an instant.
+
+They come in order, and there may be infinitely many.
+"""

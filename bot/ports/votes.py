@@ -1,4 +1,8 @@
-"""Values that the store returns about votes, and the keys of sealed votes."""
+"""Values that the store returns about votes, and the interface for encrypting secret ballots.
+
+A unit is anything that has one vote: an organisation, a seat or a person. The roll is the list of units that
+are entitled to take part in a vote. A sealed vote is one whose choices are stored encrypted.
+"""
 
 from __future__ import annotations
 
@@ -12,11 +16,11 @@ from bot.domain.votes.votes import Ballot, Unit, Vote
 
 @dataclass(frozen=True, slots=True)
 class Turnout:
-    """How many units have voted, including ballots in reserve."""
+    """How many units have voted. A unit counts even if only its alternate has cast a reserve ballot."""
 
     cast: int
     eligible: int
-    """units on the roll without recused ones"""
+    """The units on the roll, except those that have recused themselves."""
     recused: int = 0
 
 
@@ -26,29 +30,32 @@ class CastingFacts:
 
     vote: Vote
     now: datetime
-    """the database's clock, read after the lock"""
+    """The database's clock, read after the lock was taken."""
     unit: Unit | None
-    """the unit this member may cast for, if it is on the roll"""
+    """The unit for which the member may vote; None if none of theirs is on the roll."""
     rank: Rank | None
     identity_id: int
     last_click: datetime | None
+    """When this account last pressed a button in this vote."""
     current: Ballot | None
-    cast_elsewhere: bool
-    """whether this person already cast for another unit in this vote"""
-    recused: bool = False
-    """whether the unit has recused itself"""
+    """The ballot that is already stored for this unit and rank."""
+    has_voted_for_other_unit: bool
+    is_recused: bool = False
+    """Whether the unit has recused itself."""
 
 
 @dataclass(frozen=True, slots=True)
-class CommittedLot:
-    """The numbers a lot is drawn with: the one committed to at the opening, and the one entered since."""
+class RandomDrawSeed:
+    """The numbers that determine a vote's random draw."""
 
     committed: int
+    """The number that was committed to when the vote opened."""
     entered: int | None = None
+    """The number that was entered later, if any."""
 
     @property
     def numbers(self) -> tuple[int, ...]:
-        """The numbers in the order in which they form the key."""
+        """The numbers in the order in which they form the key of the draw."""
         return (self.committed,) if self.entered is None else (self.committed, self.entered)
 
 
@@ -57,24 +64,27 @@ class KeyLost(Exception):
 
 
 class Seals(Protocol):
-    """Seals choices under a vote's key (RULES §4, Secrecy). Every sealed text of a vote is equally long.
+    """Encrypts the choices of a sealed vote with a key of that vote (RULES §4, Secrecy).
 
-    `place` ("o12:delegate") is bound into what is sealed, so that two ballots cannot be exchanged. Closing a
-    vote leaves its key alone, for a commit may fail: a duty destroys it once the vote is recorded as over.
-    A key that only cannot be reached for now (OSError) is not lost: the vote waits for it.
+    All ciphertexts of a vote are equally long. `place` is the ballot's unit and rank, such as "o12:delegate".
+    It is bound into the ciphertext, so that two ballots cannot be exchanged.
+
+    Closing a vote does not destroy its key, because the commit may fail. A background job destroys it once
+    the vote is recorded as over. A key that is only temporarily unavailable (`OSError`) is not lost: the vote
+    waits for it.
     """
 
     def create(self, vote_id: int) -> None:
         """Creates and stores the vote's key, unless there is one."""
 
     def seal(self, vote_id: int, place: str, choice: str, longest: int) -> str:
-        """The choice as ciphertext, padded to `longest` bytes of UTF-8; raises KeyLost."""
+        """Returns the encrypted choice, padded to `longest` bytes of UTF-8. May raise `KeyLost`."""
 
     def unseal(self, vote_id: int, place: str, sealed: str) -> str:
-        """The choice that was sealed; raises KeyLost."""
+        """Returns the decrypted choice. May raise `KeyLost`."""
 
     def list_votes(self) -> frozenset[int]:
-        """All votes that have a key."""
+        """Returns the ids of all votes that have a key."""
 
     def destroy(self, vote_id: int) -> None:
         """Destroys the vote's key, if there is one."""

@@ -1,4 +1,7 @@
-"""Calls to webhooks: what the store returns about them, and who makes them."""
+"""The interface for calling webhooks, and the values that the store returns about pending calls.
+
+Each call delivers one entry of the record, which is the community's numbered log of events.
+"""
 
 from __future__ import annotations
 
@@ -19,41 +22,41 @@ class RecordEntry:
     subject: str
     at: datetime
     leaf: str
-    """its hash, which no other entry has"""
+    """The entry's hash, which is unique."""
 
 
 @dataclass(frozen=True, slots=True)
-class Call:
-    """The next entry for a webhook, leased to one process."""
+class WebhookCall:
+    """The next entry to deliver to a webhook, leased to one process."""
 
     webhook: Webhook
     entry: RecordEntry
     attempts: int
-    """this one included"""
+    """The number of attempts, including this one."""
     lease_until: datetime
 
 
-class CallFailed(Exception):
+class WebhookCallFailed(Exception):
     def __init__(self, trouble: str, wait: timedelta = timedelta(0)) -> None:
         super().__init__(trouble)
         self.trouble = trouble
-        """a `WebhookFailure`, or the status code of the answer"""
+        """A `WebhookFailure`, or the HTTP status of the response."""
         self.wait = wait
-        """the pause that it asked for"""
+        """The delay that the server asked for before a retry."""
 
 
-class Caller(Protocol):
-    """Calls webhooks and seals their secrets."""
+class WebhookCaller(Protocol):
+    """Calls webhooks and encrypts their secrets."""
 
     @property
     def hosts(self) -> Collection[str]:
-        """The hosts that the operator named."""
+        """The hosts that the operator allows webhooks to use."""
 
     def seal(self, secret: str, address: str) -> str:
-        """Encrypts a secret for the store; it only works for this address."""
+        """Encrypts a secret for storage. The result only works for the URL `address`."""
 
     def reseal(self, webhook: Webhook) -> str | None:
-        """Encrypts the secret with the newest key; None if it already is, or cannot be read."""
+        """Returns the secret encrypted with the newest key; None if it already is, or cannot be decrypted."""
 
-    async def tell(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
-        """Sends the content as the message with this id; raises CallFailed."""
+    async def send(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
+        """Sends `content` to the webhook, with `message` as the message id. May raise `WebhookCallFailed`."""

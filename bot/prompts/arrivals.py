@@ -11,7 +11,7 @@ from bot.domain.prompts.arrivals import DeliveryStage, DeliveryStatus, SendingPr
 from bot.people.cards.code_mails import InvitationMail
 from bot.people.unreachable import Invited, find_obstacle
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.kinds import KINDS
 from bot.prompts.planning import DAY, find_delivery_time, list_schedules
@@ -31,7 +31,7 @@ def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None
     why = find_obstacle(tx, member, invited)
     if why is UnreachableReason.INVITED and KINDS[prompt.kind].overrides("render_for_invited"):
         why = None
-    if why or posted.fate is PromptState.PARKED:
+    if why or posted.state is PromptState.PARKED:
         return DeliveryStatus(DeliveryStage.UNREACHED, prompt.due_at, why)
     at = max(prompt.due_at, find_delivery_time(tx, prompt, member, tx.now))
     return DeliveryStatus(DeliveryStage.POSTPONED if at > tx.now else DeliveryStage.UNDER_WAY, at)
@@ -62,7 +62,7 @@ _INVITED: Mapping[str, DeliveryStage] = {
 def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
     invited = tx.deliveries.latest_by_member(InvitationMail.name).values()
     stages = dict(_INVITED)
-    if BY_MAIL in tx.senders.list_broken():
+    if EMAIL_CONNECTION in tx.senders.list_broken():
         stages[PromptState.NEW] = DeliveryStage.UNREACHED
     fresh = [DeliveryStatus(stages[fate], at) for at, fate in invited if fate in stages and at > tx.now - DAY]
     return summarise_deliveries(_find_recent_arrivals(tx).values()), summarise_deliveries(fresh)

@@ -14,7 +14,7 @@ from bot.domain.refusal import Refusal, blame_parameter
 from bot.facts.addresses import find_private_address
 from bot.facts.people import describe_member
 from bot.notifications.audience import list_reached, list_recipients
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts import kinds
 from bot.views import Card, Element, Several, Strong, Style, Text
 
@@ -151,7 +151,7 @@ def name_language(ctx: Context, member: Member) -> str:
 
 def _name_place(ctx: Context, member: Member) -> str:
     way = find_private_address(ctx.tx, member, mails=ctx.can_send_email)
-    if way is None or way.connection == BY_MAIL:
+    if way is None or way.connection == EMAIL_CONNECTION:
         return ctx.l10n.words("by email")
     platform, _ = way.connection
     return ctx.l10n.words("on the web") if platform is Platform.WEB else platform.value.capitalize()

@@ -6,8 +6,8 @@ Only one sender at a time uses a connection, so that the counts in its memory ar
 from __future__ import annotations
 
 from bot.domain.people.people import Platform
-from bot.ports import MAIL, Address
-from bot.ports.messenger import Call, Connection
+from bot.ports import EMAIL_TENANT, Address
+from bot.ports.messenger import Connection, MessengerCall
 from bot.sending.bounded_dict import BoundedDict
 from bot.sending.buckets import Bucket, Rate
 
@@ -71,13 +71,17 @@ class Budgets:
         for key in [key for key in self._buckets if key[:2] == connection]:
             del self._buckets[key]
 
-    def count_free(self, connection: Connection, now: float, call: Call = "post") -> tuple[int, float]:
+    def count_free(
+        self, connection: Connection, now: float, call: MessengerCall = "post"
+    ) -> tuple[int, float]:
         """How many calls of this kind the tenant allows now, and the seconds until there is one."""
         bucket = self._find_bucket((*connection, call), _find_rates(connection, call)[0])
         wait = max(self._find_pause(connection, call, now), bucket.find_wait(now))
         return (0 if wait else int(bucket.count_tokens(now))), wait
 
-    def take(self, address: Address, now: float, call: Call = "post", *, awaited: bool = False) -> float:
+    def take(
+        self, address: Address, now: float, call: MessengerCall = "post", *, awaited: bool = False
+    ) -> float:
         """Takes one call and returns 0, or returns the seconds to wait.
 
         An `awaited` message does not wait for its conversation, which then has a longer pause afterwards.
@@ -96,12 +100,14 @@ class Budgets:
                 bucket.take(now)
         return wait
 
-    def pause(self, connection: Connection, seconds: float, now: float, call: Call | None = None) -> None:
+    def pause(
+        self, connection: Connection, seconds: float, now: float, call: MessengerCall | None = None
+    ) -> None:
         """Waits because the platform asked for it, with this kind of call or with all."""
         paused = (*connection, *((call,) if call else ()))
         self._paused[paused] = max(self._paused.get(paused, 0.0), now + seconds)
 
-    def _find_pause(self, connection: Connection, call: Call, now: float) -> float:
+    def _find_pause(self, connection: Connection, call: MessengerCall, now: float) -> float:
         """Seconds until the platform accepts this kind of call again."""
         return max(
             *(self._paused.get(paused, 0.0) - now for paused in (connection, (*connection, call))), 0.0
@@ -118,10 +124,10 @@ def find_roster_rate(connection: Connection) -> Rate:
     return ROSTERS.get(connection[0], _ANY)
 
 
-def _find_rates(connection: Connection, call: Call) -> tuple[Rate, Rate | None]:
+def _find_rates(connection: Connection, call: MessengerCall) -> tuple[Rate, Rate | None]:
     """The rates of a tenant and of one of its conversations, if it counts there."""
     platform, key = connection
-    if key == MAIL:
+    if key == EMAIL_TENANT:
         return BY_MAIL
     if call == "post":
         return TENANT.get(platform, _ANY), CONVERSATION.get(platform, _ANY)

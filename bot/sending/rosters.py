@@ -21,9 +21,9 @@ from bot.facts.channels import warn_if_private
 from bot.facts.prompts import replan_prompts
 from bot.ports.messenger import Connection
 from bot.ports.rosters import (
-    OUTDATED_AFTER,
-    RENEWED_EVERY,
-    Entrance,
+    MAX_ROSTER_AGE,
+    ROSTER_REFRESH_INTERVAL,
+    ChannelAccess,
     ProfileReader,
     RosterLease,
     RosterReader,
@@ -127,7 +127,7 @@ class RosterKeeper:
         for lease in leases:
             await self.store.run(partial(_note_failure, lease=lease, failure=failure))
 
-    async def _read(self, address: ports.Address) -> tuple[Entrance, Users]:
+    async def _read(self, address: ports.Address) -> tuple[ChannelAccess, Users]:
         """Reads all pages. Half a list is of no use, because we could not tell who has left."""
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, RosterReader):
@@ -170,10 +170,12 @@ def _claim(tx: ports.Transaction, connection: Connection) -> Sequence[RosterLeas
 
 
 def _is_outdated(tx: ports.Transaction, lease: RosterLease) -> bool:
-    return lease.read_at is None or lease.read_at < tx.now - OUTDATED_AFTER
+    return lease.read_at is None or lease.read_at < tx.now - MAX_ROSTER_AGE
 
 
-def _save(tx: ports.Transaction, lease: RosterLease, entrance: Entrance, users: Users) -> list[IdentityKey]:
+def _save(
+    tx: ports.Transaction, lease: RosterLease, entrance: ChannelAccess, users: Users
+) -> list[IdentityKey]:
     """Stores a roster, and returns the accounts to look up."""
     was_private = tx.rosters.is_private(lease.conversation_id)
     tx.rosters.save(lease, entrance, users)
@@ -191,7 +193,7 @@ def _plan_lookups(tx: ports.Transaction, lease: RosterLease, users: Users) -> li
     keys = [IdentityKey(*lease.address.connection, user) for user in users]
     times = tx.channel_people.list_lookups(channel_id, keys)
     new = [key for key in keys if key not in times]
-    due = new + [key for key, at in times.items() if abs(tx.now - at) >= OUTDATED_AFTER]
+    due = new + [key for key, at in times.items() if abs(tx.now - at) >= MAX_ROSTER_AGE]
     known = {key: users[key.user] or NO_PROFILE for key in due if users[key.user] or is_decided(tx, key)}
     save_profiles(tx, channel_id, known)
     tx.channel_people.note_progress(channel_id, lacks_profiles=any(key not in known for key in new))
@@ -216,7 +218,7 @@ def _save_lookups(
 
 def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Undelivered) -> None:
     """A recent list outlasts a short outage. After a refusal, the channel reaches nobody."""
-    wait = min(RETRY * 2 ** min(lease.failures, 10), RENEWED_EVERY)
+    wait = min(RETRY * 2 ** min(lease.failures, 10), ROSTER_REFRESH_INTERVAL)
     if isinstance(failure, LIMITED):
         wait = max(wait, timedelta(seconds=failure.seconds))
     keeps_list = isinstance(failure, (*LIMITED, ports.Uncertain)) and not _is_outdated(tx, lease)

@@ -12,7 +12,7 @@ from typing import TypeVar
 
 from bot import ports
 from bot.domain.people.people import IdentityKey
-from bot.ports.messenger import Call, Connection
+from bot.ports.messenger import Connection, MessengerCall
 from bot.ports.timers import TimerKind
 from bot.requests import ConversationKey
 from bot.sending.rate_limits import Budgets
@@ -94,7 +94,7 @@ class Sender:
 
     def _take_budget(self, outgoing: OutgoingMessage) -> float:
         """Counts the call and returns 0, or returns the seconds until the budget allows it."""
-        call: Call = "edit" if outgoing.reference else "post"
+        call: MessengerCall = "edit" if outgoing.reference else "post"
         return self.budgets.take(outgoing.address, self.monotonic(), call, awaited=outgoing.awaited)
 
     async def _send(self, messenger: ports.Messenger, outgoing: OutgoingMessage, claimed: float) -> None:

@@ -12,7 +12,7 @@ from bot.domain.keys import split_key
 from bot.domain.tools.webhooks import TOPIC_BY_EVENT, WebhookFailure, WebhookTopic, schedule_retry
 from bot.domain.votes.endorsements import gives_endorsement
 from bot.ports import Store, Transaction
-from bot.ports.webhooks import Call, Caller, CallFailed
+from bot.ports.webhooks import WebhookCall, WebhookCaller, WebhookCallFailed
 from bot.sending import RetryingStore, log_failure
 
 log = logging.getLogger("plenary.tools")
@@ -24,7 +24,7 @@ LEASE = timedelta(seconds=60)
 @dataclass(slots=True)
 class WebhookCaller:
     store: Store
-    caller: Caller
+    caller: WebhookCaller
     url: str
     _retrying: RetryingStore = field(init=False)
     _is_resealed: bool = False
@@ -72,14 +72,14 @@ class WebhookCaller:
         call, content = claimed
         if content is not None:
             try:
-                await self.caller.tell(call.webhook, f"msg_{call.entry.leaf[:32]}", content)
-            except CallFailed as failure:
+                await self.caller.send(call.webhook, f"msg_{call.entry.leaf[:32]}", content)
+            except WebhookCallFailed as failure:
                 await self._handle_failure(call, failure)
                 return False
         await self._retrying.run(lambda tx: tx.webhooks.mark_told(call, heard=content is not None))
         return True
 
-    def _claim(self, tx: Transaction, number: int) -> tuple[Call, Mapping[str, object] | None] | None:
+    def _claim(self, tx: Transaction, number: int) -> tuple[WebhookCall, Mapping[str, object] | None] | None:
         call = tx.webhooks.claim(number, LEASE)
         if call is None:
             return None
@@ -88,7 +88,7 @@ class WebhookCaller:
             return None
         return call, describe_event(tx, call, self.url)
 
-    async def _handle_failure(self, call: Call, failure: CallFailed) -> None:
+    async def _handle_failure(self, call: WebhookCall, failure: WebhookCallFailed) -> None:
         log.warning("a webhook did not hear", extra={"webhook": call.webhook.host, "reason": failure.trouble})
 
         def store_failure(tx: Transaction) -> None:
@@ -104,7 +104,7 @@ GONE = "410"
 """The HTTP status of a server that wants no more news."""
 
 
-def describe_event(tx: Transaction, call: Call, url: str) -> Mapping[str, object] | None:
+def describe_event(tx: Transaction, call: WebhookCall, url: str) -> Mapping[str, object] | None:
     """The news about an entry: links, but no member's text. None if it is no news for this webhook."""
     webhook, entry, news = call.webhook, call.entry, TOPIC_BY_EVENT[call.entry.kind]
     about, key = split_key(entry.subject)

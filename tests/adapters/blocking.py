@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 from bot.ports import Address, Messenger
 from bot.ports.files import FileSource
 from bot.ports.messenger import Connection
-from bot.ports.rosters import Entrance, RosterPage, RosterReader
+from bot.ports.rosters import ChannelAccess, RosterPage, RosterReader
 from bot.views import Card, Text
 from tests.rigs.background import run_on
 
@@ -35,7 +35,7 @@ class BlockingMessenger:
     def find(self, address: Address, mark: str) -> str | None:
         return self.run(self.real.find(address, mark))
 
-    def find_entrance(self, address: Address) -> Entrance:
+    def find_entrance(self, address: Address) -> ChannelAccess:
         assert isinstance(self.real, RosterReader)
         return self.run(self.real.find_entrance(address))
 

@@ -16,7 +16,7 @@ from adapters.encryption.vault import Vault
 from adapters.webhooks import CheckedResolver, Webhooks
 from bot.domain.tools.webhooks import Webhook, WebhookFailure, WebhookTopic, sign_message
 from bot.ports import Transaction
-from bot.ports.webhooks import CallFailed
+from bot.ports.webhooks import WebhookCallFailed
 from bot.tools.webhook_calls import WebhookCaller
 from tests.rigs.office import Office
 from tests.rigs.room import Room
@@ -247,14 +247,14 @@ def told(receiver: Receiver, address: str = "") -> None:
     webhook = Webhook(
         1, address, (), sends.seal(SECRET, address), 1, None, None,  # type: ignore[arg-type]
     )  # fmt: skip
-    asyncio.run(sends.tell(webhook, "msg_1", {"type": "ping"}))
+    asyncio.run(sends.send(webhook, "msg_1", {"type": "ping"}))
 
 
 @pytest.mark.parametrize("status", [301, 302, 307, 308])
 def test_no_redirect_is_followed(status: int) -> None:
     with receiving(Receiver()) as other, receiving(Receiver([status])) as tool:
         tool.headers = {"location": other.address}
-        with pytest.raises(CallFailed) as unheard:
+        with pytest.raises(WebhookCallFailed) as unheard:
             told(tool)
 
     assert unheard.value.trouble == str(status)
@@ -270,7 +270,7 @@ def test_who_does_not_answer_is_not_waited_for_long(monkeypatch: pytest.MonkeyPa
     from aiohttp import ClientTimeout
 
     monkeypatch.setattr(outgoing, "TIMEOUT", ClientTimeout(total=0.3))
-    with receiving(Receiver(hangs=True)) as tool, pytest.raises(CallFailed) as unheard:
+    with receiving(Receiver(hangs=True)) as tool, pytest.raises(WebhookCallFailed) as unheard:
         told(tool)
 
     assert unheard.value.trouble == WebhookFailure.SILENT
@@ -279,14 +279,14 @@ def test_who_does_not_answer_is_not_waited_for_long(monkeypatch: pytest.MonkeyPa
 def test_a_port_on_which_nobody_listens_is_told_so() -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
-        with pytest.raises(CallFailed) as unheard:
+        with pytest.raises(WebhookCallFailed) as unheard:
             told(Receiver(port=taken.getsockname()[1]))
 
     assert unheard.value.trouble == WebhookFailure.UNREACHABLE
 
 
 def test_a_host_that_the_operator_took_out_is_told_nothing() -> None:
-    with receiving(Receiver()) as tool, pytest.raises(CallFailed) as unheard:
+    with receiving(Receiver()) as tool, pytest.raises(WebhookCallFailed) as unheard:
         told(tool, f"http://127.0.0.1:{tool.port + 1}/")
 
     assert unheard.value.trouble == WebhookFailure.UNLISTED
@@ -314,7 +314,7 @@ def test_of_the_numbers_behind_a_name_only_those_outside_are_left() -> None:
     )
 
     assert [one["host"] for one in found] == ["93.184.216.34"]
-    with pytest.raises(CallFailed) as unheard:
+    with pytest.raises(WebhookCallFailed) as unheard:
         asyncio.run(CheckedResolver(hosts, Book("10.0.0.1", "::1")).resolve("tools.example.org", 443))
     assert unheard.value.trouble == WebhookFailure.INSIDE
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.domain.people.people import Platform
 from bot.ports import Address, Messenger, Missing, Uncertain
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.views import Button, Card
 from tests.crowd.mishaps import RETENTION, Mishaps
 from tests.crowd.screens import read_view
@@ -49,7 +49,7 @@ class Message:
 
     @property
     def is_mail(self) -> bool:
-        return self.address.connection == BY_MAIL
+        return self.address.connection == EMAIL_CONNECTION
 
 
 class Tap:

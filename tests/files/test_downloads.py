@@ -11,7 +11,7 @@ from bot.domain.files import FileProblem
 from bot.files import downloads
 from bot.files.downloads import LEASE, MOST_ATTEMPTS
 from bot.ports import Uncertain
-from bot.ports.files import Content, FileNotKept
+from bot.ports.files import ByteStream, FileNotKept
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
 from tests.rigs.sample_files import make_pdf
@@ -74,7 +74,7 @@ def test_a_receipt_does_not_wait_for_a_slow_download_and_its_failure_is_reported
 ) -> None:
     has_answered = asyncio.Event()
 
-    async def download_slowly(*_: object) -> Content:
+    async def download_slowly(*_: object) -> ByteStream:
         await has_answered.wait()
         yield b"<html></html>"
 

@@ -14,7 +14,7 @@ from bot.domain.votes.votes import Result
 from bot.facts.votes import find_call, read_vote
 from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.requests import Args, split_command
 from bot.views import Form, Several
 from tests.crowd.screens import read_view
@@ -46,7 +46,7 @@ class ReviewingClub(ChatClub):
         self._corrections = 0
 
     def connect_mail(self) -> None:
-        connections = ((Platform.SLACK, "T1"), (Platform.WEB, "web"), BY_MAIL)
+        connections = ((Platform.SLACK, "T1"), (Platform.WEB, "web"), EMAIL_CONNECTION)
         self.connect(dict.fromkeys(connections, self.platform), self._count_seconds)
 
     def wait_until(self, end: datetime) -> None:

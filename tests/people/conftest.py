@@ -10,7 +10,7 @@ from bot.domain.community import OrganisationRow
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
 from bot.people.organisation_import import load_organisations
-from bot.ports import MAIL
+from bot.ports import EMAIL_TENANT
 from tests.people.post import Mailbox, Post
 from tests.rigs.office import Office
 from tests.rigs.timely import Timely
@@ -68,5 +68,5 @@ def post(office: Office) -> Post:
     """“ana” uses the web, and mail can be sent."""
     office._dispatch = replace(office._dispatch, mails=True)
     mailbox, page = Mailbox(), Mailbox()
-    office.connect({(Platform.WEB, MAIL): mailbox, (Platform.WEB, "web"): page}, lambda: 0.0)
+    office.connect({(Platform.WEB, EMAIL_TENANT): mailbox, (Platform.WEB, "web"): page}, lambda: 0.0)
     return Post(office, mailbox, page, office.member("ana"))

@@ -21,7 +21,7 @@ from bot.people.code_mails import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.people.workspaces import leave_conversation
 from bot.ports import Address, ConnectionBroken, Gone, Transaction, Uncertain
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.requests import ConversationKey, Hints
 from bot.views import Card, Form, Person
 from tests.rigs.club import Club
@@ -57,7 +57,9 @@ class Scene:
         self.office = office
         self.slack, self.mail, self.pages = (Workspace(lambda: office.now) for _ in range(3))
         messengers = {(Platform.SLACK, "T1"): self.slack, (Platform.WEB, "web"): self.pages}
-        office.connect({**messengers, BY_MAIL: self.mail} if mails else messengers, self.count_seconds)
+        office.connect(
+            {**messengers, EMAIL_CONNECTION: self.mail} if mails else messengers, self.count_seconds
+        )
         office.member("Sam", "secretary")
         self.ivy: Member = office.member("Ivy")
         office.do(lambda tx: tx.people.set(self.ivy.id, mail=ADDRESS))

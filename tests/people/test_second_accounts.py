@@ -18,7 +18,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.enrolment import enrol
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.requests import Args, ConversationKey, Hints, Request, split_command
 from bot.views import Button, Card
 from tests.crowd.screens import read_view
@@ -90,7 +90,7 @@ def post(tmp_path: Path) -> Iterator[MailOffice]:
 def chat(post: MailOffice) -> Recorder:
     """What Plenary sends by itself, except emails."""
     chat = Recorder(lambda: post.now)
-    messengers = {(Platform.WEB, "web"): chat, (Platform.TEAMS, TENANT): chat, BY_MAIL: post}
+    messengers = {(Platform.WEB, "web"): chat, (Platform.TEAMS, TENANT): chat, EMAIL_CONNECTION: post}
     post.connect(messengers, lambda: post.now.timestamp())  # type: ignore[arg-type]  # noqa: PLW0108
     return chat
 

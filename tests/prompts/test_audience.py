@@ -19,7 +19,7 @@ from bot.meetings.sign_up_reminders import SignUpReminder
 from bot.people.cards.offices import OfficeChanged
 from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped
-from bot.ports import MAIL, Gone, Transaction
+from bot.ports import EMAIL_TENANT, Gone, Transaction
 from bot.prompts.forecast import forecast_prompts
 from bot.prompts.planning import Schedule, list_audience
 from bot.prompts.upcoming import list_sendings
@@ -152,7 +152,7 @@ class Inviting(Coming):
         super().__init__(folder)
         self.mail = Recorder(lambda: self.now)
         self._dispatch = replace(self._dispatch, mails=True)
-        connections = {(Platform.WEB, "web"): self.platform, (Platform.WEB, MAIL): self.mail}
+        connections = {(Platform.WEB, "web"): self.platform, (Platform.WEB, EMAIL_TENANT): self.mail}
         self.connect(connections, lambda: self.now.timestamp())  # noqa: PLW0108 - the time changes
         self.says("clerk", f"invite B Amina Yusuf {AMINA}")
 

@@ -17,7 +17,7 @@ from bot.people.enrolment import enrol
 from bot.people.signing_in import sign_in
 from bot.people.stopped_mail import set_mail_stopped
 from bot.ports import Gone, Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.requests import Hints, split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
@@ -36,7 +36,7 @@ class InvitingClub(ChatClub):
         self.mail = Recorder(lambda: self.now)
         self._dispatch = replace(self._dispatch, mails=True)
         chats = dict.fromkeys(((Platform.SLACK, "T1"), (Platform.WEB, "web")), self.platform)
-        self.connect({**chats, BY_MAIL: self.mail}, self._count_seconds)
+        self.connect({**chats, EMAIL_CONNECTION: self.mail}, self._count_seconds)
         self.ivy_id = self.add_listed("Ivy")
         self.does("Sam", "invitations")
         self.settle()

@@ -12,7 +12,7 @@ from bot.domain.files import MEGABYTE, StoredFile
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prose import Run, parse_plain_text
 from bot.files.downloads import FileDownloader
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from bot.ports.messenger import Connection
 from bot.requests import Args, ConversationKey, Download, Reply, Request, Written, split_command
 from bot.views import Button, Form
@@ -32,7 +32,7 @@ class FileHost(Recorder):
     download_failures: list[BaseException] = field(default_factory=list)
     """exceptions for the next downloads"""
 
-    async def download(self, _: Connection, source: str) -> Content:
+    async def download(self, _: Connection, source: str) -> ByteStream:
         self.downloaded.append(source)
         if self.download_failures:
             raise self.download_failures.pop()

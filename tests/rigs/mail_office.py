@@ -22,7 +22,7 @@ from bot.domain.meetings.sessions import Sitting
 from bot.domain.people.people import Platform
 from bot.facts.prompts import replan_prompts
 from bot.ports import Address
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.views import Card
 from tests.rigs.office import NOW, WORDS, Office
 from tests.rigs.recorder import Recorder
@@ -67,7 +67,7 @@ class MailOffice(Office):
         self.letters: list[Letter] = []
         self._writer = MailMessenger(SERVER, WORDS, "https://x.test", "", lambda: self.now, self.seals.signer)
         chat = Recorder(lambda: self.now)
-        messengers = {(Platform.WEB, "web"): chat, (Platform.SLACK, "T1"): chat, BY_MAIL: self}
+        messengers = {(Platform.WEB, "web"): chat, (Platform.SLACK, "T1"): chat, EMAIL_CONNECTION: self}
         self.connect(messengers, lambda: self.now.timestamp())  # type: ignore[arg-type]  # noqa: PLW0108
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:

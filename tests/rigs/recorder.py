@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from bot.ports import Address, Gone, Uncertain
-from bot.ports.rosters import Entrance, RosterPage
+from bot.ports.rosters import ChannelAccess, RosterPage
 from bot.views import Button, Card, Text, plain
 
 
@@ -66,10 +66,10 @@ class Recorder:
     async def find(self, address: Address, mark: str) -> str | None:
         return next((sent.mark for sent in self.sent if sent.mark == mark), "") if self.finds else None
 
-    async def find_entrance(self, address: Address) -> Entrance:
+    async def find_entrance(self, address: Address) -> ChannelAccess:
         if address.conversation.id not in self.channels:
             raise Gone("channel_not_found")
-        return Entrance()
+        return ChannelAccess()
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         return RosterPage(self.channels[address.conversation.id])

@@ -10,14 +10,14 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from PIL import ExifTags, Image
 
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 
 OFFICE = "application/vnd.openxmlformats-officedocument"
 CAMERA = "Field Camera 7"
 """In the metadata of `make_jpeg`."""
 
 
-async def stream(content: bytes, piece: int = 64 * 1024) -> Content:
+async def stream(content: bytes, piece: int = 64 * 1024) -> ByteStream:
     for start in range(0, len(content), piece):
         yield content[start : start + piece]
 

@@ -18,7 +18,7 @@ from adapters.program.connection_checks import check_connections
 from adapters.program.settings import read_settings
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.people import Platform
-from bot.ports import MAIL, Address, ConnectionBroken, Gone
+from bot.ports import EMAIL_TENANT, Address, ConnectionBroken, Gone
 from bot.requests import ConversationKey
 from bot.views import Card
 from tests.adapters.web.rig import Browser
@@ -99,7 +99,7 @@ def test_the_refusals_of_postfix_are_understood(postfix: Postfix) -> None:
     def send(sender: str, to: str) -> None:
         server = parse_server(postfix.write_url(), sender)
         messenger = MailMessenger(server, load_localizers(), "https://localhost", "", real_now)
-        address = Address(ConversationKey(Platform.WEB, MAIL, to, personal=True), "", "UTC")
+        address = Address(ConversationKey(Platform.WEB, EMAIL_TENANT, to, personal=True), "", "UTC")
         asyncio.run(messenger.post(address, Card("Hello", (), "en"), "1", repeat=False))
 
     stranger = f"other@{DOMAIN}"

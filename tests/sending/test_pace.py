@@ -14,7 +14,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
 from bot.ports import Address, Throttled, Transaction
-from bot.ports.messenger import Call
+from bot.ports.messenger import MessengerCall
 from bot.requests import ConversationKey, Hints
 from bot.views import Card
 from tests.rigs.office import Office, find_group
@@ -50,7 +50,7 @@ class StrictSlack:
     async def find(self, address: Address, mark: str) -> str | None:
         return ""
 
-    def _take(self, tier: slack.Tier, call: Call, *key: str) -> None:
+    def _take(self, tier: slack.Tier, call: MessengerCall, *key: str) -> None:
         if wait := self._limits.take(tier, *key):
             self.refused += 1
             raise Throttled(wait, call=call)

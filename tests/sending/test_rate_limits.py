@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.people.people import Platform
-from bot.ports import MAIL, Address
+from bot.ports import EMAIL_TENANT, Address
 from bot.requests import ConversationKey
 from bot.sending.rate_limits import EDITS, TENANT, Budgets
 
@@ -33,7 +33,7 @@ def test_a_workspace_as_a_whole_has_its_budget() -> None:
 
 def test_mail_goes_out_as_slowly_as_servers_take_it_and_the_web_does_not_wait_for_it() -> None:
     budgets = Budgets()
-    mail = [address(f"{n}@x.test", MAIL, Platform.WEB) for n in range(100)]
+    mail = [address(f"{n}@x.test", EMAIL_TENANT, Platform.WEB) for n in range(100)]
     sent = sum(budgets.take(one, 0.0) == 0 for one in mail)
     assert sent == 10
     assert budgets.take(mail[50], 0.0) > 1
@@ -42,7 +42,7 @@ def test_mail_goes_out_as_slowly_as_servers_take_it_and_the_web_does_not_wait_fo
 
 def test_what_a_reader_waits_for_goes_before_the_next_notice_to_them_is_allowed() -> None:
     budgets = Budgets()
-    mailbox = address("ana@x.test", MAIL, Platform.WEB)
+    mailbox = address("ana@x.test", EMAIL_TENANT, Platform.WEB)
     while budgets.take(mailbox, 0.0) == 0:
         pass
 

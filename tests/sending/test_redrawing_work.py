@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 def list_outdated(tx: Transaction) -> list[Prompt]:
     tx.writes.process()
-    return [drawing.of.prompts[0] for drawing in tx.drawings.claim(1000)]
+    return [drawing.message.prompts[0] for drawing in tx.drawings.claim(1000)]
 
 
 def test_an_update_redraws_no_digest_no_briefing_and_only_its_authors_request(tmp_path: Path) -> None:

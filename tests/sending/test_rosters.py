@@ -14,7 +14,7 @@ from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.channels import list_outside_channels
 from bot.facts.prompts import replan_prompts
 from bot.ports import Address, ConnectionBroken, Deferred, Gone, Transaction, Uncertain, Undelivered
-from bot.ports.rosters import RENEWED_EVERY, Entrance, RosterPage
+from bot.ports.rosters import ROSTER_REFRESH_INTERVAL, ChannelAccess, RosterPage
 from bot.requests import ConversationKey, Hints
 from bot.sending import rate_limits
 from bot.sending.buckets import Rate
@@ -198,7 +198,7 @@ def test_another_process_takes_over_only_after_the_lease_and_a_late_answer_is_ig
     assert office.list_outside(minutes=9) == {*NAMES}
     assert office.list_outside(minutes=1) == {"eva"}
 
-    office.do(lambda tx: tx.rosters.save(lease, Entrance(), ["eva"]))
+    office.do(lambda tx: tx.rosters.save(lease, ChannelAccess(), ["eva"]))
 
     assert office.do(_list_outside) == {"eva"}
 
@@ -206,21 +206,21 @@ def test_another_process_takes_over_only_after_the_lease_and_a_late_answer_is_ig
 @pytest.mark.parametrize(
     ("entrance", "users", "changed"),
     [
-        (Entrance(), ["ana"], set()),
-        (Entrance(is_open=True), ["ana"], {"rosters"}),
-        (Entrance(), ["ben"], {"channel_members"}),
+        (ChannelAccess(), ["ana"], set()),
+        (ChannelAccess(is_open=True), ["ana"], {"rosters"}),
+        (ChannelAccess(), ["ben"], {"channel_members"}),
     ],
 )
 def test_only_a_reading_with_news_makes_sent_messages_outdated(
-    office: Followed, entrance: Entrance, users: list[str], changed: set[str]
+    office: Followed, entrance: ChannelAccess, users: list[str], changed: set[str]
 ) -> None:
-    def read(tx: Transaction, entrance: Entrance, users: list[str]) -> set[str]:
+    def read(tx: Transaction, entrance: ChannelAccess, users: list[str]) -> set[str]:
         (lease,) = tx.rosters.claim(HERE)
         tx.rosters.save(lease, entrance, users)
         return {*tx._sql.written}
 
-    assert "rosters" in office.do(lambda tx: read(tx, Entrance(), ["ana"]))
-    office.now += RENEWED_EVERY
+    assert "rosters" in office.do(lambda tx: read(tx, ChannelAccess(), ["ana"]))
+    office.now += ROSTER_REFRESH_INTERVAL
 
     assert office.do(lambda tx: read(tx, entrance, users)) == changed
 

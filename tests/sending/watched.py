@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.people.people import Platform
 from bot.ports import Address, Transaction
-from bot.ports.outgoing import Rendering, Shown
+from bot.ports.outgoing import Rendering, ShownContent
 from bot.service.messages.redrawing import Redrawer
 from bot.views import Card
 from tests.crowd.screens import read_view
@@ -30,7 +30,7 @@ class Watched(Coming):
             self.edits.append(reference)
             await edit(address, reference, card)
 
-        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Rendering) -> Shown | None:
+        def note_drawing(redrawer: Redrawer, tx: Transaction, drawing: Rendering) -> ShownContent | None:
             self.drawn.append(drawing)
             return redraw(redrawer, tx, drawing)
 

@@ -45,7 +45,7 @@ def noted(tx: Transaction, conversation: ConversationKey, hints: Hints) -> bool:
     """Stores a request by Ann. Returns whether anything about her had changed."""
     met = expect(tx.accounts.meet(account("Ann"), conversation, hints))
     assert met.member == tx.people.member(met.identity.member_id)
-    return met.noted
+    return met.has_changed
 
 
 def test_using_an_identity_for_the_first_time_stores_where(database: Database) -> None:

@@ -43,9 +43,9 @@ def test_a_recused_unit_has_no_ballot_and_is_told_apart(database: Database) -> N
     turnout = database.read(lambda tx: tx.ballots.turnout(vote.id))
     assert (turnout.cast, turnout.eligible, turnout.recused) == (0, 1, 1)
     facts = database.run(lambda tx: facts_for(tx, vote.id, "Ana"))
-    assert facts.recused
+    assert facts.is_recused
     assert facts.current is None
-    assert not database.run(lambda tx: facts_for(tx, vote.id, "Bo")).recused
+    assert not database.run(lambda tx: facts_for(tx, vote.id, "Bo")).is_recused
 
 
 def test_what_is_left_of_a_sealed_vote_is_who_voted_and_how_often_each_choice(database: Database) -> None:

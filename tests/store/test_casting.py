@@ -58,7 +58,7 @@ def test_a_delegate_casts_for_the_organisation(database: Database, motion: Vote)
         identity_id=ann.id,
         last_click=None,
         current=None,
-        cast_elsewhere=False,
+        has_voted_for_other_unit=False,
     )
 
 
@@ -214,7 +214,7 @@ def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(
     database.run(lambda tx: tx.delegations.end_all(ann))
     database.run(lambda tx: tx.delegations.appoint(organisation(tx, "Ridge").id, ann, Rank.DELEGATE, None))
     moved = facts(database, motion, "Ann")
-    assert (moved.unit, moved.cast_elsewhere) == (
+    assert (moved.unit, moved.has_voted_for_other_unit) == (
         database.read(lambda tx: unit_of(organisation(tx, "Ridge"))),
         True,
     )
@@ -223,8 +223,8 @@ def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(
     database.run(lambda tx: delegate(tx, "New", "Harbour"))
     database.run(lambda tx: cast(tx, motion.id, "New", "no"))
 
-    assert facts(database, motion, "Ann").cast_elsewhere
-    assert not facts(database, motion, "New").cast_elsewhere
+    assert facts(database, motion, "Ann").has_voted_for_other_unit
+    assert not facts(database, motion, "New").has_voted_for_other_unit
 
 
 @on_both

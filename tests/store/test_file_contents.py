@@ -20,7 +20,7 @@ from adapters.uploads.storage import CHUNK, LEAST_FREE, DatabaseFiles, FileGone
 from bot.domain.files import MAX_FILE_BYTES, MEGABYTE, FileProblem, FileState, StoredFile
 from bot.domain.people.people import Member
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
-from bot.ports.files import Content, FileNotKept
+from bot.ports.files import ByteStream, FileNotKept
 from bot.sending import retrying_store
 from store.engine.sqlite import LARGEST_IDLE_WAL
 from store.file_contents import DELETED_AT_ONCE, RESERVED_FOR
@@ -90,7 +90,7 @@ def count_use(database: Database) -> tuple[int, int]:
     return chunks, database.read(lambda tx: tx.file_contents.count_bytes())
 
 
-def find_refusal(files: DatabaseFiles, file: StoredFile, content: Content) -> FileProblem:
+def find_refusal(files: DatabaseFiles, file: StoredFile, content: ByteStream) -> FileProblem:
     with pytest.raises(FileNotKept) as refused:
         asyncio.run(files.save(file, content))
     return refused.value.problem
@@ -135,7 +135,7 @@ def test_a_refused_file_is_not_read_to_its_end(
 ) -> None:
     sent = []
 
-    async def send_endlessly() -> Content:
+    async def send_endlessly() -> ByteStream:
         while True:
             sent.append(CHUNK)
             yield start.ljust(CHUNK)
@@ -225,7 +225,7 @@ def test_files_leave_room_on_the_disk(
     disk = SimpleNamespace(free=LEAST_FREE + len(GUIDE) - 1)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: disk)
 
-    async def fill_disk() -> Content:
+    async def fill_disk() -> ByteStream:
         yield GUIDE[:CHUNK]
         disk.free = LEAST_FREE
         yield GUIDE[CHUNK:]

@@ -92,7 +92,7 @@ def test_a_ballot_of_the_one_keeps_the_other_from_casting_elsewhere(database: Da
     facts = database.run(lambda tx: facts_for(tx, vote.id, "Kept"))
 
     assert facts.unit == unit_of(database.read(lambda tx: organisation(tx, "Ridge")))
-    assert facts.cast_elsewhere
+    assert facts.has_voted_for_other_unit
 
 
 def test_a_registration_is_told_by_the_one_who_is_left(database: Database, harbour: Organisation) -> None:

@@ -7,7 +7,7 @@ from datetime import timedelta
 from bot.domain.people.people import Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.ports import Transaction
-from bot.ports.outgoing import Queue, Turn
+from bot.ports.outgoing import ConnectionQueue, SenderTurn
 from tests.rigs.outgoing import HERE
 from tests.store.scene import DAY, START, Database, newcomer_chat
 
@@ -15,10 +15,10 @@ TIME, MINUTE = timedelta(seconds=20), timedelta(minutes=1)
 OTHER = (Platform.TEAMS, "tenant")
 
 
-def take(database: Database, sender: str) -> Turn | None:
+def take(database: Database, sender: str) -> SenderTurn | None:
     """Lets a sender take its turn."""
 
-    def taken(tx: Transaction) -> Turn | None:
+    def taken(tx: Transaction) -> SenderTurn | None:
         turn = tx.senders.take_turn(HERE, sender, TIME)
         if turn:
             tx.senders.mark_taken(HERE, sender)
@@ -28,32 +28,32 @@ def take(database: Database, sender: str) -> Turn | None:
 
 
 def test_a_connection_is_one_senders_until_it_has_taken_nothing_for_a_time(postgres: Database) -> None:
-    assert take(postgres, "one") == Turn(None, None)
+    assert take(postgres, "one") == SenderTurn(None, None)
     postgres.now = START + TIME - timedelta(seconds=1)
     assert take(postgres, "other") is None
-    assert take(postgres, "one") == Turn(None, None)
+    assert take(postgres, "one") == SenderTurn(None, None)
     postgres.now = START + 2 * TIME - timedelta(seconds=1)
 
-    assert take(postgres, "other") == Turn(TIME, None)
+    assert take(postgres, "other") == SenderTurn(TIME, None)
     assert take(postgres, "one") is None
 
 
 def test_another_connection_is_anybodys_and_a_sender_that_ends_leaves_its_own(postgres: Database) -> None:
     take(postgres, "one")
-    assert postgres.run(lambda tx: tx.senders.take_turn(OTHER, "other", TIME)) == Turn(None, None)
+    assert postgres.run(lambda tx: tx.senders.take_turn(OTHER, "other", TIME)) == SenderTurn(None, None)
 
     postgres.run(lambda tx: tx.senders.release("one"))
     postgres.now = START + timedelta(seconds=1)
 
-    assert take(postgres, "other") == Turn(timedelta(seconds=1), None)
+    assert take(postgres, "other") == SenderTurn(timedelta(seconds=1), None)
 
 
 def test_on_sqlite_whoever_asks_is_the_only_one_left(sqlite: Database) -> None:
     take(sqlite, "killed")
     sqlite.now = START + timedelta(seconds=3)
 
-    assert take(sqlite, "started again") == Turn(timedelta(seconds=3), None)
-    assert take(sqlite, "started again") == Turn(None, None)
+    assert take(sqlite, "started again") == SenderTurn(timedelta(seconds=3), None)
+    assert take(sqlite, "started again") == SenderTurn(None, None)
 
 
 def test_a_pause_outlives_the_sender_that_was_told_of_it(database: Database) -> None:
@@ -82,7 +82,7 @@ def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> N
     database.run(lambda tx: tx.senders.mark_failed(HERE, "status 503"))
 
     queue = next(q for q in database.read(lambda tx: tx.senders.queues()) if q.connection)
-    assert queue == Queue(HERE, 2, START, START, "status 503", START)
+    assert queue == ConnectionQueue(HERE, 2, START, START, "status 503", START)
 
     database.run(lambda tx: tx.senders.mark_working(HERE))
     queue = next(q for q in database.read(lambda tx: tx.senders.queues()) if q.connection)

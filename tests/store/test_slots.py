@@ -173,7 +173,7 @@ def test_a_message_that_was_deleted_does_not_keep_the_others_from_going_out(
     database.now = START + DAY
 
     assert [s.key for s in claim(database)] == ["vote:2"]
-    assert [p.what for p in database.read(lambda tx: tx.slots.list_parked())] == ["vote:1"]
+    assert [p.key for p in database.read(lambda tx: tx.slots.list_parked())] == ["vote:1"]
 
 
 def test_a_deleted_message_is_posted_anew_once(database: Database, chat_id: int) -> None:

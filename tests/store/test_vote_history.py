@@ -10,7 +10,7 @@ from sqlalchemy.exc import IntegrityError
 from bot.domain.votes.history import Step, StepKind
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
-from bot.ports.votes import CommittedLot
+from bot.ports.votes import RandomDrawSeed
 from tests.store.scene import (
     RULE,
     START,
@@ -76,12 +76,12 @@ def test_a_lot_is_committed_to_and_a_number_joined_to_it_once(database: Database
     with pytest.raises(LookupError):
         database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 1))
     database.run(lambda tx: tx.vote_history.commit_lot(vote.id, 2**62 - 1))
-    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) == CommittedLot(2**62 - 1)
+    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) == RandomDrawSeed(2**62 - 1)
 
     database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 42))
 
     lot = database.read(lambda tx: tx.vote_history.lot(vote.id))
-    assert lot == CommittedLot(2**62 - 1, 42)
+    assert lot == RandomDrawSeed(2**62 - 1, 42)
     assert lot.numbers == (2**62 - 1, 42)
     with pytest.raises(LookupError):
         database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 43))

@@ -190,7 +190,7 @@ def test_a_person_cannot_cast_for_two_units_at_once(postgres: Database, live_vot
     assert run_behind(
         postgres,
         lambda tx: cast(tx, live_vote.id, "Voter 0"),
-        lambda tx: facts_for(tx, live_vote.id, "Voter 0").cast_elsewhere,
+        lambda tx: facts_for(tx, live_vote.id, "Voter 0").has_voted_for_other_unit,
         between=move,
     )
 

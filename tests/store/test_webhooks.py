@@ -7,7 +7,7 @@ from datetime import timedelta
 from bot.domain.expecting import expect
 from bot.domain.tools.webhooks import TOPIC_BY_EVENT, Webhook, WebhookTopic
 from bot.ports import Transaction
-from bot.ports.webhooks import Call
+from bot.ports.webhooks import WebhookCall
 from store.schema.tools import NEWS
 from tests.store.scene import DAY, START, Database, person
 
@@ -27,7 +27,7 @@ def hook(database: Database, address: str, *news: WebhookTopic) -> Webhook:
     return database.run(lambda tx: tx.webhooks.add(address, news, "sealed", person(tx, address).id))
 
 
-def claimed(database: Database, webhook: Webhook) -> Call | None:
+def claimed(database: Database, webhook: Webhook) -> WebhookCall | None:
     return database.run(lambda tx: tx.webhooks.claim(webhook.id, MINUTE))
 
 

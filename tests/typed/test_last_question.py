@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.people.people import Platform
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.reply_json import encode_reply
 from bot.requests import Args, split_command
 from bot.views import Card
@@ -164,7 +164,7 @@ def test_yes_to_coming_asks_how(prepared: Office) -> None:
 
 def test_a_label_answers_the_only_open_question_and_otherwise_proposes(tmp_path: Path) -> None:
     with Coming(tmp_path) as office:
-        office.connect({BY_MAIL: office.platform}, lambda: office.now.timestamp())  # noqa: PLW0108 - it changes
+        office.connect({EMAIL_CONNECTION: office.platform}, lambda: office.now.timestamp())  # noqa: PLW0108 - it changes
         (ben,) = office.do(lambda tx: tx.people.find_by_name("ben"))
         office.do(lambda tx: tx.mailboxes.confirm(ben.id, "ben@example.org"))
         office.later(days=2)

@@ -9,7 +9,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
-from bot.ports import MAIL
+from bot.ports import EMAIL_TENANT
 from bot.views import Card
 from tests.people.post import Mailbox, Post
 from tests.rigs.office import as_form, find_group
@@ -116,7 +116,7 @@ def test_the_draft_of_a_straw_poll_offers_to_ask_everybody_instead(led: Timely, 
 def test_somebody_with_only_mail_gets_the_dates_and_their_buttons(led: Timely) -> None:
     led._dispatch = replace(led._dispatch, mails=True)
     post = Post(led, Mailbox(), Mailbox(), led.do(lambda tx: tx.people.find_by_name("ana")[0]))
-    led.connect({(Platform.WEB, MAIL): post.mailbox, (Platform.WEB, "web"): post.page}, lambda: 0.0)
+    led.connect({(Platform.WEB, EMAIL_TENANT): post.mailbox, (Platform.WEB, "web"): post.page}, lambda: 0.0)
     post.prove("ana@example.org")
     led.joins("ben", Role.COLEAD)
 

@@ -11,7 +11,7 @@ import pytest
 from bot.domain.meetings.sessions import Sitting
 from bot.people.enrolment import enrol
 from bot.ports import Transaction
-from bot.ports.rosters import Entrance
+from bot.ports.rosters import ChannelAccess
 from bot.requests import split_command
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
@@ -124,7 +124,7 @@ def test_only_the_people_in_a_private_channel_learn_its_name(club: ChatClub) -> 
         (channel,) = tx.rosters.list_known(tx.groups.plenary.id)
         tx.rosters.forget(channel.conversation_id)
         for lease in tx.rosters.claim(channel.connection):
-            tx.rosters.save(lease, Entrance(name="#board", is_private=True), {"Sam"})
+            tx.rosters.save(lease, ChannelAccess(name="#board", is_private=True), {"Sam"})
 
     club.does("Sam", "office Jo as secretary")
     club.do(make_private)

@@ -89,7 +89,7 @@ def _list_reasons(tx: Transaction, entries: Iterable[Entry]) -> dict[str, object
     quotes = tx.record.quotes(
         str(payload[name]) for payload in payloads for name in ("reason", "letter") if name in payload
     )
-    return {digest: {"salt": quote.salt, "words": quote.words} for digest, quote in quotes.items()}
+    return {digest: {"salt": quote.salt, "words": quote.text} for digest, quote in quotes.items()}
 
 
 def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:

@@ -14,7 +14,7 @@ from adapters.web.api.converters import Reader
 from bot.domain.community import GroupKind
 from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
 from bot.facts.reports import list_reports
-from bot.ports.record import Place
+from bot.ports.record import PageCursor
 
 T = TypeVar("T")
 S = TypeVar("S", bound=schemas.Shape)
@@ -126,7 +126,7 @@ def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[
     return Found([piece for _, piece in part], more)
 
 
-def _read_cursor(cursor: str | None) -> Place | None:
+def _read_cursor(cursor: str | None) -> PageCursor | None:
     if cursor is None:
         return None
     place = re.fullmatch(r"([0-9]{1,18})-([0-9]{1,18})", cursor)

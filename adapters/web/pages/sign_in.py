@@ -24,7 +24,7 @@ from bot.facts.to_do import list_waiting_votes
 from bot.people.code_mails import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.requests import Hints
 from bot.sending.buckets import Rate
 
@@ -44,7 +44,9 @@ def routes(site: Site) -> list[Route]:
         # Chat programs open every link to preview it, so GET must not use up the code.
         visit, query = await site.visit(request), request.query_params
         answered = _read_answers(request) if "answered" in query else {}
-        mails = site.mails and await site.store.read(lambda tx: BY_MAIL not in tx.senders.list_broken())
+        mails = site.mails and await site.store.read(
+            lambda tx: EMAIL_CONNECTION not in tx.senders.list_broken()
+        )
         code, press, to = (answered.get(name, query.get(name, "")) for name in ("code", "press", "to"))
         html = site.make_renderer(visit, forms=True)
         return await site.page(

@@ -104,7 +104,7 @@ class NewsRequested(GroupNotice):
     def _ask(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         quotes = tx.record.quotes([self.sentence_digest]).values() if self.sentence_digest else ()
-        sentence = (ctx.l10n.prose(quote.words) for quote in quotes)
+        sentence = (ctx.l10n.prose(quote.text) for quote in quotes)
         return _ask_for_news(tx, [tx.groups.get(self.group_id)], ctx.reader, ctx.l10n, *sentence)
 
 

@@ -13,7 +13,7 @@ from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL, Connection
+from bot.ports.messenger import EMAIL_CONNECTION, Connection
 from bot.ports.outgoing import BrokenConnection
 from bot.ports.people import Tenant
 from bot.views import Card, Strong, Style, Text
@@ -35,7 +35,7 @@ class ConnectionCut(Notification):
         cut = ctx.tx.senders.list_broken().get(connection)
         if cut is None:
             return None
-        if connection == BY_MAIL:
+        if connection == EMAIL_CONNECTION:
             title = l10n.words("Emails are not being sent")
             headline = l10n.text(
                 "The email server has not accepted any messages from Plenary since {at}.", at=cut.since
@@ -103,7 +103,7 @@ def name_workspace(tenant: Tenant | None, platform: Platform, l10n: Localizer) -
 
 
 def explain_repair(connection: Connection, cut: BrokenConnection, l10n: Localizer) -> tuple[Text, Text]:
-    if connection == BY_MAIL:
+    if connection == EMAIL_CONNECTION:
         remedy = l10n.text(
             "Ask the operator to check the email settings. Nothing has been lost. "
             "Messages that are still relevant will be sent once email is working again."

@@ -38,7 +38,7 @@ from bot.people.cards import claims, closed_accounts, second_accounts, unreachab
 from bot.people.unreachable import list_unreached
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts.cards.first_tasks import list_first_tasks
 from bot.tools.cards import tools
 from bot.views import Spans, Style, join_sentences, plain
@@ -165,8 +165,8 @@ def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> I
 def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Cut connections. The reason of one is shown for all."""
     cut = dict(tx.senders.list_broken())
-    if mail := cut.pop(BY_MAIL, None):
-        more = workspaces.explain_repair(BY_MAIL, mail, l10n)
+    if mail := cut.pop(EMAIL_CONNECTION, None):
+        more = workspaces.explain_repair(EMAIL_CONNECTION, mail, l10n)
         yield Task(TaskKind.UNREACHED, l10n.words("Emails are not being sent"), more=more)
     if cut:
         line = l10n.count_words(

@@ -17,7 +17,7 @@ from bot.people.cards import code_mails as mail_cards
 from bot.people.cards import workspaces
 from bot.people.cards.code_mails import InvitationMail, render_invitation
 from bot.people.code_mails import send_invitation
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts import previews
 from bot.requests import Reply
 from bot.views import plain
@@ -47,8 +47,8 @@ def invitations(ctx: Context) -> Reply:
         _send_invitations(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
         progress = _find_progress(ctx)
     look = (ctx.button("Refresh", "invitations"),) if progress.queued or progress.sent else ()
-    cut = ctx.tx.senders.list_broken().get(BY_MAIL)
-    trouble = workspaces.explain_repair(BY_MAIL, cut, ctx.l10n) if cut and progress.queued else ()
+    cut = ctx.tx.senders.list_broken().get(EMAIL_CONNECTION)
+    trouble = workspaces.explain_repair(EMAIL_CONNECTION, cut, ctx.l10n) if cut and progress.queued else ()
     return ctx.done(
         "Invite everyone", *mail_cards.render_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
     )

@@ -83,7 +83,7 @@ def _list_silent(ctx: Context, poll: QuickPoll) -> set[int]:
     """The people who have not answered, unless they have paused reminders or the poll is on its way."""
     tx = ctx.tx
     first_messages = tx.deliveries.list_about([PollOpened.name], poll.id)
-    awaiting = {planned.prompt.member_id for planned in first_messages if planned.fate is PromptState.NEW}
+    awaiting = {planned.prompt.member_id for planned in first_messages if planned.state is PromptState.NEW}
     asked = list_polled_ids(tx, tx.groups.get(expect(poll.group_id))) - {poll.asker_id}
     silent = tx.people.list_by_ids(asked - tx.quick_polls.answers(poll.id).keys() - awaiting)
     return {member.id for member in silent if (member.snoozed_until or ctx.now) <= ctx.now}

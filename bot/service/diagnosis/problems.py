@@ -20,7 +20,7 @@ from bot.facts.groups import list_outdated_groups
 from bot.people.cards.unreachable import WHY
 from bot.people.unreachable import select_unreached
 from bot.ports import Transaction
-from bot.ports.outgoing import IN_DOUBT, Queue
+from bot.ports.outgoing import RESTORED_REASON, ConnectionQueue
 from bot.ports.votes import Seals
 from bot.votes.restoring import COPY_FOUND
 
@@ -136,10 +136,10 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
     ):
         yield Problem(
             "undeliverable",
-            parked.what,
-            f"{parked.what} cannot reach {parked.whom}: {parked.reason}.",
+            parked.key,
+            f"{parked.key} cannot reach {parked.recipient}: {parked.reason}.",
             "Nothing is broken. If the message matters, ask whether it has arrived."
-            if parked.reason == IN_DOUBT
+            if parked.reason == RESTORED_REASON
             else "Invite or install Plenary there again, or unlink the channel with “unfollow”.",
         )
 
@@ -169,15 +169,15 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             yield Problem("late", name, f"{what}: {why}.", remedy)
 
 
-def _is_paused(queue: Queue, now: datetime) -> bool:
+def _is_paused(queue: ConnectionQueue, now: datetime) -> bool:
     return queue.paused_until is not None and queue.paused_until > now
 
 
-def _is_being_tried(queue: Queue, now: datetime) -> bool:
+def _is_being_tried(queue: ConnectionQueue, now: datetime) -> bool:
     return _is_paused(queue, now) or (queue.tried_at is not None and now - queue.tried_at <= MAX_NORMAL_WAIT)
 
 
-def _explain_wait(queue: Queue, now: datetime) -> tuple[str, str]:
+def _explain_wait(queue: ConnectionQueue, now: datetime) -> tuple[str, str]:
     """Returns why the messages of a connection are waiting, and what the operator can do."""
     if not _is_being_tried(queue, now):
         return (

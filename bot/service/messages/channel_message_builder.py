@@ -16,7 +16,7 @@ from bot.files.chat_lines import add_slack_links
 from bot.groups.call_planning import has_missed_start
 from bot.meetings.announcements import is_too_late
 from bot.ports import ContentRejected, Missing, Transaction, Undelivered
-from bot.ports.outgoing import ChannelMessage, Shown
+from bot.ports.outgoing import ChannelMessage, ShownContent
 from bot.sending import OutgoingMessage
 from bot.service.messages.failed_edits import handle_channel_failure
 from bot.service.messages.live_cards import find_parent_key, render_notice, render_posted
@@ -49,11 +49,11 @@ def build_channel_message(
         if parent_reference == "":
             return None
         if parent_reference:
-            address = replace(address, under=parent_reference)
+            address = replace(address, thread=parent_reference)
         # Only a vote's result is posted without its parent.
         elif split_key(slot.key)[0] != Key.RESULT:
             raise Refusal("The message that this reply refers to cannot be shown.")
-    shown = Shown(digest_card(card))
+    shown = ShownContent(digest_card(card))
     rendered_at = tx.now
     if address.conversation.platform is Platform.SLACK:
         card = add_slack_links(tx, card, slot.conversation_id, builder.localizers(card.language), builder.url)

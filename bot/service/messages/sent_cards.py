@@ -1,8 +1,8 @@
 """Renders a private message again after it was sent, and calculates the digests that show a change.
 
-One message can combine several prompts, each with its own card, called a *part*. `Shown` records what a part
-shows. Some kinds of message report a past moment and must keep their text. For those, `Shown.words` has the
-text as JSON, and only the buttons are updated.
+One message can combine several prompts, each with its own card, called a *part*. `ShownContent` records what
+a part shows. Some kinds of message report a past moment and must keep their text. For those,
+`ShownContent.text_json` has the text as JSON, and only the buttons are updated.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from bot.domain.spelling import hash_text
 from bot.notifications.options import Redraw
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.ports.outgoing import SentMessage, Shown
+from bot.ports.outgoing import SentMessage, ShownContent
 from bot.prompts import kinds
 from bot.reply_json import from_json, to_json
 from bot.service.messages.button_check import FindRefusedButtons
@@ -44,9 +44,9 @@ def _keeps_text(prompt: Prompt) -> bool:
     return kinds.KINDS[prompt.kind].redraw is Redraw.BUTTONS_ONLY
 
 
-def build_shown(prompt: Prompt, card: Card) -> Shown:
+def build_shown(prompt: Prompt, card: Card) -> ShownContent:
     """Returns the record of what a prompt's card shows: its digest, and its text if that must be kept."""
-    return Shown(digest_card(card), _serialise_text(card) if _keeps_text(prompt) else "")
+    return ShownContent(digest_card(card), _serialise_text(card) if _keeps_text(prompt) else "")
 
 
 def render_sent_message(
@@ -58,15 +58,15 @@ def render_sent_message(
     *,
     mails: bool,
     find_refused: FindRefusedButtons,
-) -> tuple[Card, Mapping[Prompt, Shown]]:
+) -> tuple[Card, Mapping[Prompt, ShownContent]]:
     """Returns a private message as it should read now, and what each of its prompts shows."""
     current_cards: list[tuple[Prompt, Card]] = []
     answered_by_part: dict[Hashable, Card] = {}
-    shown: dict[Prompt, Shown] = {}
+    shown: dict[Prompt, ShownContent] = {}
     for prompt in message.prompts:
         card, is_current = render_sent_prompt(tx, prompt, reader, l10n, url, mails=mails)
         if card is None:
-            shown[prompt] = Shown(digest_card(_render_expired(tx, [prompt], reader, l10n)))
+            shown[prompt] = ShownContent(digest_card(_render_expired(tx, [prompt], reader, l10n)))
             continue
         card = card.drop_buttons(find_refused(tx, reader, card.buttons))
         shown[prompt] = build_shown(prompt, card)

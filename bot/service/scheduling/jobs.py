@@ -28,7 +28,7 @@ from bot.minutes.search import INDEX_TIMERS
 from bot.people.timers import PEOPLE_TIMERS
 from bot.phrases import Localizers, fit_localizers
 from bot.ports import Store, Transaction
-from bot.ports.timers import Occurrences, Timer, TimerKind
+from bot.ports.timers import ListOccurrences, Timer, TimerKind
 from bot.ports.votes import Seals
 from bot.prompts import planning
 from bot.sending import RetryingStore, Sender, Workers, log_failure
@@ -72,7 +72,7 @@ class ScheduledJobs:
     """The keys that encrypt secret ballots."""
     sender: Sender
     localizers: Localizers
-    occurrences: Occurrences
+    occurrences: ListOccurrences
     """Lists the dates of recurring meetings."""
     url: str
     on_change: Callable[[], None]

@@ -15,7 +15,7 @@ from math import inf
 from bot.domain.prompts.prompts import Prompt
 from bot.meetings.calendar_invitations import list_invitations
 from bot.ports import Store, Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.timers import TimerKind
 from bot.prompts import planning
 from bot.sending import RetryingStore, Sender
@@ -73,7 +73,7 @@ class Planner:
         plan = await self.retrying_store.read(planning.compute_plan)
         await self._add_to_outbox(plan.prompts)
         await self.retrying_store.run(lambda tx: planning.finish_planning(tx, plan))
-        if BY_MAIL in self.sender.messengers:
+        if EMAIL_CONNECTION in self.sender.messengers:
             invitations = await self.retrying_store.read(list_invitations)
             await self._add_to_outbox(invitations)
 

@@ -58,7 +58,7 @@ def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
     return {
         planned.prompt.member_id
         for planned in ctx.tx.deliveries.list_about(correction.list_names(), correction.poll_id)
-        if planned.fate is PromptState.NEW or correction.from_prompt(planned.prompt) == correction
+        if planned.state is PromptState.NEW or correction.from_prompt(planned.prompt) == correction
     }
 
 

@@ -170,7 +170,7 @@ def test_what_is_not_among_the_few_messages_that_slack_shows_may_have_been_sent(
 
     first = messenger.post(CHANNEL, mark="slot:1")
     assert messenger.find(CHANNEL, "slot:9") == ""
-    thread = replace(CHANNEL, under=first)
+    thread = replace(CHANNEL, thread=first)
     for place, mark in ((CHANNEL, "slot:2"), (CHANNEL, "slot:3"), (thread, "slot:4"), (thread, "slot:5")):
         messenger.post(place, mark=mark)
 
@@ -254,7 +254,7 @@ def test_a_reply_stands_in_its_thread_and_is_found_there(
     slack: FakeSlack, messenger: BlockingMessenger
 ) -> None:
     first = messenger.post(CHANNEL, card("Vote 12"), "slot:7")
-    thread = replace(CHANNEL, under=first)
+    thread = replace(CHANNEL, thread=first)
     reply = messenger.post(thread, card("Ann"), "slot:8")
     messenger.edit(thread, reply, card("Ann, edited"))
 

@@ -81,7 +81,9 @@ def address_without_contact(world: World, user: User) -> Address:
     places = ((other.id, other.id), (world.customs.id, ours), (ours, ours))
     near = tuple(world.channel(conversation=channel, team=team).reference for channel, team in places)
     new_chat = ConversationKey(Platform.TEAMS, fake.tenant, "", personal=True)
-    return Address(new_chat, "", "UTC", IdentityKey(Platform.TEAMS, fake.tenant, user.aad_id), near=near)
+    return Address(
+        new_chat, "", "UTC", IdentityKey(Platform.TEAMS, fake.tenant, user.aad_id), nearby_references=near
+    )
 
 
 def test_without_a_contact_a_person_is_looked_for_once_in_each_team(world: World) -> None:
@@ -114,7 +116,7 @@ def test_somebody_who_is_in_no_known_team_is_gone(world: World, knows_teams: boo
     address = address_without_contact(world, world.fake.add_user(world.fake.tenant, "Cy Tan"))
 
     with pytest.raises(Gone):
-        world.messenger.post(address if knows_teams else replace(address, near=()))
+        world.messenger.post(address if knows_teams else replace(address, nearby_references=()))
     assert world.fake.hits["create"] == 0
 
 

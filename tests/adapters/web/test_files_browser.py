@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, Route
 from adapters.chat import asgi
 from adapters.uploads.storage import DatabaseFiles
 from bot.domain.files import MAX_FILE_BYTES, MEGABYTE, StoredFile
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import Website
 from tests.adapters.web.uploading import AUTHOR, list_names, post_update, store_file, withdraw_update
@@ -74,7 +74,7 @@ def test_a_file_that_would_be_refused_is_named_without_being_sent(
     saved = []
     save = DatabaseFiles.save
 
-    async def note(storage: DatabaseFiles, file: StoredFile, content: Content) -> None:
+    async def note(storage: DatabaseFiles, file: StoredFile, content: ByteStream) -> None:
         saved.append(file.name)
         await save(storage, file, content)
 

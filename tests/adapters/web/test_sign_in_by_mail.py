@@ -18,7 +18,7 @@ from bot.domain.people.people import UnreachableReason
 from bot.people.code_mails import send_invitation, send_sign_in_link
 from bot.people.unreachable import find_obstacle
 from bot.ports import Transaction
-from bot.ports.messenger import BY_MAIL
+from bot.ports.messenger import EMAIL_CONNECTION
 from tests.adapters.web.browsers import assert_accessible, context
 from tests.adapters.web.rig import Browser, Page, Website, website
 from tests.adapters.web.uploading import store_file
@@ -203,7 +203,7 @@ def test_without_mail_there_is_nothing_to_ask_by(story: Path) -> None:
 
 
 def test_while_the_mail_server_refuses_us_no_link_is_promised(mail_site: Website) -> None:
-    mail_site.run(lambda tx: tx.senders.mark_broken(BY_MAIL, "535"))
+    mail_site.run(lambda tx: tx.senders.mark_broken(EMAIL_CONNECTION, "535"))
 
     page = mail_site.visitor().get("/sign-in")
 

@@ -13,7 +13,7 @@ from adapters.uploads.storage import DatabaseFiles
 from bot.domain.expecting import expect
 from bot.domain.files import MEGABYTE, StoredFile
 from bot.ports import Store, Transaction
-from bot.ports.files import Content
+from bot.ports.files import ByteStream
 from store.schema.files import file_chunks, files
 from tests.adapters.web.rig import HTML, Browser, Page, Website
 from tests.rigs.waiting import PATIENCE
@@ -75,7 +75,7 @@ def begin_upload(browser: Browser, subject: str, length: int) -> Iterator[http.c
 async def keep_file(store: Store, subject: str, name: str, content: bytes, author: str) -> StoredFile:
     """Stores a file without a check of rights, and attaches it if there is a `subject`."""
 
-    async def read() -> Content:
+    async def read() -> ByteStream:
         yield content
 
     file = await store.run(lambda tx: tx.files.add(tx.people.find_by_name(author)[0].id, name))
