@@ -78,7 +78,9 @@ async def _prepare(bench: Bench) -> None:
     account = IdentityKey(Platform.SLACK, TEAM, name_voter(0))
     store = opened(find_database(bench.folder))
     try:
-        await store.run(lambda tx: tx.people.grant(expect(tx.accounts.get(account)).member_id, "secretary"))
+        await store.run(
+            lambda tx: tx.people.grant_role(expect(tx.accounts.get(account)).member_id, "secretary")
+        )
         await say(build_core(store, bench.folder / "keys"), f"motion {BODY} “{QUESTION}” as {PROFILE}")
     finally:
         await store.close()

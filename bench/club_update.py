@@ -54,7 +54,7 @@ class BusyClub(Club):
 
     def send_all(self) -> None:
         self._runner.run(self.jobs.deliverer.route())
-        while self.do(lambda tx: tx.deliveries.has_waiting((Platform.SLACK, "T1"))):
+        while self.do(lambda tx: tx.deliveries.has_due((Platform.SLACK, "T1"))):
             self._runner.run(self.jobs.workers.round())
             self.now += timedelta(seconds=1)
 

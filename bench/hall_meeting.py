@@ -86,7 +86,7 @@ def _send_round(tx: Transaction, like: int) -> None:
     """The call is not opened, so that its messages do not disturb the measurement."""
     vote = expect(tx.votes.get(like))
     call = tx.votes.add_draft(vote.group_id, FIRST, vote.rule, vote.closes_at, None, None, chose_close=False)
-    tx.minutes.add_call(MEETING, call.id)
+    tx.minutes.add_consensus_call(MEETING, call.id)
 
 
 def _sign_up(tx: Transaction, numbers: range) -> None:

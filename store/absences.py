@@ -16,27 +16,31 @@ from store.statements.subject import Subject
 
 
 class Absences(Subject):
-    def set(self, member_id: int, until: datetime) -> None:
-        """Sets an absence from now on, or changes the end of the current one."""
-        now, own = self._sql.now, absences.c.member_id == member_id
-        running = update(absences).where(own, absences.c.since <= now, absences.c.until > now)
-        if not self._sql.change(running.values(until=until)) and until > now:
+    def set_current(self, member_id: int, until: datetime) -> None:
+        """Changes the end of the member's current absence, or starts one now if there is none."""
+        now, is_own = self._sql.now, absences.c.member_id == member_id
+        current_absence = update(absences).where(is_own, absences.c.since <= now, absences.c.until > now)
+        if not self._sql.execute_write(current_absence.values(until=until)) and until > now:
             self.add(member_id, now, until)
 
     def add(self, member_id: int, since: datetime, until: datetime) -> None:
         self._sql.insert(absences, member_id=member_id, since=since, until=until)
 
-    def drop_planned(self, member_id: int) -> None:
-        own = absences.c.member_id == member_id
-        self._sql.execute(delete(absences).where(own, absences.c.since > self._sql.now))
+    def delete_planned(self, member_id: int) -> None:
+        """Deletes the member's absences that have not begun."""
+        is_own = absences.c.member_id == member_id
+        self._sql.execute(delete(absences).where(is_own, absences.c.since > self._sql.now))
 
-    def list_ahead(self, member_id: int) -> Sequence[Absence]:
-        """A member's absences that have not ended."""
-        own = self._list_by(partial(read_row, Absence), absences.c.member_id, member_id)
-        return sorted((one for one in own if one.until > self._sql.now), key=lambda one: one.since)
+    def list_current_and_planned(self, member_id: int) -> Sequence[Absence]:
+        """Returns a member's current and future absences, earliest first."""
+        own_absences = self._list_by(partial(read_row, Absence), absences.c.member_id, member_id)
+        return sorted(
+            (absence for absence in own_absences if absence.until > self._sql.now),
+            key=lambda absence: absence.since,
+        )
 
     def of_group(self, group_id: int) -> Sequence[Absence]:
-        """Absences of the group's current representatives."""
+        """Returns all absences of the group's current representatives, including past ones."""
         representatives = select(memberships.c.member_id).where(
             memberships.c.group_id == group_id,
             memberships.c.role == Role.REPRESENTATIVE,

@@ -1,4 +1,9 @@
-"""The archive of decisions, votes, outputs and updates, with the databases' own full text search."""
+"""The search index of decisions, votes, outputs, updates, calls and minutes.
+
+Each entry is a `Piece`, which is identified by its kind and its `number`, the id in its own table. The entry
+holds only the normalised words of the text. SQLite and PostgreSQL search them with their own full-text
+search.
+"""
 
 from __future__ import annotations
 
@@ -36,12 +41,12 @@ from store.schema.archive import archive
 from store.schema.types import Id
 from store.statements.subject import Subject
 
-_ON_SQLITE = "archive.id IN (SELECT rowid FROM archive_words WHERE archive_words MATCH :asked)"
-_ON_POSTGRES = "to_tsvector('simple', archive.words) @@ to_tsquery('simple', :asked)"
+_SQLITE_MATCH = "archive.id IN (SELECT rowid FROM archive_words WHERE archive_words MATCH :asked)"
+_POSTGRES_MATCH = "to_tsvector('simple', archive.words) @@ to_tsquery('simple', :asked)"
 
 
 class Archive(Subject):
-    """Votes that have opened, decisions of the room, outputs, updates and published minutes as they read now.
+    """Indexes the current text of opened votes, meetings' decisions, outputs, updates and published minutes.
 
     Every change of such a text updates the archive in the same transaction.
     """
@@ -55,113 +60,138 @@ class Archive(Subject):
         group_id: int = NO_GROUP,
         meeting_id: int | None = None,
     ) -> None:
+        """Indexes a text. If it has no words, its entry is deleted."""
         if words := split_for_index(content):
-            place = {"at": at, "group_id": group_id, "meeting_id": meeting_id}
+            filter_columns = {"at": at, "group_id": group_id, "meeting_id": meeting_id}
             piece = {"kind": kind.value, "number": number, "words": " ".join(words)}
-            self._sql.upsert(archive, ("kind", "number"), **piece, **place)
+            self._sql.upsert(archive, ("kind", "number"), **piece, **filter_columns)
         else:
             self.erase(kind, number)
 
     def erase(self, kind: PieceKind, number: int) -> None:
-        self._sql.execute(delete(archive).where(*_is(kind, number)))
+        self._sql.execute(delete(archive).where(*_match_piece(kind, number)))
 
     def erase_minutes(self, meeting_id: int | None = None) -> None:
-        """Deletes the minutes of one meeting from the index; by default those of all."""
+        """Deletes the minutes of one meeting from the index, or those of all meetings by default."""
         kinds = (PieceKind.MINUTES.value, PieceKind.PUBLIC_MINUTES.value)
-        erasing = delete(archive).where(archive.c.kind.in_(kinds))
-        self._sql.execute(erasing if meeting_id is None else erasing.filter_by(number=meeting_id))
+        statement = delete(archive).where(archive.c.kind.in_(kinds))
+        self._sql.execute(statement if meeting_id is None else statement.filter_by(number=meeting_id))
 
     def replace_words(self, kind: PieceKind, number: int, content: str) -> None:
-        """Gives an entry other words, if it is in the archive. A call that is there without a topic stays."""
-        words = " ".join(split_for_index(content))
-        has_text = archive.c.words != PieceKind.CALL.value
-        self._sql.execute(update(archive).where(*_is(kind, number), has_text).values(words=words))
+        """Replaces the text of an entry, if it exists.
 
-    def drop_old_words(self) -> None:
-        """SQLite keeps replaced words in its index until it merges the index's parts."""
+        A call that is indexed without a topic is left alone.
+        """
+        words = " ".join(split_for_index(content))
+        # A call without a topic is indexed under the single word “call”.
+        has_text = archive.c.words != PieceKind.CALL.value
+        self._sql.execute(update(archive).where(*_match_piece(kind, number), has_text).values(words=words))
+
+    def purge_replaced_words(self) -> None:
+        """Merges the parts of SQLite's index, which until then still contains replaced and deleted words."""
         if not self._sql.is_postgres:
             self._sql.execute(text("INSERT INTO archive_words(archive_words) VALUES ('optimize')"))
 
     def set_date(self, kind: PieceKind, number: int, at: datetime) -> None:
-        self._sql.execute(update(archive).where(*_is(kind, number)).values(at=at))
+        self._sql.execute(update(archive).where(*_match_piece(kind, number)).values(at=at))
 
-    def find(self, wanted: SearchCriteria, limit: int, skip: int = 0) -> Sequence[Piece]:
-        """Finds entries, newest first. A search for words lists decisions before everything else."""
-        decided = archive.c.kind.in_([kind.value for kind in DECISION_KINDS])
-        order = (decided.desc(),) if wanted.terms or wanted.puts_decisions_first else ()
-        query = select(archive.c.kind, archive.c.number).where(*self._conditions(wanted))
+    def find(self, criteria: SearchCriteria, limit: int, skip: int = 0) -> Sequence[Piece]:
+        """Returns matching entries, newest first.
+
+        A search for words lists votes and decisions before the rest.
+        """
+        is_decision = archive.c.kind.in_([kind.value for kind in DECISION_KINDS])
+        order = (is_decision.desc(),) if criteria.terms or criteria.puts_decisions_first else ()
+        query = select(archive.c.kind, archive.c.number).where(*self._build_conditions(criteria))
         rows = self._sql.execute(
             query.order_by(*order, archive.c.at.desc(), archive.c.id.desc()).limit(limit).offset(skip)
         )
         return [Piece(PieceKind(row.kind), row.number) for row in rows]
 
     def list_votes(self, group_id: int, since: datetime, limit: int) -> Sequence[int]:
-        """The numbers of a group's votes from an instant on, newest first."""
-        return [row.number for row in self._sql.rows(_votes, group=group_id, since=since, limit=limit)]
+        """Returns the ids of a group's votes from `since` on, newest first."""
+        return [row.number for row in self._sql.rows(_select_votes, group=group_id, since=since, limit=limit)]
 
     def list_after(
-        self, place: PageCursor | None, wanted: SearchCriteria, limit: int
+        self, cursor: PageCursor | None, criteria: SearchCriteria, limit: int
     ) -> Sequence[tuple[PageCursor, Piece]]:
-        """The entries after a place in the list, newest first. Late pages are as fast as the first."""
+        """Returns the page of entries after `cursor`, newest first, each with its own cursor.
+
+        A cursor is (time, row id), and None gives the first page. Late pages are as fast as the first.
+        """
         at = type_coerce(archive.c.at, Id)
         query = select(archive.c.kind, archive.c.number, at.label("at"), archive.c.id)
-        # Keeps the database from using the index of kinds, which would sort all rows for each page.
-        kinds = archive.c.kind.concat("").in_([kind.value for kind in wanted.kinds])
-        query = query.where(kinds, *self._conditions(replace(wanted, kinds=tuple(PieceKind))))
-        if place:
-            query = query.where(at <= place[0], or_(at < place[0], archive.c.id < place[1]))
+        # Appending "" keeps the database from using the index of kinds, which would sort all rows for each
+        # page.
+        has_kind = archive.c.kind.concat("").in_([kind.value for kind in criteria.kinds])
+        query = query.where(has_kind, *self._build_conditions(replace(criteria, kinds=tuple(PieceKind))))
+        if cursor:
+            query = query.where(at <= cursor[0], or_(at < cursor[0], archive.c.id < cursor[1]))
         rows = self._sql.execute(query.order_by(archive.c.at.desc(), archive.c.id.desc()).limit(limit))
         return [((row.at, row.id), Piece(PieceKind(row.kind), row.number)) for row in rows]
 
-    def count(self, wanted: SearchCriteria) -> int:
-        query = select(func.count()).select_from(archive).where(*self._conditions(wanted))
+    def count(self, criteria: SearchCriteria) -> int:
+        query = select(func.count()).select_from(archive).where(*self._build_conditions(criteria))
         number: int = self._sql.execute(query).scalar_one()
         return number
 
-    def _conditions(self, wanted: SearchCriteria) -> Iterator[ColumnElement[bool] | TextClause]:
-        if len(wanted.kinds) < len(PieceKind):  # otherwise SQLite uses the index of kinds
-            yield archive.c.kind.in_([kind.value for kind in wanted.kinds])
-        if wanted.groups:
-            yield archive.c.group_id.in_(wanted.groups)
-        if wanted.meeting_id is not None:
-            yield archive.c.meeting_id == wanted.meeting_id
-        if wanted.since is not None:
-            yield archive.c.at >= wanted.since
-        if wanted.until is not None:
-            yield archive.c.at < wanted.until
-        if wanted.allowed_numbers is None:
+    def _build_conditions(self, criteria: SearchCriteria) -> Iterator[ColumnElement[bool] | TextClause]:
+        # Omitted if all kinds are wanted, because SQLite would then use the index of kinds.
+        if len(criteria.kinds) < len(PieceKind):
+            yield archive.c.kind.in_([kind.value for kind in criteria.kinds])
+        if criteria.groups:
+            yield archive.c.group_id.in_(criteria.groups)
+        if criteria.meeting_id is not None:
+            yield archive.c.meeting_id == criteria.meeting_id
+        if criteria.since is not None:
+            yield archive.c.at >= criteria.since
+        if criteria.until is not None:
+            yield archive.c.at < criteria.until
+        # The public edition of minutes is only found if it is explicitly allowed.
+        if criteria.allowed_numbers is None:
             yield archive.c.kind != PieceKind.PUBLIC_MINUTES.value
         else:
             yield or_(
+                # This is always false, so that an empty mapping matches nothing.
                 archive.c.id.in_(()),
                 *(
-                    and_(archive.c.kind == k.value, archive.c.number.in_(n))
-                    for k, n in wanted.allowed_numbers.items()
+                    and_(archive.c.kind == allowed_kind.value, archive.c.number.in_(numbers))
+                    for allowed_kind, numbers in criteria.allowed_numbers.items()
                 ),
             )
-        if wanted.terms:
-            yield or_(self._match_words(wanted.terms), archive.c.group_id.in_(wanted.named_group_ids))
+        if criteria.terms:
+            yield or_(self._match_words(criteria.terms), archive.c.group_id.in_(criteria.named_group_ids))
 
     def _match_words(self, terms: Collection[Term]) -> ColumnElement[bool] | TextClause:
-        """Matches texts with all of these words. Words have only letters and digits, so quoting is safe."""
+        """Matches texts that contain all these terms.
+
+        Words have only letters and digits, so quoting is safe.
+        """
         if not all(term.words for term in terms):
             return archive.c.id.in_(())
         if self._sql.is_postgres:
+            # For example ('test':*) & ('new' <-> 'module'), where :* matches a prefix and <-> the next word.
             passages = (" <-> ".join(f"'{word}'{':*' * t.is_prefix}" for word in t.words) for t in terms)
-            return text(_ON_POSTGRES).bindparams(asked=" & ".join(f"({passage})" for passage in passages))
-        asked = " AND ".join(f'"{" ".join(t.words)}"{" *" * t.is_prefix}' for t in terms)
-        return text(_ON_SQLITE).bindparams(asked=asked)
+            return text(_POSTGRES_MATCH).bindparams(asked=" & ".join(f"({passage})" for passage in passages))
+        # For example "test" * AND "new module", where * matches a prefix.
+        expression = " AND ".join(f'"{" ".join(t.words)}"{" *" * t.is_prefix}' for t in terms)
+        return text(_SQLITE_MATCH).bindparams(asked=expression)
 
 
-def _is(kind: PieceKind, number: int) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
+def _match_piece(kind: PieceKind, number: int) -> tuple[ColumnElement[bool], ColumnElement[bool]]:
     return archive.c.kind == kind.value, archive.c.number == number
 
 
-def _votes() -> Select[Any]:
-    row = archive.c
-    wanted = (
-        row.kind == PieceKind.VOTE.value,
-        row.group_id == bindparam("group"),
-        row.at >= bindparam("since"),
+def _select_votes() -> Select[Any]:
+    columns = archive.c
+    conditions = (
+        columns.kind == PieceKind.VOTE.value,
+        columns.group_id == bindparam("group"),
+        columns.at >= bindparam("since"),
     )
-    return select(row.number).where(*wanted).order_by(row.at.desc(), row.id.desc()).limit(bindparam("limit"))
+    return (
+        select(columns.number)
+        .where(*conditions)
+        .order_by(columns.at.desc(), columns.id.desc())
+        .limit(bindparam("limit"))
+    )

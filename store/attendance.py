@@ -1,4 +1,8 @@
-"""Attendance: which organisations were present in a session."""
+"""Attendance: which organisations were present in the sessions of a meeting.
+
+Each check-in or roll-call entry is a `Mark`. Marks are appended and never changed: a later one replaces an
+earlier one.
+"""
 
 from __future__ import annotations
 
@@ -25,29 +29,36 @@ class Attendance(Subject):
         member_id: int | None = None,
         has_left: bool = False,
     ) -> None:
-        """Stores whether an organisation was present: reported by `member_id`, or in a roll-call if None."""
+        """Stores whether an organisation is present.
+
+        `member_id` is the person who checked in, or None in a roll-call. `said_by` is the member who entered
+        the mark.
+        """
         mark = {"presence": presence, "member_id": member_id, "said_by": said_by, "at": self._sql.now}
         self._sql.insert_prepared(
             marks, session_id=session_id, organisation_id=organisation_id, has_left=has_left, **mark
         )
 
     def of_meeting(self, meeting_id: int, before: datetime | None = None) -> Sequence[Mark]:
-        """Attendance entries in order; with `before`, only those made by then."""
-        rows = self._sql.rows(_marks, meeting=meeting_id)
+        """Returns a meeting's marks, oldest first.
+
+        With `before`, it returns only those made before that time.
+        """
+        rows = self._sql.rows(_select_marks, meeting=meeting_id)
         return [read_row(Mark, row) for row in rows if before is None or row.at < before]
 
-    def keep_first(self, meeting_id: int, count: int) -> None:
-        """Deletes a meeting's later entries."""
-        later = [row.id for row in self._sql.rows(_marks, meeting=meeting_id)[count:]]
-        self._sql.execute(delete(marks).where(marks.c.id.in_(later)))
+    def delete_after_first(self, meeting_id: int, count: int) -> None:
+        """Deletes all of a meeting's marks except the first `count`."""
+        later_ids = [row.id for row in self._sql.rows(_select_marks, meeting=meeting_id)[count:]]
+        self._sql.execute(delete(marks).where(marks.c.id.in_(later_ids)))
 
     def of_organisation(self, meeting_id: int, organisation_id: int) -> Sequence[Mark]:
-        """The attendance entries of one organisation, in order."""
-        rows = self._sql.rows(_marks_of, meeting=meeting_id, organisation=organisation_id)
+        """Returns the marks of one organisation in a meeting, oldest first."""
+        rows = self._sql.rows(_select_marks_of_organisation, meeting=meeting_id, organisation=organisation_id)
         return [read_row(Mark, row) for row in rows]
 
 
-def _marks() -> Select[Any]:
+def _select_marks() -> Select[Any]:
     return (
         select(marks)
         .join(sessions, sessions.c.id == marks.c.session_id)
@@ -56,5 +67,5 @@ def _marks() -> Select[Any]:
     )
 
 
-def _marks_of() -> Select[Any]:
-    return _marks().where(marks.c.organisation_id == bindparam("organisation"))
+def _select_marks_of_organisation() -> Select[Any]:
+    return _select_marks().where(marks.c.organisation_id == bindparam("organisation"))

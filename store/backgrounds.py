@@ -1,4 +1,7 @@
-"""Backgrounds and papers of agenda items, votes and meetings."""
+"""The reading material for agenda items, votes and meetings: a text, links to papers, and files.
+
+`about` says which of the three a background belongs to, and `subject_id` is that thing's id.
+"""
 
 from __future__ import annotations
 
@@ -14,17 +17,18 @@ from store.statements.subject import Subject
 
 class Backgrounds(Subject):
     def get(self, about: BackgroundSubject, subject_id: int) -> Background:
-        """The background of something. It is empty if nobody has written one."""
-        row = self._sql.row(_background, about=about.value, subject_id=subject_id)
-        attached = Files(self._sql).list_attached(about.build_key(subject_id))
-        files = tuple(file for file in attached if file.is_listed)
+        """Returns the background, which is empty if nobody has written one."""
+        row = self._sql.row(_select_background, about=about.value, subject_id=subject_id)
+        attached_files = Files(self._sql).list_attached(about.build_key(subject_id))
+        files = tuple(file for file in attached_files if file.is_listed)
         if row is None:
             return Background(files=files)
+        # Each line is a title, a space and a URL.
         lines = (line.rpartition(" ") for line in row.papers.splitlines())
         return Background(row.text, tuple(Paper(url, title) for title, _, url in lines), files)
 
     def set(self, about: BackgroundSubject, subject_id: int, background: Background, member_id: int) -> None:
-        """Replaces the text and the papers, and adds the files. Files that it has already stay."""
+        """Replaces the text and the papers, and attaches the files. Files that are already attached stay."""
         key = {"about": about.value, "subject_id": subject_id}
         content = {"text": background.text, "papers": format_papers(background.papers)}
         self._sql.upsert(backgrounds, list(key), **key, **content, member_id=member_id, at=self._sql.now)
@@ -32,7 +36,7 @@ class Backgrounds(Subject):
             Files(self._sql).attach(about.build_key(subject_id), file.id)
 
 
-def _background() -> Select[Any]:
+def _select_background() -> Select[Any]:
     return select(backgrounds).where(
         backgrounds.c.about == bindparam("about"), backgrounds.c.subject_id == bindparam("subject_id")
     )

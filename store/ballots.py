@@ -1,4 +1,9 @@
-"""The ballots of votes, and recusals."""
+"""Reads and counts the ballots of votes, and stores recusals. `store.casting` stores new ballots.
+
+A unit is an organisation or person with one vote, and the roll lists the units of a vote. A unit has at most
+one current ballot per rank (delegate or alternate). Ballots that were changed or withdrawn move to the table
+`superseded`. In a sealed vote, the choices are encrypted until the count.
+"""
 
 from __future__ import annotations
 
@@ -15,72 +20,75 @@ from store.statements.subject import Subject
 
 
 class Ballots(Subject):
-    def current_ballots(self, vote_id: int) -> Sequence[Ballot]:
-        """The current ballots, by unit and rank."""
+    def list_current(self, vote_id: int) -> Sequence[Ballot]:
+        """Returns the current ballots, sorted by unit and rank."""
         rows = self._sql.execute(select(ballots).where(ballots.c.vote_id == vote_id))
         return sorted(map(read_ballot, rows), key=lambda ballot: (ballot.unit, ballot.rank))
 
-    def list_cast(self, vote_id: int) -> Sequence[Ballot]:
-        """The current ballots, and those that were changed or withdrawn."""
-        replaced = self._list(read_ballot, select(superseded).filter_by(vote_id=vote_id))
-        return [*replaced, *self.current_ballots(vote_id)]
+    def list_including_superseded(self, vote_id: int) -> Sequence[Ballot]:
+        """Returns the ballots that were changed or withdrawn, followed by the current ones."""
+        superseded_ballots = self._list(read_ballot, select(superseded).filter_by(vote_id=vote_id))
+        return [*superseded_ballots, *self.list_current(vote_id)]
 
     def count_choices(self, vote_id: int) -> Mapping[str, int]:
-        """How many units made each choice. An alternate's ballot counts only without the delegate's."""
-        return dict(sorted(self._sql.rows(_choices, vote=vote_id)))
+        """Returns how many units made each choice.
+
+        An alternate's ballot counts only if the delegate has none.
+        """
+        return dict(sorted(self._sql.rows(_select_choice_counts, vote=vote_id)))
 
     def of_unit(self, vote_id: int, unit: str) -> Sequence[Ballot]:
-        """A unit's current ballots, the alternate's first."""
-        rows = self._sql.rows(_ballots_of, vote=vote_id, unit=unit)
+        """Returns a unit's current ballots, the alternate's first."""
+        rows = self._sql.rows(_select_ballots_of_unit, vote=vote_id, unit=unit)
         return sorted(map(read_ballot, rows), key=lambda ballot: ballot.rank)
 
-    def count_written(self, vote_id: int) -> int:
-        """Counts all ballots ever stored, including replaced ones."""
+    def count_including_superseded(self, vote_id: int) -> int:
         counts = (select(func.count()).where(table.c.vote_id == vote_id) for table in (ballots, superseded))
         return sum(self._sql.execute(count).scalar_one() for count in counts)
 
     def count_recorded(self, vote_id: int) -> int:
-        """Counts the current ballots that a secretary has recorded."""
-        return int(self._sql.row(_recorded, vote=vote_id).number)
+        """Counts the current ballots that a secretary has recorded on behalf of a unit."""
+        return int(self._sql.row(_select_recorded_count, vote=vote_id).number)
 
-    def units_that_voted(self, vote_id: int) -> frozenset[str]:
-        """Units with a ballot of any rank."""
+    def list_units_that_voted(self, vote_id: int) -> frozenset[str]:
+        """Returns the units that have a ballot of any rank."""
         rows = self._sql.execute(select(ballots.c.unit).where(ballots.c.vote_id == vote_id).distinct())
         return frozenset(rows.scalars())
 
-    def turnout(self, vote_id: int) -> Turnout:
-        """How many units have a ballot, of how many on the roll that have not recused themselves."""
-        row = self._sql.row(_turnout, vote=vote_id)
+    def count_turnout(self, vote_id: int) -> Turnout:
+        """Returns how many units have voted, are eligible, and have recused themselves."""
+        row = self._sql.row(_select_turnout, vote=vote_id)
         return Turnout(row.cast, row.roll - row.recused, row.recused)
 
     def is_awaited(self, unit: str) -> bool:
         """Whether an open vote still waits for the ballot of this unit."""
-        return bool(self._sql.rows_since(_vote_awaiting, "closes_at", self._sql.now, unit=unit))
+        return bool(self._sql.rows_since(_select_awaiting_vote, "closes_at", self._sql.now, unit=unit))
 
     def recuse(self, vote_id: int, unit: str, member_id: int) -> None:
-        """Recuses a unit from the vote and keeps its ballots as superseded. Repeating it is harmless."""
-        own = ballots.c.vote_id == vote_id, ballots.c.unit == unit
-        withdrawn = select(ballots).where(*own).order_by(ballots.c.rank.desc())
-        self._sql.execute(insert(superseded).from_select(ballots.columns.keys(), withdrawn))
-        self._sql.execute(delete(ballots).where(*own))
+        """Recuses a unit from the vote, and moves its ballots to `superseded`. This is idempotent."""
+        of_unit = ballots.c.vote_id == vote_id, ballots.c.unit == unit
+        withdrawn_ballots = select(ballots).where(*of_unit).order_by(ballots.c.rank.desc())
+        self._sql.execute(insert(superseded).from_select(ballots.columns.keys(), withdrawn_ballots))
+        self._sql.execute(delete(ballots).where(*of_unit))
         self._sql.insert_if_new(recusals, vote_id=vote_id, unit=unit, member_id=member_id, at=self._sql.now)
 
-    def recused_units(self, vote_id: int) -> frozenset[str]:
-        return frozenset(row.unit for row in self._sql.rows(_recused_units, vote=vote_id))
+    def list_recused_units(self, vote_id: int) -> frozenset[str]:
+        return frozenset(row.unit for row in self._sql.rows(_select_recused_units, vote=vote_id))
 
-    def unseal(self, vote_id: int, numbers: Mapping[str, int]) -> None:
-        """Replaces the sealed ballots of a vote by the number of units for each choice.
+    def replace_sealed_with_counts(self, vote_id: int, counts: Mapping[str, int]) -> None:
+        """Erases the choices of a sealed vote's ballots, and stores only the number of units for each choice.
 
-        The list of units that voted stays.
+        It remains known which units voted. `counts` is empty if the counts may not be shown, or there is no
+        count.
         """
         self._sql.execute(delete(superseded).where(superseded.c.vote_id == vote_id))
         self._sql.execute(update(ballots).where(ballots.c.vote_id == vote_id).values(choice=""))
-        rows = [{"vote_id": vote_id, "choice": c, "number": n} for c, n in sorted(numbers.items())]
+        rows = [{"vote_id": vote_id, "choice": c, "number": n} for c, n in sorted(counts.items())]
         if rows:
             self._sql.execute(insert(counted), rows)
 
-    def unnamed_counts(self, vote_id: int) -> Mapping[str, int]:
-        """The counts of a sealed vote by choice; empty before the count, or if too few units voted."""
+    def get_sealed_counts(self, vote_id: int) -> Mapping[str, int]:
+        """Returns a sealed vote's counts by choice; empty before the count, or if too few units voted."""
         rows = self._sql.execute(select(counted).where(counted.c.vote_id == vote_id))
         return {row.choice: row.number for row in sorted(rows, key=lambda row: str(row.choice))}
 
@@ -98,16 +106,16 @@ def read_ballot(row: Any) -> Ballot:  # noqa: ANN401 - a row
     )
 
 
-def _ballots_of() -> Select[Any]:
+def _select_ballots_of_unit() -> Select[Any]:
     return select(ballots).where(ballots.c.vote_id == bindparam("vote"), ballots.c.unit == bindparam("unit"))
 
 
-def _choices() -> Select[*tuple[Any, ...]]:
-    first = ballots.alias("delegates")
+def _select_choice_counts() -> Select[*tuple[Any, ...]]:
+    delegate_ballots = ballots.alias("delegates")
     is_outranked = exists().where(
-        first.c.vote_id == ballots.c.vote_id,
-        first.c.unit == ballots.c.unit,
-        first.c.rank == Rank.DELEGATE.value,
+        delegate_ballots.c.vote_id == ballots.c.vote_id,
+        delegate_ballots.c.unit == ballots.c.unit,
+        delegate_ballots.c.rank == Rank.DELEGATE.value,
     )
     return (
         select(ballots.c.choice, func.count().label("number"))
@@ -117,17 +125,18 @@ def _choices() -> Select[*tuple[Any, ...]]:
     )
 
 
-def _recorded() -> Select[Any]:
+def _select_recorded_count() -> Select[Any]:
     is_recorded = ballots.c.member_id == NO_VOTER_ID
     return select(func.count().label("number")).where(ballots.c.vote_id == bindparam("vote"), is_recorded)
 
 
-def _recused_units() -> Select[Any]:
+def _select_recused_units() -> Select[Any]:
     return select(recusals.c.unit).where(recusals.c.vote_id == bindparam("vote"))
 
 
-def _vote_awaiting() -> Select[Any]:
-    done = (
+def _select_awaiting_vote() -> Select[Any]:
+    """Selects the deadline of an open vote in which the unit has neither voted nor recused itself."""
+    has_acted = (
         exists().where(table.c.vote_id == rolls.c.vote_id, table.c.unit == rolls.c.unit)
         for table in (ballots, recusals)
     )
@@ -138,17 +147,17 @@ def _vote_awaiting() -> Select[Any]:
             votes.c.state == VoteState.OPEN.value,
             votes.c.closes_at > bindparam("since"),
         )
-        .where(rolls.c.unit == bindparam("unit"), *(~condition for condition in done))
-        .order_by(votes.c.closes_at.desc())  # people do the urgent ones first
+        .where(rolls.c.unit == bindparam("unit"), *(~condition for condition in has_acted))
+        .order_by(votes.c.closes_at.desc())  # people vote in the urgent ones first
         .limit(1)
     )
 
 
-def _turnout() -> Select[Any]:
+def _select_turnout() -> Select[Any]:
     """Counts ballots and units. Recused units have no ballots, so the query need not exclude them."""
 
-    def count(what: Any, table: Table) -> Any:  # noqa: ANN401 - SQL
-        return select(func.count(what)).where(table.c.vote_id == bindparam("vote")).scalar_subquery()
+    def count(column: Any, table: Table) -> Any:  # noqa: ANN401 - SQL
+        return select(func.count(column)).where(table.c.vote_id == bindparam("vote")).scalar_subquery()
 
     return select(
         count(ballots.c.unit.distinct(), ballots).label("cast"),

@@ -1,4 +1,7 @@
-"""What people's calendars have got by mail."""
+"""The calendar invitations that each member has been sent by email.
+
+An entry holds what one member was last sent about one call or session, which its `uid` identifies.
+"""
 
 from __future__ import annotations
 
@@ -18,30 +21,35 @@ from store.statements.subject import Subject
 
 class CalendarEntries(Subject):
     def list_current(self, uids: Collection[str], member_id: int | None = None) -> Sequence[CalendarEntry]:
-        """The entries with these UIDs and all others that are not over; of everybody by default."""
-        row = calendar_entries.c
-        query = select(calendar_entries).where(or_(row.ends_at > self._sql.now, row.uid.in_(uids)))
+        """Returns the entries that have one of these UIDs or have not ended, of one member or of
+        everybody.
+        """
+        columns = calendar_entries.c
+        query = select(calendar_entries).where(or_(columns.ends_at > self._sql.now, columns.uid.in_(uids)))
         if member_id is not None:
-            query = query.where(row.member_id == member_id)
+            query = query.where(columns.member_id == member_id)
         return self._list(partial(read_row, CalendarEntry), query)
 
     def save(self, entry: CalendarEntry) -> None:
-        """Stores an entry, unless its member was merged with another while the mail was on its way."""
+        """Stores an entry, unless its member was merged into another while the email was being sent."""
         if self._has(select(members.c.id).where(members.c.id == entry.member_id)):
             self._sql.upsert(calendar_entries, ["member_id", "uid"], **asdict(entry))
 
     def list_subscribers(self) -> set[int]:
-        """The members who have asked for invitations."""
-        asked = select(members.c.id).where(members.c.wants_invitations == 1)
-        return {*self._sql.execute(asked).scalars()}
+        """Returns the ids of the members who have asked for calendar invitations."""
+        query = select(members.c.id).where(members.c.wants_invitations == 1)
+        return {*self._sql.execute(query).scalars()}
 
-    def list_awake(self, since: datetime) -> set[int]:
-        """The members who have used an account since an instant."""
-        used = select(identities.c.member_id).where(identities.c.last_used_at >= since)
-        return {*self._sql.execute(used).scalars()}
+    def list_members_active_since(self, since: datetime) -> set[int]:
+        """Returns the ids of the members who have used one of their accounts since that time."""
+        query = select(identities.c.member_id).where(identities.c.last_used_at >= since)
+        return {*self._sql.execute(query).scalars()}
 
     def list_unsent(self, kind: str) -> set[tuple[int, str]]:
-        """The reader and the `unit` of every prompt of a kind that still waits or was refused."""
+        """Returns (member id, `Prompt.data`) for each prompt of this kind that is pending or
+        undeliverable.
+        """
         row = deliveries.c
-        unsent = select(row.member_id, row.unit).where(row.kind == kind, row.state.in_(("new", "parked")))
-        return {(row.member_id, row.unit) for row in self._sql.execute(unsent)}
+        # The column `unit` holds the prompt's data.
+        query = select(row.member_id, row.unit).where(row.kind == kind, row.state.in_(("new", "parked")))
+        return {(row.member_id, row.unit) for row in self._sql.execute(query)}

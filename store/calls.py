@@ -1,4 +1,7 @@
-"""Calls of groups, their series, and who was there or cannot come."""
+"""The calls of groups, their recurring series, and who attended or cannot come.
+
+An absence is stored with the call's start time, so it stops applying if the call is moved.
+"""
 
 from __future__ import annotations
 
@@ -15,10 +18,10 @@ from bot.domain.groups.calls import Call
 from bot.domain.meetings.search import PieceKind
 from store.archive import Archive
 from store.schema.groups import call_absences, call_presences, call_series, calls, muted_calls
-from store.statements.queries import among, read_row
-from store.statements.subject import Subject, remembered
+from store.statements.queries import is_in_parameter, read_row
+from store.statements.subject import Subject, cached_read
 
-_TAKES_PLACE = calls.c.cancelled_at.is_(None)
+_IS_NOT_CANCELLED = calls.c.cancelled_at.is_(None)
 
 
 class Calls(Subject):
@@ -35,8 +38,9 @@ class Calls(Subject):
         place: str = "",
         series_id: int | None = None,
     ) -> Call:
+        """Adds a call and indexes it for search. `member_id` is the member who planned it."""
         now = self._sql.now
-        row = self._sql.add(
+        row = self._sql.insert_returning(
             calls,
             group_id=group_id,
             starts_at=starts_at,
@@ -52,46 +56,51 @@ class Calls(Subject):
             series_id=series_id,
         )
         call = read_row(Call, row)
-        self._store_in_archive(call, "" if series_id else topic)  # a search finds a series only once
+        # The topic is left out for the calls of a series, so that a search finds the series only once.
+        self._store_in_archive(call, "" if series_id else topic)
         return call
 
     def change(self, call: Call) -> Call:
-        """Stores the times and details of a call, or that it is cancelled, as its next revision."""
-        changed = replace(call, revision=call.revision + 1, changed_at=self._sql.now)
-        self._sql.update(calls, call.id, **asdict(changed))
-        self._store_in_archive(changed, changed.topic)
-        return changed
+        """Stores a call's new times, details or cancellation as its next revision, and returns that."""
+        new_call = replace(call, revision=call.revision + 1, changed_at=self._sql.now)
+        self._sql.update(calls, call.id, **asdict(new_call))
+        self._store_in_archive(new_call, new_call.topic)
+        return new_call
 
-    @remembered
+    @cached_read
     def get(self, call_id: int) -> Call | None:
         return self._sql.find(calls, call_id, partial(read_row, Call))
 
     def get_next(self, group_id: int) -> Call | None:
-        """The call of a group that is under way or comes next, without cancelled ones."""
-        return next(iter(self.list_coming([group_id])), None)
+        """Returns the group's call that is in progress or comes next. Cancelled calls are ignored."""
+        return next(iter(self.list_upcoming([group_id])), None)
 
-    def list_coming(self, group_ids: Collection[int]) -> Sequence[Call]:
-        """The calls of these groups that are neither over nor cancelled, the earliest first."""
-        return [call for call in self.list_recent(group_ids, self._sql.now) if call.cancelled_at is None]
+    def list_upcoming(self, group_ids: Collection[int]) -> Sequence[Call]:
+        """Returns the calls of these groups that have not ended and are not cancelled, earliest first."""
+        return [
+            call for call in self.list_ending_after(group_ids, self._sql.now) if call.cancelled_at is None
+        ]
 
     def list_held(self, group_id: int, since: datetime) -> Sequence[Call]:
-        """The calls of a group that have taken place since an instant, the earliest first."""
-        rows = self._sql.rows_since(_held, "ends_at", since, group=group_id)
+        """Returns the group's calls that took place and ended between `since` and now, earliest first."""
+        rows = self._sql.rows_since(_select_held, "ends_at", since, group=group_id)
         return [read_row(Call, row) for row in rows if row.ends_at <= self._sql.now]
 
     def count_attended(self, group_id: int, since: datetime, until: datetime) -> int:
-        """How many calls of a group have ended in a period with somebody marked as there."""
-        return sum(row.ends_at <= until for row in self._sql.rows(_attended, group=group_id, since=since))
+        """Counts the group's calls that ended in this period and had somebody marked as present."""
+        return sum(
+            row.ends_at <= until for row in self._sql.rows(_select_attended, group=group_id, since=since)
+        )
 
-    def list_recent(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
-        """The calls of these groups that end after an instant, also cancelled ones."""
-        rows = self._sql.rows_since(_recent, "ends_at", since, ids=tuple(group_ids))
+    def list_ending_after(self, group_ids: Collection[int], since: datetime) -> Sequence[Call]:
+        """Returns the calls of these groups that end after `since`, including future and cancelled ones."""
+        rows = self._sql.rows_since(_select_ending_after, "ends_at", since, ids=tuple(group_ids))
         return [read_row(Call, row) for row in rows]
 
-    @remembered
-    def list_rest(self, series_id: int) -> Sequence[Call]:
-        """The calls of a series that are not over, also cancelled ones, the earliest first."""
-        rows = self._sql.rows_since(_rest, "ends_at", self._sql.now, series=series_id)
+    @cached_read
+    def list_remaining_in_series(self, series_id: int) -> Sequence[Call]:
+        """Returns the calls of a series that have not ended, including cancelled ones, earliest first."""
+        rows = self._sql.rows_since(_select_remaining_in_series, "ends_at", self._sql.now, series=series_id)
         return [read_row(Call, row) for row in rows]
 
     def set_series(self, call: Call, series_id: int | None) -> Call:
@@ -105,13 +114,13 @@ class Calls(Subject):
         return self._sql.find(call_series, series_id, partial(read_row, Series)) if series_id else None
 
     def list_series(self, group_ids: Collection[int]) -> Sequence[Series]:
-        """The series of these groups that have not been ended."""
-        running = call_series.c.group_id.in_(group_ids), call_series.c.ended_at.is_(None)
-        query = select(call_series).where(*running).order_by(call_series.c.id)
+        """Returns the series of these groups that have not been ended."""
+        conditions = call_series.c.group_id.in_(group_ids), call_series.c.ended_at.is_(None)
+        query = select(call_series).where(*conditions).order_by(call_series.c.id)
         return self._list(partial(read_row, Series), query)
 
     def add_presence(self, call_id: int, member_id: int, organisation_id: int) -> None:
-        """Stores that a member is in a call. Repeating this changes nothing."""
+        """Marks a member as present in a call. This is idempotent."""
         if not self.is_present(call_id, member_id):
             self._sql.insert_prepared(
                 call_presences,
@@ -122,80 +131,84 @@ class Calls(Subject):
             )
 
     def is_present(self, call_id: int, member_id: int) -> bool:
-        return self._sql.row(_presence, call_id=call_id, member_id=member_id) is not None
+        return self._sql.row(_select_presence, call_id=call_id, member_id=member_id) is not None
 
     def set_absence(self, call: Call, member_id: int, *, is_absent: bool) -> None:
-        """Stores whether a member cannot come to a call at its present time."""
+        """Stores whether a member cannot come to a call at its current start time."""
         self._sql.execute(delete(call_absences).filter_by(call_id=call.id, member_id=member_id))
         if is_absent:
-            self._sql.add(call_absences, call_id=call.id, member_id=member_id, starts_at=call.starts_at)
+            self._sql.insert_returning(
+                call_absences, call_id=call.id, member_id=member_id, starts_at=call.starts_at
+            )
 
     def list_absent(self, call: Call) -> set[int]:
-        """The members who cannot come to a call."""
+        """Returns the ids of the members who cannot come to a call."""
         query = select(call_absences.c.member_id).filter_by(call_id=call.id, starts_at=call.starts_at)
         return {*self._sql.execute(query).scalars()}
 
-    def list_absences(self, among: Sequence[Call]) -> Mapping[int, set[int]]:
-        """The same for several calls, by their numbers."""
-        starts = {call.id: call.starts_at for call in among}
-        absent: dict[int, set[int]] = {number: set() for number in starts}
+    def map_absent_by_call(self, chosen_calls: Sequence[Call]) -> Mapping[int, set[int]]:
+        """Returns the ids of the members who cannot come, by call id."""
+        starts = {call.id: call.starts_at for call in chosen_calls}
+        absent_ids: dict[int, set[int]] = {call_id: set() for call_id in starts}
         for row in self._sql.execute(select(call_absences).where(call_absences.c.call_id.in_(starts))):
             if starts[row.call_id] == row.starts_at:
-                absent[row.call_id].add(row.member_id)
-        return absent
+                absent_ids[row.call_id].add(row.member_id)
+        return absent_ids
 
-    def list_missed(self, member_id: int, among: Sequence[Call]) -> set[int]:
-        """The numbers of those of these calls to which a member cannot come."""
-        starts = {call.id: call.starts_at for call in among}
-        own = select(call_absences).filter_by(member_id=member_id).where(call_absences.c.call_id.in_(starts))
-        return {row.call_id for row in self._sql.execute(own) if starts[row.call_id] == row.starts_at}
+    def list_declined_by(self, member_id: int, chosen_calls: Sequence[Call]) -> set[int]:
+        """Returns the ids of those calls in `chosen_calls` to which the member cannot come."""
+        starts = {call.id: call.starts_at for call in chosen_calls}
+        query = (
+            select(call_absences).filter_by(member_id=member_id).where(call_absences.c.call_id.in_(starts))
+        )
+        return {row.call_id for row in self._sql.execute(query) if starts[row.call_id] == row.starts_at}
 
     def set_muted(self, group_id: int, member_id: int, *, is_muted: bool) -> None:
         """Stores whether a member wants no reminders of a group's calls."""
         self._sql.execute(delete(muted_calls).filter_by(group_id=group_id, member_id=member_id))
         if is_muted:
-            self._sql.add(muted_calls, group_id=group_id, member_id=member_id)
+            self._sql.insert_returning(muted_calls, group_id=group_id, member_id=member_id)
 
     def is_muted(self, group_id: int, member_id: int) -> bool:
-        return self._sql.row(_muting, group_id=group_id, member_id=member_id) is not None
+        return self._sql.row(_select_muting, group_id=group_id, member_id=member_id) is not None
 
-    def list_muting(self, group_id: int) -> set[int]:
-        """The members who want no reminders of a group's calls."""
+    def list_muting_members(self, group_id: int) -> set[int]:
+        """Returns the ids of the members who want no reminders of a group's calls."""
         return {*self._sql.execute(select(muted_calls.c.member_id).filter_by(group_id=group_id)).scalars()}
 
     def _store_in_archive(self, call: Call, topic: str) -> None:
-        words = f"call {topic}"  # the archive keeps nothing without words
+        words = f"call {topic}"  # the archive does not store an entry without words
         Archive(self._sql).add_or_update(PieceKind.CALL, call.id, words, call.starts_at, call.group_id)
 
 
-def _presence() -> Select[Any]:
+def _select_presence() -> Select[Any]:
     return select(call_presences.c.id).filter_by(
         call_id=bindparam("call_id"), member_id=bindparam("member_id")
     )
 
 
-def _muting() -> Select[Any]:
+def _select_muting() -> Select[Any]:
     return select(muted_calls.c.id).filter_by(
         group_id=bindparam("group_id"), member_id=bindparam("member_id")
     )
 
 
-def _attended() -> Select[Any]:
-    return _held().where(exists().where(call_presences.c.call_id == calls.c.id))
+def _select_attended() -> Select[Any]:
+    return _select_held().where(exists().where(call_presences.c.call_id == calls.c.id))
 
 
-def _held() -> Select[Any]:
+def _select_held() -> Select[Any]:
     is_later = calls.c.ends_at > bindparam("since")
-    return _select_calls(calls.c.group_id == bindparam("group"), is_later, _TAKES_PLACE)
+    return _select_calls(calls.c.group_id == bindparam("group"), is_later, _IS_NOT_CANCELLED)
 
 
 def _select_calls(*conditions: ColumnElement[bool]) -> Select[Any]:
     return select(calls).where(*conditions).order_by(calls.c.starts_at, calls.c.id)
 
 
-def _recent() -> Select[Any]:
-    return _select_calls(among(calls.c.group_id, "ids"), calls.c.ends_at > bindparam("since"))
+def _select_ending_after() -> Select[Any]:
+    return _select_calls(is_in_parameter(calls.c.group_id, "ids"), calls.c.ends_at > bindparam("since"))
 
 
-def _rest() -> Select[Any]:
+def _select_remaining_in_series() -> Select[Any]:
     return _select_calls(calls.c.series_id == bindparam("series"), calls.c.ends_at > bindparam("since"))

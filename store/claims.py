@@ -1,4 +1,4 @@
-"""Claims: people who say that they belong to an organisation, and wait for its confirmation."""
+"""Claims: members' statements that they belong to an organisation, which has yet to confirm them."""
 
 from __future__ import annotations
 
@@ -15,13 +15,16 @@ from store.statements.subject import Subject
 
 class Claims(Subject):
     def add(self, member_id: int, organisation_id: int, hints: str) -> Claim:
-        """Adds a claim and replaces the member's earlier one."""
+        """Adds a claim, replacing the member's earlier one.
+
+        `hints` are unverified details of their account.
+        """
         self._sql.execute(delete(claims).where(claims.c.member_id == member_id))
         claim = {"member_id": member_id, "organisation_id": organisation_id, "hints": hints}
-        return _read_claim(self._sql.add(claims, **claim, made_at=self._sql.now))
+        return _read_claim(self._sql.insert_returning(claims, **claim, made_at=self._sql.now))
 
     def list_open(self, organisation_id: int | None = None) -> Sequence[Claim]:
-        """Open claims of one or all organisations, oldest first."""
+        """Returns the open claims of one organisation, or of all, oldest first."""
         query = select(claims).order_by(claims.c.made_at, claims.c.id)
         if organisation_id is not None:
             query = query.where(claims.c.organisation_id == organisation_id)

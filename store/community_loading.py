@@ -1,4 +1,10 @@
-"""Loads a community's file: adds, renames and deletes its groups and seats."""
+"""Applies a community file to the database: adds, renames and deletes its groups and seats.
+
+In every function, `file` is the new file, and `before` is the community that it replaces, or None at the
+first start. An `EntryChanges` lists by slug what happens to the groups or to the seats. An entry that the
+file omits is deleted if it was never used, and kept for the record if it has ended. If it is still in use,
+the file is refused.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +26,7 @@ from bot.domain.groups.groups import FINAL_GROUP_STATES
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.spelling import fold_text
 from bot.ports.timers import TimerKind
-from store.groups import CHANGES, ENTRY, entry_to_json, read_changes, read_entry
+from store.groups import CHANGES_COLUMN, ENTRY_COLUMN, entry_to_json, read_changes, read_entry
 from store.mandates import Mandates
 from store.schema import metadata
 from store.schema.groups import (
@@ -38,7 +44,7 @@ from store.schema.outgoing import timers
 from store.schema.people import organisations
 from store.schema.votes import votes
 from store.statements.sql import Sql
-from store.vote_rules import store_chosen_closes
+from store.vote_rules import backfill_chosen_deadlines
 
 _IS_ORGANISATION = organisations.c.person_id.is_(None)
 _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
@@ -51,59 +57,67 @@ _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
     ),
     "seats": or_(seats.c.holder_id.is_not(None), seats.c.stand_in_id.is_not(None)),
 }
-"""Conditions for tables that also have automatic rows: which rows show that somebody did something."""
+"""For tables that also have automatic rows: the condition that a row results from a person's action."""
 
 
-def plan_successions(
+def plan_entry_changes(
     sql: Sql, before: Community | None, file: Community
 ) -> tuple[EntryChanges, EntryChanges]:
-    """What a file changes in groups and seats. Raises FileRefused if it cannot be loaded."""
-    _check_same_members(sql, before, file)
-    groups_, seats_ = _compare_community(sql, before, file)
-    _check_nothing_missing(sql, groups_, seats_, file)
-    _check_names_free([*_unlisted_groups(sql), *_list_renamed(sql, groups_)], file.groups)
-    return groups_, seats_
+    """Returns what a file changes in the groups and in the seats.
+
+    Raises `CommunityFileRefused` if it cannot be loaded.
+    """
+    _check_same_member_kind(sql, before, file)
+    group_changes, seat_changes = _compare_community(sql, before, file)
+    _check_nothing_missing(sql, group_changes, seat_changes, file)
+    _check_names_free([*_list_groups_outside_file(sql), *_list_renamed(sql, group_changes)], file.groups)
+    return group_changes, seat_changes
 
 
 def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -> None:
-    groups_, seats_ = plan_successions(sql, before, file)
+    """Makes the stored groups and seats match the file.
+
+    Raises `CommunityFileRefused` if it cannot be loaded.
+    """
+    group_changes, seat_changes = plan_entry_changes(sql, before, file)
     if before:
-        _drop_overtaken_changes(sql, groups_, before, file)
-    _apply_successions(sql, groups_, seats_, before, file)
+        _drop_overridden_changes(sql, group_changes, before, file)
+    _apply_entry_changes(sql, group_changes, seat_changes, before, file)
     if before:
-        store_chosen_closes(sql, before)
-    slugs = set(sql.execute(select(groups.c.slug)).scalars())
+        backfill_chosen_deadlines(sql, before)
+    existing_slugs = set(sql.execute(select(groups.c.slug)).scalars())
     for group in file.groups:
-        if group.slug not in slugs:
+        if group.slug not in existing_slugs:
             sql.insert(groups, slug=group.slug, state="active", state_since=sql.now, founded_at=sql.now)
         _add_first_mandate(sql, group)
     for seat in file.seats:
-        body = sql.execute(select(groups.c.id).where(groups.c.slug == seat.body)).scalar_one()
-        # The file takes over an office with the same short name, and its holder stays.
+        group_id = sql.execute(select(groups.c.id).where(groups.c.slug == seat.body)).scalar_one()
+        # An office is a seat that is not from the file. If it has the same slug, the file takes it over, and
+        # its holder stays.
         is_office = seats.c.slug == seat.slug, seats.c.office.is_not(None)
-        sql.execute(update(seats).where(*is_office).values(group_id=body, office=None))
+        sql.execute(update(seats).where(*is_office).values(group_id=group_id, office=None))
         if sql.execute(select(seats.c.id).where(seats.c.slug == seat.slug)).first() is None:
-            sql.insert(seats, slug=seat.slug, group_id=body)
+            sql.insert(seats, slug=seat.slug, group_id=group_id)
 
 
 def _compare_community(
     sql: Sql, before: Community | None, file: Community
 ) -> tuple[EntryChanges, EntryChanges]:
-    """Compares the stored groups and seats with a new file; `before` is the current file."""
+    """Compares the stored groups and the stored seats with those in the new file."""
     names = {entry.slug: tuple(entry.list_names()) for entry in (before.groups if before else ())}
     names |= {entry.slug: tuple(n for _, n in entry.names) for entry in (before.seats if before else ())}
-    given = _read_given_names(sql)
-    own = [
+    given_names = _read_given_names(sql)
+    known_groups = [
         KnownEntry(
             row.slug,
-            (*names[row.slug], *dict(given.get(row.slug, ())).values()),
+            (*names[row.slug], *dict(given_names.get(row.slug, ())).values()),
             is_used=row.used,
             has_ended=row.state in FINAL_GROUP_STATES,
         )
         for row in sql.execute(select(groups.c.slug, groups.c.state, _is_used(groups).label("used")))
         if row.slug in names
     ]
-    taken = [
+    known_seats = [
         KnownEntry(row.slug, names.get(row.slug, ()), is_used=row.used)
         for row in sql.execute(
             select(seats.c.slug, or_(_MADE_BY_PEOPLE["seats"], _is_used(seats)).label("used")).where(
@@ -111,125 +125,145 @@ def _compare_community(
             )
         )
     ]
-    return compare_entries(own, file.groups), compare_entries(taken, file.seats)
+    return compare_entries(known_groups, file.groups), compare_entries(known_seats, file.seats)
 
 
-def _read_all_changes(sql: Sql) -> dict[str, dict[str, Names]]:
-    changed = select(groups.c.slug, CHANGES).where(CHANGES.is_not(None))
-    return {row.slug: read_changes(row.changes) for row in sql.execute(changed)}
+def _read_secretary_changes(sql: Sql) -> dict[str, dict[str, Names]]:
+    """Returns the `names` and `purpose` that a secretary has given to groups, by slug."""
+    query = select(groups.c.slug, CHANGES_COLUMN).where(CHANGES_COLUMN.is_not(None))
+    return {row.slug: read_changes(row.changes) for row in sql.execute(query)}
 
 
 def _read_given_names(sql: Sql) -> dict[str, Names]:
-    """The names that a secretary has given to groups, by slug."""
-    return {slug: changes["names"] for slug, changes in _read_all_changes(sql).items() if "names" in changes}
+    """Returns the names that a secretary has given to groups, by slug."""
+    return {
+        slug: changes["names"] for slug, changes in _read_secretary_changes(sql).items() if "names" in changes
+    }
 
 
-def _list_renamed(sql: Sql, groups_: EntryChanges) -> list[GroupEntry]:
-    """The same as entries, with the slugs of the new file."""
+def _list_renamed(sql: Sql, group_changes: EntryChanges) -> list[GroupEntry]:
+    """Returns an entry for each group that a secretary has renamed, with its slug in the new file."""
     return [
-        GroupEntry(groups_.renamed.get(slug, slug), GroupKind.WORKING, names, ())
+        GroupEntry(group_changes.renamed.get(slug, slug), GroupKind.WORKING, names, ())
         for slug, names in _read_given_names(sql).items()
-        if slug not in groups_.dropped
+        if slug not in group_changes.dropped
     ]
 
 
-def _drop_overtaken_changes(sql: Sql, groups_: EntryChanges, before: Community, file: Community) -> None:
-    """The later change counts: what a secretary gave a group holds until the file changes that very key."""
-    for slug, changes in _read_all_changes(sql).items():
+def _drop_overridden_changes(
+    sql: Sql, group_changes: EntryChanges, before: Community, file: Community
+) -> None:
+    """Drops a secretary's change of a group's names or purpose if the file changes the same key.
+
+    That way, the later change always counts.
+    """
+    for slug, changes in _read_secretary_changes(sql).items():
         old = before.find_group(slug)
-        new = file.find_group(groups_.renamed.get(slug, slug))
+        new = file.find_group(group_changes.renamed.get(slug, slug))
         if new is None:
             continue
-        kept = {
+        remaining_changes = {
             key: texts
             for key, texts in changes.items()
             if not _is_reworded(getattr(old, key) if old else (), getattr(new, key))
         }
-        if kept != changes:
-            sql.execute(update(groups).where(groups.c.slug == slug).values(changes=kept))
+        if remaining_changes != changes:
+            sql.execute(update(groups).where(groups.c.slug == slug).values(changes=remaining_changes))
 
 
 def _is_reworded(old: Names, new: Names) -> bool:
     """Whether a text has changed. Adding or removing one of its languages is no change."""
-    earlier = dict(old)
-    return bool(old) != bool(new) or any(earlier.get(language, text) != text for language, text in new)
+    old_texts = dict(old)
+    return bool(old) != bool(new) or any(old_texts.get(language, text) != text for language, text in new)
 
 
-def _check_same_members(sql: Sql, before: Community | None, file: Community) -> None:
+def _check_same_member_kind(sql: Sql, before: Community | None, file: Community) -> None:
+    """Raises `CommunityFileRefused` if the file changes its `members` key although there are
+    already votes.
+    """
     if before and before.members is not file.members and sql.execute(select(votes.c.id).limit(1)).first():
         problem = f"This community already has votes, so its members must remain {before.members}."
         raise CommunityFileRefused([f"{problem} Write `members: {before.members}`."])
 
 
-def _check_nothing_missing(sql: Sql, groups_: EntryChanges, seats_: EntryChanges, file: Community) -> None:
+def _check_nothing_missing(
+    sql: Sql, group_changes: EntryChanges, seat_changes: EntryChanges, file: Community
+) -> None:
     """Raises FileRefused if the file lacks something in use, and lists everything that is missing."""
     problems = [
         (
             f"The file is missing the group “{slug}”, which people have worked in. Close the group first "
             f"(`group {slug} close`), or add “{slug}” to the aliases of the group that replaces it."
         )
-        for slug in groups_.missing
+        for slug in group_changes.missing
     ]
     problems += [
         f"The file is missing the seat “{slug}”, which someone holds or has held. Keep it in the file."
-        for slug in seats_.missing
+        for slug in seat_changes.missing
     ]
     kinds = set() if file.is_club else {kind.slug for kind in file.kinds}
-    in_use = sql.execute(select(organisations.c.kind).distinct().where(_IS_ORGANISATION)).scalars()
+    kinds_in_use = sql.execute(select(organisations.c.kind).distinct().where(_IS_ORGANISATION)).scalars()
     problems += [
         (
             f"The file is missing the category “{kind}”, which organisations still belong to. "
             "Keep it in the file."
         )
-        for kind in sorted({*in_use} - kinds)
+        for kind in sorted({*kinds_in_use} - kinds)
         if kinds
     ]
     if problems:
         raise CommunityFileRefused(problems)
 
 
-def _apply_successions(
-    sql: Sql, groups_: EntryChanges, seats_: EntryChanges, before: Community | None, file: Community
+def _apply_entry_changes(
+    sql: Sql,
+    group_changes: EntryChanges,
+    seat_changes: EntryChanges,
+    before: Community | None,
+    file: Community,
 ) -> None:
-    """Renames groups and seats, deletes unused ones, and stores the names of closed groups.
+    """Renames groups and seats, deletes unused ones, and stores the names of closed groups that the file
+    omits.
 
-    If nobody has done anything yet, the file of another community also deletes the meetings. This helps after
-    a first start with the wrong file.
+    If nobody has done anything yet, loading the file of another community also deletes the meetings and
+    timers. This helps after a first start with the wrong file.
     """
-    for table, succession in ((seats, seats_), (groups, groups_)):
-        for old, new in succession.renamed.items():
+    for table, changes in ((seats, seat_changes), (groups, group_changes)):
+        for old, new in changes.renamed.items():
             sql.execute(update(table).where(table.c.slug == old).values(slug=new))
-        if succession.dropped:
-            gone = [*sql.execute(select(table.c.id).where(table.c.slug.in_(succession.dropped))).scalars()]
-            _delete_rows(sql, table, gone)
-    if before and before.slug != file.slug and _is_new(sql):
+        if changes.dropped:
+            dropped_ids = [
+                *sql.execute(select(table.c.id).where(table.c.slug.in_(changes.dropped))).scalars()
+            ]
+            _delete_rows(sql, table, dropped_ids)
+    if before and before.slug != file.slug and _is_community_unused(sql):
         sql.execute(delete(timers))
         _delete_rows(sql, meetings, [*sql.execute(select(meetings.c.id)).scalars()])
     for entry in before.groups if before else ():
-        if entry.slug in groups_.recorded:
+        if entry.slug in group_changes.recorded:
             sql.execute(
                 update(groups).where(groups.c.slug == entry.slug).values(last_entry=entry_to_json(entry))
             )
 
 
-def _check_names_free(own: Iterable[GroupEntry], entries: Iterable[GroupEntry]) -> None:
-    """Raises FileRefused if a name in the file already belongs to another group."""
-    taken = {fold_text(name): entry.slug for entry in entries for name in entry.list_names()}
+def _check_names_free(stored_entries: Iterable[GroupEntry], file_entries: Iterable[GroupEntry]) -> None:
+    """Raises `CommunityFileRefused` if a name in the file already belongs to another group."""
+    slugs_by_name = {fold_text(name): entry.slug for entry in file_entries for name in entry.list_names()}
     problems = [
         (
-            f"The file gives {taken[fold_text(name)]} the name “{name}”, which is already a name of "
+            f"The file gives {slugs_by_name[fold_text(name)]} the name “{name}”, which is already a name of "
             f"another group: {entry.slug}."
         )
-        for entry in own
+        for entry in stored_entries
         for name in entry.list_names()
-        if taken.get(fold_text(name), entry.slug) != entry.slug
+        if slugs_by_name.get(fold_text(name), entry.slug) != entry.slug
     ]
     if problems:
         raise CommunityFileRefused(problems)
 
 
-def _is_new(sql: Sql) -> bool:
-    """Whether nobody has done anything here."""
+def _is_community_unused(sql: Sql) -> bool:
+    """Whether nobody has done anything in this community yet."""
     return not any(
         sql.execute(select(table).limit(1)).first()
         for table in (organisations, memberships, votes, updates, registrations)
@@ -237,7 +271,9 @@ def _is_new(sql: Sql) -> bool:
 
 
 def _is_used(table: Table) -> ColumnElement[bool]:
-    """Whether a row is referred to by anything that did not come from a file."""
+    """Returns the SQL condition that something refers to a row of `table`, other than what came
+    from a file.
+    """
     return or_(
         *(
             exists().where(
@@ -249,21 +285,20 @@ def _is_used(table: Table) -> ColumnElement[bool]:
     )
 
 
-def _delete_rows(sql: Sql, table: Table, gone: Sequence[int]) -> None:
-    """Deletes rows and everything that refers to them."""
+def _delete_rows(sql: Sql, table: Table, ids: Sequence[int]) -> None:
+    """Deletes rows and, recursively, everything that refers to them."""
     for other, column in _references_to(table):
         if "id" in other.c and other is not table:
-            _delete_rows(sql, other, [*sql.execute(select(other.c.id).where(column.in_(gone))).scalars()])
+            _delete_rows(sql, other, [*sql.execute(select(other.c.id).where(column.in_(ids))).scalars()])
         else:
-            sql.execute(delete(other).where(column.in_(gone)))
+            sql.execute(delete(other).where(column.in_(ids)))
     if table is groups:
-        sql.execute(
-            delete(timers).where(timers.c.kind == TimerKind.GROUP_LIFE, timers.c.subject_id.in_(gone))
-        )
-    sql.execute(delete(table).where(table.c.id.in_(gone)))
+        sql.execute(delete(timers).where(timers.c.kind == TimerKind.GROUP_LIFE, timers.c.subject_id.in_(ids)))
+    sql.execute(delete(table).where(table.c.id.in_(ids)))
 
 
 def _references_to(table: Table) -> list[tuple[Table, ColumnElement[int]]]:
+    """Returns the table and column of each foreign key that refers to the table's id."""
     return [
         (other, key.parent)
         for other in metadata.sorted_tables
@@ -272,18 +307,18 @@ def _references_to(table: Table) -> list[tuple[Table, ColumnElement[int]]]:
     ]
 
 
-def _unlisted_groups(sql: Sql) -> list[GroupEntry]:
-    """Groups that the file does not name: proposed, created by a secretary, or closed."""
-    named = select(groups.c.slug, ENTRY).outerjoin(proposals, proposals.c.group_id == groups.c.id)
-    return [read_entry(row.slug, row.entry) for row in sql.execute(named.where(ENTRY.is_not(None)))]
+def _list_groups_outside_file(sql: Sql) -> list[GroupEntry]:
+    """Returns the groups that are not in the file: proposed, created by a secretary, or closed."""
+    query = select(groups.c.slug, ENTRY_COLUMN).outerjoin(proposals, proposals.c.group_id == groups.c.id)
+    return [read_entry(row.slug, row.entry) for row in sql.execute(query.where(ENTRY_COLUMN.is_not(None)))]
 
 
 def _add_first_mandate(sql: Sql, group: GroupEntry) -> None:
     """Adopts the file's mandate, unless the group has a mandate or a draft."""
     group_id = sql.execute(select(groups.c.id).where(groups.c.slug == group.slug)).scalar_one()
-    held = (
+    existing_rows = (
         sql.execute(select(table.c.group_id).where(table.c.group_id == group_id)).first()
         for table in (mandates, mandate_drafts)
     )
-    if group.charter and not any(held):
+    if group.charter and not any(existing_rows):
         Mandates(sql).adopt(group_id, group.charter, "")

@@ -1,4 +1,8 @@
-"""Conversations: private chats with Plenary, and channels that follow a group."""
+"""Conversations: private chats with Plenary, and channels, which can follow a group.
+
+A conversation's `external` is its id on the platform. Its `reference` is what the messenger needs to reach
+it. A roster is the stored list of a channel's members, and a slot is the row of a message in a channel.
+"""
 
 from __future__ import annotations
 
@@ -14,15 +18,18 @@ from store.rosters import Rosters
 from store.schema.outgoing import drawings, slots
 from store.schema.people import conversations, identities
 from store.schema.votes import remarks
-from store.statements.queries import via_connection, via_parameters
-from store.statements.subject import Subject, remembered
+from store.statements.queries import matches_connection, matches_connection_parameters
+from store.statements.subject import Subject, cached_read
 
-_IS_PRIVATE = identities.c.conversation_id == conversations.c.id
+_IS_ACCOUNTS_CHAT = identities.c.conversation_id == conversations.c.id
+"""The join condition between an account and its private chat."""
 
 
 class Conversations(Subject):
     def get(self, key: ConversationKey) -> Conversation | None:
-        row = self._sql.row(_conversation, platform=key.platform.value, tenant=key.tenant, external=key.id)
+        row = self._sql.row(
+            _select_conversation, platform=key.platform.value, tenant=key.tenant, external=key.id
+        )
         return None if row is None else _read_conversation(row)
 
     def get_by_id(self, conversation_id: int) -> Conversation | None:
@@ -30,24 +37,24 @@ class Conversations(Subject):
 
     def add_if_new(self, key: ConversationKey) -> None:
         if self.get(key) is None:
-            place = {"platform": key.platform.value, "tenant": key.tenant, "external": key.id}
+            key_columns = {"platform": key.platform.value, "tenant": key.tenant, "external": key.id}
             self._sql.insert_if_new(
-                conversations, **place, personal=key.personal, reference="", zone="", languages=[]
+                conversations, **key_columns, personal=key.personal, reference="", zone="", languages=[]
             )
 
     def park(self, key: ConversationKey, reason: str) -> None:
         """Marks a conversation as unreachable until somebody writes there."""
         if conversation := self.get(key):
             self._sql.update(conversations, conversation.id, parked=reason)
-            Rosters(self._sql).forget(conversation.id)
+            Rosters(self._sql).delete(conversation.id)
 
-    def move(self, key: ConversationKey, to: str) -> None:
-        """Changes a conversation's id, also in the references to its messages.
+    def change_external_id(self, key: ConversationKey, new_id: str) -> None:
+        """Changes a conversation's id on its platform, also in the references to its messages.
 
-        If the new id is already in use, both conversations are merged. Messages that the platform refused
+        If the new id is already stored, the two conversations are merged. Messages that the platform refused
         under the old id are sent again.
         """
-        before, now = (
+        original, duplicate = (
             self._sql.execute(
                 select(conversations).where(
                     conversations.c.platform == key.platform.value,
@@ -55,59 +62,74 @@ class Conversations(Subject):
                     conversations.c.external == external,
                 )
             ).first()
-            for external in (key.id, to)
+            for external in (key.id, new_id)
         )
-        if before is None or key.id == to:
+        if original is None or key.id == new_id:
             return
         # This comes first because it waits for a sender that is just storing a reference with the old id.
-        waiting = update(slots).where(slots.c.conversation_id == before.id)
-        self._sql.execute(waiting.values(parked="", lease_until=None))
+        update_slots = update(slots).where(slots.c.conversation_id == original.id)
+        self._sql.execute(update_slots.values(parked="", lease_until=None))
+        # A message's reference begins with the conversation's id and a colon.
         for table, message in ((slots, slots.c.reference), (remarks, remarks.c.message)):
-            here = (table.c.conversation_id == before.id, message.startswith(f"{key.id}:", autoescape=True))
-            renamed = literal(to).concat(func.substr(message, len(key.id) + 1))
-            self._sql.execute(update(table).where(*here).values({message.name: renamed}))
-        kept = update(conversations).where(conversations.c.id == before.id)
-        if now is not None:
-            own = select(slots.c.key).where(slots.c.conversation_id == before.id)
-            self._sql.execute(delete(slots).where(slots.c.conversation_id == now.id, slots.c.key.in_(own)))
+            conditions = (
+                table.c.conversation_id == original.id,
+                message.startswith(f"{key.id}:", autoescape=True),
+            )
+            new_reference = literal(new_id).concat(func.substr(message, len(key.id) + 1))
+            self._sql.execute(update(table).where(*conditions).values({message.name: new_reference}))
+        update_original = update(conversations).where(conversations.c.id == original.id)
+        if duplicate is not None:
+            # Merge the duplicate into the original. If both have a message with the same key, the original's
+            # stays.
+            original_keys = select(slots.c.key).where(slots.c.conversation_id == original.id)
+            self._sql.execute(
+                delete(slots).where(slots.c.conversation_id == duplicate.id, slots.c.key.in_(original_keys))
+            )
             for table in (slots, remarks):
-                there = update(table).where(table.c.conversation_id == now.id)
-                self._sql.execute(there.values(conversation_id=before.id))
-            Rosters(self._sql).forget(now.id)
-            self._sql.execute(delete(conversations).where(conversations.c.id == now.id))
-            if now.follows is not None:
-                kept = kept.values(follows=now.follows, languages=now.languages)
-        self._sql.execute(kept.values(external=to, parked=""))
-        Rosters(self._sql).hasten(before.id)
+                statement = update(table).where(table.c.conversation_id == duplicate.id)
+                self._sql.execute(statement.values(conversation_id=original.id))
+            Rosters(self._sql).delete(duplicate.id)
+            self._sql.execute(delete(conversations).where(conversations.c.id == duplicate.id))
+            if duplicate.follows is not None:
+                update_original = update_original.values(
+                    follows=duplicate.follows, languages=duplicate.languages
+                )
+        self._sql.execute(update_original.values(external=new_id, parked=""))
+        Rosters(self._sql).refresh_soon(original.id)
 
     def read_all(self) -> None:
-        """Reads all private conversations at once, if thousands are going to be looked up."""
-        everybody = select(conversations, identities.c.id.label("identity")).join(identities, _IS_PRIVATE)
-        self._sql.read_all(_private_conversation, everybody, "identity")
+        """Preloads all private chats for `get_private`, in case it is going to be called thousands
+        of times.
+        """
+        query = select(conversations, identities.c.id.label("identity")).join(identities, _IS_ACCOUNTS_CHAT)
+        self._sql.preload(_select_private_chat, query, "identity")
 
     def get_private(self, identity: Identity) -> Conversation | None:
-        row = self._sql.row(_private_conversation, identity=identity.id)
+        """Returns the account's private chat with Plenary, or None if none is stored."""
+        row = self._sql.row(_select_private_chat, identity=identity.id)
         return None if row is None else _read_conversation(row)
 
-    @remembered
+    @cached_read
     def list_shared_references(self, platform: Platform, tenant: str) -> tuple[str, ...]:
-        """The references of a tenant's channels and group chats, the newest first."""
-        shared = via_connection(conversations, (platform, tenant)), conversations.c.personal == 0
-        query = select(conversations.c.reference).where(*shared).order_by(conversations.c.id.desc())
+        """Returns the references of a tenant's channels and group chats, newest first."""
+        conditions = matches_connection(conversations, (platform, tenant)), conversations.c.personal == 0
+        query = select(conversations.c.reference).where(*conditions).order_by(conversations.c.id.desc())
         return tuple(self._sql.execute(query).scalars())
 
     def follow(self, conversation_id: int, group_id: int | None, languages: Sequence[str]) -> None:
-        """Lets a conversation show a group's notices; None ends this."""
+        """Makes a channel show a group's messages in these languages. A `group_id` of None ends this."""
         self._sql.update(conversations, conversation_id, follows=group_id, languages=list(languages))
-        own = select(slots.c.id).where(slots.c.conversation_id == conversation_id)
-        # Without sources they count as outdated. Their cards do not read the languages themselves.
-        self._sql.execute(update(drawings).where(drawings.c.slot_id.in_(own)).values(sources=""))
+        slot_ids = select(slots.c.id).where(slots.c.conversation_id == conversation_id)
+        # The cards do not read the languages themselves, so this write would not redraw them. Clearing their
+        # sources makes them count as outdated.
+        self._sql.execute(update(drawings).where(drawings.c.slot_id.in_(slot_ids)).values(sources=""))
         if group_id is None:
-            Rosters(self._sql).forget(conversation_id)
+            Rosters(self._sql).delete(conversation_id)
         else:
-            Rosters(self._sql).hasten(conversation_id)
+            Rosters(self._sql).refresh_soon(conversation_id)
 
-    def followers(self, group_id: int) -> Sequence[Conversation]:
+    def list_followers(self, group_id: int) -> Sequence[Conversation]:
+        """Returns the channels that follow a group."""
         return self._list_by(_read_conversation, conversations.c.follows, group_id)
 
 
@@ -116,10 +138,17 @@ def _read_conversation(row: Any) -> Conversation:  # noqa: ANN401 - a row
     return Conversation(row.id, key, row.reference, row.zone, row.follows, tuple(row.languages))
 
 
-def _private_conversation() -> Select[Any]:
-    return select(conversations).join(identities, _IS_PRIVATE).where(identities.c.id == bindparam("identity"))
+def _select_private_chat() -> Select[Any]:
+    return (
+        select(conversations)
+        .join(identities, _IS_ACCOUNTS_CHAT)
+        .where(identities.c.id == bindparam("identity"))
+    )
 
 
-def _conversation() -> Select[Any]:
-    here = via_parameters(conversations), conversations.c.external == bindparam("external")
-    return select(conversations).where(*here)
+def _select_conversation() -> Select[Any]:
+    conditions = (
+        matches_connection_parameters(conversations),
+        conversations.c.external == bindparam("external"),
+    )
+    return select(conversations).where(*conditions)

@@ -1,4 +1,8 @@
-"""The list of organisations and their people, read one part at a time."""
+"""The directory of the community's organisations and their people, read one page at a time.
+
+A person who is a member in their own name also has a row in `organisations`, with a `person_id`. “Folded”
+text is normalised for searching, by `fold_text`.
+"""
 
 from __future__ import annotations
 
@@ -29,12 +33,16 @@ class Directory(Subject):
     def list_organisations(
         self, limit: int, skip: int, words: Collection[str] = ()
     ) -> Sequence[Organisation]:
-        """Members of the community by name. Folded words leave out those that they cannot find."""
+        """Returns a page of the community's organisations, sorted by name.
+
+        `words` are folded search words. They only narrow the list down, so the caller must still check each
+        result.
+        """
         person = members.alias("person")
         name = func.coalesce(person.c.folded, organisations.c.folded)
         order = name.collate("C") if self._sql.is_postgres else name
         query = select(organisations).outerjoin(person, person.c.id == organisations.c.person_id)
-        query = query.where(_IS_LISTED, *map(_may_have, words))
+        query = query.where(_IS_LISTED, *map(_may_match, words))
         query = query.order_by(order, organisations.c.id)
         return self._list(read_organisation, query.limit(limit).offset(skip))
 
@@ -42,21 +50,28 @@ class Directory(Subject):
         query = select_members().where(members.c.organisation_id.in_(organisation_ids))
         return self._list(read_member, query.order_by(members.c.id))
 
-    def find_groups(self, organisation_ids: Collection[int]) -> set[tuple[int, int]]:
-        """The ids of each organisation and of a group in which it has somebody."""
+    def list_group_memberships(self, organisation_ids: Collection[int]) -> set[tuple[int, int]]:
+        """Returns (organisation id, group id) for each group in which one of these organisations has a
+        member.
+        """
         query = select(memberships.c.organisation_id, memberships.c.group_id).distinct()
-        held = query.where(memberships.c.organisation_id.in_(organisation_ids), memberships.c.until.is_(None))
-        return {(row.organisation_id, row.group_id) for row in self._sql.execute(held)}
+        current = query.where(
+            memberships.c.organisation_id.in_(organisation_ids), memberships.c.until.is_(None)
+        )
+        return {(row.organisation_id, row.group_id) for row in self._sql.execute(current)}
 
 
-def _may_have(word: str) -> ColumnElement[bool]:
-    """Former names are not stored folded, so the caller compares those."""
-    is_named = or_(
+def _may_match(word: str) -> ColumnElement[bool]:
+    """Returns the SQL condition that an organisation, or one of its people, may match a search word.
+
+    Former names are not stored folded, so every organisation with one passes, and the caller compares them.
+    """
+    person_matches = or_(
         *(text.contains(word, autoescape=True) for text in (members.c.folded, members.c.folded_mail))
     )
     return or_(
         organisations.c.folded.contains(word, autoescape=True),
         organisations.c.former_names != "",
         organisations.c.name.contains(word, autoescape=True),
-        exists().where(members.c.organisation_id == organisations.c.id, is_named),
+        exists().where(members.c.organisation_id == organisations.c.id, person_matches),
     )

@@ -1,7 +1,12 @@
-"""What each sent message shows, what it was drawn from, and when to draw it again.
+"""Tracks what each sent message shows and depends on, so that outdated messages are rendered again.
 
-A drawing stores the tables that its card has read, and when the clock will change it. Every transaction
-notes the tables that it has written. So no command has to know which messages it makes outdated.
+Each posted channel message (a slot) and each sent prompt has a row in `drawings`, called a rendering. It
+holds a digest of the card, its sources (the tables that the card has read), and `wake_at`, when the passing
+of time may change it. Every transaction logs the tables that it has written, so no command has to know which
+messages it makes outdated.
+
+`mark_outdated` gives the affected renderings a `due_at`. The redrawer then calls `claim`, `render_and_trace`
+and `save_results`, and `replace_digest` for each card that has changed.
 """
 
 from __future__ import annotations
@@ -34,206 +39,289 @@ from bot.domain.prompts.prompts import Prompt
 from bot.ports import EMAIL_TENANT
 from bot.ports.outgoing import PostedSlot, Rendering, RerenderResult, SentMessage, ShownContent
 from store.deliveries import read_prompt
-from store.messages import NUMBER
-from store.schema.outgoing import SENT, SUSPECT, UNKNOWN, deliveries, drawings, slots, writes
+from store.messages import MESSAGE_NUMBER
+from store.schema.outgoing import IS_SENT, SUSPECT_DIGEST, UNKNOWN_DIGEST, deliveries, drawings, slots, writes
 from store.schema.people import conversations
 from store.schema.types import MICROSECOND, Id, Instant
-from store.statements.queries import among, insert_or, update_row
+from store.statements.queries import insert_into, is_in_parameter, update_row
 from store.statements.sql import Source
 from store.statements.subject import Subject
 
-RECENT = timedelta(days=60)
-"""For this time after its deadline and its last edit, a message follows every change."""
-DAILY = timedelta(days=1)
-"""In that time, a card is drawn so often if it is unknown when the clock changes it."""
-LEASE = timedelta(minutes=1)
-MOST_SOURCES = 50
-"""If more have changed at once, their whole tables count as changed. This keeps the statement short."""
-JUST_BEFORE = timedelta(minutes=10)
-SOONEST = timedelta(seconds=1)
-"""A card that is drawn at the very instant of a deadline may only change after it."""
+RECENT_PERIOD = timedelta(days=60)
+"""For this long after its deadline and its last edit, a message follows every change."""
+FALLBACK_CHECK_INTERVAL = timedelta(days=1)
+"""How often a recent card is rendered if it depends on the time, but it is unknown when it changes."""
+LEASE_DURATION = timedelta(minutes=1)
+"""A claimed rendering becomes due again after this time, unless its result is saved."""
+MAX_CHANGED_SOURCES = 50
+"""If more sources change at once, whole tables count as changed instead of their parts ("table:part").
 
-# Renderings are checked in the order of their due times. A head start lets some pass those that already wait.
-FIRST, EARLY, LATE = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
+This keeps the statement short.
+"""
+RECHECK_WINDOW = timedelta(minutes=10)
+"""An edit is not checked again if its last check was this shortly before it; see `_upsert_rendering`."""
+MIN_WAKE_DELAY = timedelta(seconds=1)
+"""A card that is rendered at the very instant of a deadline may only change just after it."""
 
-TAKING_BACK = frozenset(
+# Renderings are checked in the order of `due_at`, so that time serves as a priority. These offsets are added
+# to the current time, and a negative one lets a rendering overtake those that are already waiting.
+FIRST_OFFSET, EARLY_OFFSET, LATE_OFFSET = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
+
+RETRACTION_WORDS = frozenset(
     {"edited", "ended", "final", "forgotten", "hidden", "left", "restored", "unlinked", "withdrawn"}
 )
-"""An event with one of these words in its kind reaches messages of any age."""
-ANY_AGE = "any-age"
-INBOX = "inbox"
-"""A prompt was planned or sent. This can change other messages about its subject, or to its reader."""
-_ALWAYS = frozenset({"community", "erasures"})
-"""Sources of every card. A transaction reads the community only once, and a name can be anywhere."""
+"""An event with one of these words in its kind may retract something, so it affects messages of any age."""
+ANY_AGE_MARKER = "any-age"
+"""Added to a transaction's subjects in the write log if it has logged such an event."""
+INBOX_SOURCE = "inbox"
+"""Logged like a table's name when a prompt is planned or sent.
+
+That can change other messages about the same subject, or to the same reader.
+"""
+_IMPLICIT_SOURCES = frozenset({"community", "erasures"})
+"""Sources of every card, even if it has not read them.
+
+A transaction reads the community only once, and an erased name can be in any card.
+"""
 
 
-def forget_digests() -> Update:
-    """Takes whatever is drawn next for what each message shows."""
-    return update(drawings).values(digest=UNKNOWN, sources="")
+def build_digest_reset() -> Update:
+    """Returns a statement that makes all digests unknown, which is run after a migration.
+
+    The next rendering of each message is then accepted as what it shows, so that a new wording causes no
+    edit.
+    """
+    return update(drawings).values(digest=UNKNOWN_DIGEST, sources="")
 
 
 class Renderings(Subject):
-    # What a change is about. This decides only which messages come first, and whether old ones are included.
+    # Recording what a change is about. This only decides which messages are checked first, and whether old
+    # ones are included.
 
     def note_event(self, kind: str, subject: str) -> None:
+        """Records that the transaction has logged an event about `subject`, a key such as "vote:12"."""
         self._sql.subjects.add(subject)
-        if not TAKING_BACK.isdisjoint(kind.split("-")):
-            self._sql.subjects.add(ANY_AGE)
+        if not RETRACTION_WORDS.isdisjoint(kind.split("-")):
+            self._sql.subjects.add(ANY_AGE_MARKER)
 
     def note_actor(self, member_id: int) -> None:
+        """Records that the transaction concerns this member, so that their messages are checked sooner."""
         self._sql.subjects.add(Key.MEMBER.of(member_id))
 
-    def note_told(self, subject_id: int) -> None:
-        """Notes that people get a message about something, which other messages about it may show."""
-        self._sql.subjects.add(join_key(INBOX, subject_id))
-        self._sql.written.add(INBOX)
+    def note_notification(self, subject_id: int) -> None:
+        """Records that people get a message about a subject, which other messages about it may show."""
+        self._sql.subjects.add(join_key(INBOX_SOURCE, subject_id))
+        self._sql.written_tables.add(INBOX_SOURCE)
 
-    # What was sent. A new message is checked at once, because the facts may have changed on its way.
+    # Recording what was sent. A new message is checked at once, because the facts may have changed while it
+    # was being sent.
 
-    def note_slot(self, slot_id: int, key: str, shown: ShownContent, drawn_at: datetime) -> None:
-        self._note(_note_slot, shown, drawn_at, slot=slot_id, subject=_read_number(key))
+    def record_sent_slot(self, slot_id: int, key: str, shown: ShownContent, rendered_at: datetime) -> None:
+        """Stores what a channel message shows after it was posted or edited."""
+        self._record_sent(_upsert_for_slot, shown, rendered_at, slot=slot_id, subject=_parse_id(key))
 
-    def note_prompt(self, prompt: Prompt, shown: ShownContent, drawn_at: datetime, *, is_old: bool) -> None:
-        """An old message follows only its own subject, the clock, and what is taken back."""
-        until = self._sql.now if is_old else max(prompt.deadline, self._sql.now) + RECENT
-        self._note(_note_prompt, shown, drawn_at, key=prompt.key, subject=prompt.subject_id, until=until)
+    def record_sent_prompt(
+        self, prompt: Prompt, shown: ShownContent, rendered_at: datetime, *, is_old: bool
+    ) -> None:
+        """Stores what a prompt shows after it was sent or edited.
+
+        With `is_old`, it does not count as recent. It then follows only its own subject, the clock and
+        retractions.
+        """
+        recent_until = self._sql.now if is_old else max(prompt.deadline, self._sql.now) + RECENT_PERIOD
+        self._record_sent(
+            _upsert_for_prompt,
+            shown,
+            rendered_at,
+            key=prompt.key,
+            subject=prompt.subject_id,
+            until=recent_until,
+        )
         self.note_actor(prompt.member_id or 0)
-        self._sql.written.add(INBOX)
+        self._sql.written_tables.add(INBOX_SOURCE)
 
-    def _note(
-        self, build: Callable[[], Insert], shown: ShownContent, drawn_at: datetime, **values: object
+    def _record_sent(
+        self, build: Callable[[], Insert], shown: ShownContent, rendered_at: datetime, **values: object
     ) -> None:
         now = self._sql.now
-        values = {"until": now + RECENT, "drawn": drawn_at, "since": drawn_at - JUST_BEFORE, **values}
-        self._sql.run(build, shows=shown.digest, says=shown.text_json, now=now, **values)
+        values = {
+            "until": now + RECENT_PERIOD,
+            "drawn": rendered_at,
+            "since": rendered_at - RECHECK_WINDOW,
+            **values,
+        }
+        self._sql.run_prepared(build, shows=shown.digest, says=shown.text_json, now=now, **values)
 
-    def adopt(self, besides: Collection[str]) -> None:
-        """Adds the messages that an earlier version has sent, except prompts of some kinds."""
-        new = {"digest": UNKNOWN, "words": "", "sources": "", "due_at": self._sql.now + LATE}
-        posted = select(slots).where(
+    def track_older_messages(self, except_kinds: Collection[str]) -> None:
+        """Adds renderings, with an unknown digest, for the messages that an earlier release has sent."""
+        defaults = {
+            "digest": UNKNOWN_DIGEST,
+            "words": "",
+            "sources": "",
+            "due_at": self._sql.now + LATE_OFFSET,
+        }
+        untracked_slots = select(slots).where(
             slots.c.reference != "", ~exists().where(drawings.c.slot_id == slots.c.id)
         )
         rows = [
-            {"slot_id": row.id, "subject_id": _read_number(row.key), "recent_until": row.next_at + RECENT}
-            for row in self._sql.execute(posted)
+            {"slot_id": row.id, "subject_id": _parse_id(row.key), "recent_until": row.next_at + RECENT_PERIOD}
+            for row in self._sql.execute(untracked_slots)
         ]
         if rows:
-            self._sql.execute(insert_or(drawings).values(new).on_conflict_do_nothing(), rows)
+            self._sql.execute(insert_into(drawings).values(defaults).on_conflict_do_nothing(), rows)
         row = deliveries.c
-        recent_until = type_coerce(row.deadline, Id) + RECENT // MICROSECOND
-        constants = (literal(value, drawings.c[name].type) for name, value in new.items())
-        sent = select(row.id, row.subject_id, recent_until, *constants).where(
-            SENT,
+        recent_until = type_coerce(row.deadline, Id) + RECENT_PERIOD // MICROSECOND
+        constants = (literal(value, drawings.c[name].type) for name, value in defaults.items())
+        untracked_prompts = select(row.id, row.subject_id, recent_until, *constants).where(
+            IS_SENT,
             row.reference != "",
             row.tenant != EMAIL_TENANT,
             row.sent_to.is_not(None),
-            row.kind.not_in(besides),
+            row.kind.not_in(except_kinds),
         )
-        sent = sent.where(~exists().where(drawings.c.delivery_id == row.id))
-        added = insert_or(drawings).from_select(["delivery_id", "subject_id", "recent_until", *new], sent)
-        self._sql.execute(added.on_conflict_do_nothing())
-        unknown = update(drawings).where(drawings.c.digest == UNKNOWN, drawings.c.due_at.is_(None))
-        self._sql.execute(unknown.values(due_at=new["due_at"]))
+        untracked_prompts = untracked_prompts.where(~exists().where(drawings.c.delivery_id == row.id))
+        statement = insert_into(drawings).from_select(
+            ["delivery_id", "subject_id", "recent_until", *defaults], untracked_prompts
+        )
+        self._sql.execute(statement.on_conflict_do_nothing())
+        update_unknown = update(drawings).where(
+            drawings.c.digest == UNKNOWN_DIGEST, drawings.c.due_at.is_(None)
+        )
+        self._sql.execute(update_unknown.values(due_at=defaults["due_at"]))
 
-    def get_words(self, prompt: Prompt) -> str:
-        """The text with which a prompt was sent, if it reports a moment."""
-        row = self._sql.row(_words, key=prompt.key)
+    def get_sent_text(self, prompt: Prompt) -> str:
+        """Returns the text with which a prompt was sent, as JSON, or "".
+
+        It is only stored for a card that describes one moment, whose text must not change later.
+        """
+        row = self._sql.row(_select_sent_text, key=prompt.key)
         return row.words if row else ""
 
     # Checking
 
     def has_work(self) -> bool:
-        return bool(self._sql.row(_work, now=self._sql.now).has_work)
+        """Whether the write log has entries, or any rendering is due to be checked."""
+        return bool(self._sql.row(_select_has_work, now=self._sql.now).has_work)
 
     def mark_outdated(self, sources: set[str], subjects: set[str]) -> None:
-        """Makes the drawings due that have read these tables."""
-        people = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
-        numbers = {*map(_read_number, subjects - people)} - {0}
-        about = {"numbers": numbers, "members": {*map(_read_number, people)}}
-        if len(sources) > MOST_SOURCES:
-            sources = {name.partition(":")[0] for name in sources}
-        mark = _mark(frozenset(sources), any_age=ANY_AGE in subjects)
-        self._sql.execute(mark, {**about, **self._name_due_times()})
+        """Makes the renderings due that have read one of the changed `sources`.
 
-    def _name_due_times(self) -> dict[str, datetime]:
+        `subjects` are the keys of what the changes were about, such as "vote:12".
+        """
+        member_keys = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
+        subject_ids = {*map(_parse_id, subjects - member_keys)} - {0}
+        parameters = {"numbers": subject_ids, "members": {*map(_parse_id, member_keys)}}
+        if len(sources) > MAX_CHANGED_SOURCES:
+            sources = {name.partition(":")[0] for name in sources}
+        statement = _build_mark_outdated(frozenset(sources), any_age=ANY_AGE_MARKER in subjects)
+        self._sql.execute(statement, {**parameters, **self._build_due_times()})
+
+    def _build_due_times(self) -> dict[str, datetime]:
+        """Returns the due time for each priority, as parameters of a statement."""
         now = self._sql.now
-        return {"first": now + FIRST, "early": now + EARLY, "now": now, "late": now + LATE}
+        return {
+            "first": now + FIRST_OFFSET,
+            "early": now + EARLY_OFFSET,
+            "now": now,
+            "late": now + LATE_OFFSET,
+        }
 
     def claim(self, limit: int) -> Sequence[Rendering]:
-        """The most urgent drawings. Until they are settled, every change makes them due again."""
-        self._sql.run(_wake, **self._name_due_times())
-        rows = self._sql.rows(_due, limit=limit)
+        """Leases the most urgent renderings.
+
+        Until their results are saved, any change makes them due again.
+        """
+        self._sql.run_prepared(_wake_renderings, **self._build_due_times())
+        rows = self._sql.rows(_select_due, limit=limit)
         if rows:
             now = self._sql.now
-            self._sql.run(_lease, claimed=[row.drawing for row in rows], now=now, until=now + LEASE)
-        return [_read_drawing(row, self._sql.now) for row in rows]
+            self._sql.run_prepared(
+                _lease_renderings, claimed=[row.drawing for row in rows], now=now, until=now + LEASE_DURATION
+            )
+        return [_read_rendering(row, self._sql.now) for row in rows]
 
-    def trace(
-        self, claimed: Sequence[Rendering], draw: Callable[[Rendering], ShownContent | None]
+    def render_and_trace(
+        self, claimed: Sequence[Rendering], render: Callable[[Rendering], ShownContent | None]
     ) -> list[RerenderResult]:
-        """What each drawing would show now, and what that depends on."""
+        """Calls `render` for each rendering. Returns what it would show now, and what that depends on."""
         now = self._sql.watch_clock()
-        checked = []
-        for drawing in claimed:
-            shown, sources = self._sql.trace(partial(draw, drawing))
-            tables = _ALWAYS | {source for source in sources if isinstance(source, str)}
-            checked.append(RerenderResult(drawing, shown, tables, _find_wake(drawing, sources, now)))
-        return checked
+        results = []
+        for rendering in claimed:
+            content, sources = self._sql.trace(partial(render, rendering))
+            tables = _IMPLICIT_SOURCES | {source for source in sources if isinstance(source, str)}
+            results.append(
+                RerenderResult(rendering, content, tables, _find_wake_time(rendering, sources, now))
+            )
+        return results
 
-    def settle(self, checked: Sequence[RerenderResult]) -> None:
-        """Stores the sources of drawings, and when the clock may change them next."""
+    def save_results(self, results: Sequence[RerenderResult]) -> None:
+        """Stores the sources of each rendering, and when the passing of time may change it next."""
         rows = [
-            {"drawing": one.rendering.id, "read": join_names(one.sources), "wake": one.wake_at}
-            for one in checked
+            {"drawing": result.rendering.id, "read": join_names(result.sources), "wake": result.wake_at}
+            for result in results
         ]
-        self._sql.run_each(_settle, rows)
+        self._sql.run_prepared_many(_update_sources, rows)
 
-    def replace(self, drawing: Rendering, shown: ShownContent) -> bool:
-        """Stores another digest. False if a sender or another replica has done so since the claim."""
-        unchanged = update_row(drawings, drawing.id).where(drawings.c.digest == drawing.digest)
-        words = func.coalesce(func.nullif(drawings.c.words, ""), shown.text_json)
-        return bool(self._sql.change(unchanged.values(digest=shown.digest, words=words)))
+    def replace_digest(self, rendering: Rendering, shown: ShownContent) -> bool:
+        """Stores a new digest. Returns False if a sender or another replica has done so since the claim."""
+        statement = update_row(drawings, rendering.id).where(drawings.c.digest == rendering.digest)
+        first_text = func.coalesce(func.nullif(drawings.c.words, ""), shown.text_json)
+        return bool(self._sql.execute_write(statement.values(digest=shown.digest, words=first_text)))
 
 
 def join_names(names: Collection[str]) -> str:
-    """With a space on both sides of each name, so that a query can find whole names."""
+    """Joins names with a space on both sides of each, so that a query can search for whole names."""
     return f" {' '.join(sorted(names))} "
 
 
-def _read_number(key: str) -> int:
+def _parse_id(key: str) -> int:
+    """Returns the id in a key such as "vote:12", or 0 if it has none that fits into a column."""
     number = split_key(key)[1]
     return int(number) if number.isdecimal() and len(number) < 18 else 0
 
 
 @lru_cache(256)
-def _mark(sources: frozenset[str], *, any_age: bool) -> Update:
-    """Numbers are compared without their kinds. A message about call 12 may come early because of vote 12."""
-    row = drawings.c
-    is_about = among(row.subject_id, "numbers")
-    theirs = select(deliveries.c.id).where(among(deliveries.c.sent_to, "members"))
-    is_theirs = row.delivery_id.in_(theirs)
-    is_shared = row.slot_id.is_not(None)
-    is_taken_back = literal(any_age)
+def _build_mark_outdated(sources: frozenset[str], *, any_age: bool) -> Update:
+    """Builds the statement of `mark_outdated`, which gives each affected rendering a due time by priority.
+
+    Ids are compared without their kinds, so a message about call 12 may be checked early because of vote 12.
+    """
+    columns = drawings.c
+    is_about_subject = is_in_parameter(columns.subject_id, "numbers")
+    member_deliveries = select(deliveries.c.id).where(is_in_parameter(deliveries.c.sent_to, "members"))
+    is_to_member = columns.delivery_id.in_(member_deliveries)
+    is_in_channel = columns.slot_id.is_not(None)
+    is_retraction = literal(any_age)
     first, early, now, late = (bindparam(name, type_=Instant) for name in ("first", "early", "now", "late"))
     due_at = case(
-        (is_about & (is_shared | is_theirs), first),
-        (is_about | is_shared, early),
-        (is_taken_back | is_theirs, now),
+        (is_about_subject & (is_in_channel | is_to_member), first),
+        (is_about_subject | is_in_channel, early),
+        (is_retraction | is_to_member, now),
         else_=late,
     )
-    is_concerned = or_(
-        _reads(sources - {INBOX}),
-        _reads([deliveries.name] if INBOX in sources else []) & (is_theirs | is_about),
+    has_read_change = or_(
+        _has_read(sources - {INBOX_SOURCE}),
+        _has_read([deliveries.name] if INBOX_SOURCE in sources else []) & (is_to_member | is_about_subject),
     )
-    is_watched = () if any_age else (is_about | (row.recent_until > now),)
-    is_suspect = (row.digest == UNKNOWN) & (is_about | is_taken_back)
-    sooner = or_(row.due_at.is_(None), row.due_at > due_at)
-    marked = update(drawings).where(*is_watched, sooner | is_suspect, (row.sources == "") | is_concerned)
-    return marked.values(due_at=due_at, digest=case((is_suspect, SUSPECT), else_=row.digest))
+    # An old message follows only changes about its own subject, and retractions.
+    age_conditions = () if any_age else (is_about_subject | (columns.recent_until > now),)
+    # An unknown digest causes no edit. If the change concerns such a message closely, it gets a placeholder
+    # digest that differs from every real one, so that it is edited.
+    is_suspect = (columns.digest == UNKNOWN_DIGEST) & (is_about_subject | is_retraction)
+    is_sooner = or_(columns.due_at.is_(None), columns.due_at > due_at)
+    # Empty sources are not known yet, so any change may affect the message.
+    statement = update(drawings).where(
+        *age_conditions, is_sooner | is_suspect, (columns.sources == "") | has_read_change
+    )
+    return statement.values(due_at=due_at, digest=case((is_suspect, SUSPECT_DIGEST), else_=columns.digest))
 
 
-def _reads(written: Collection[str]) -> ColumnElement[bool]:
-    """A change of a table concerns all its parts, and a change of a part concerns the whole table."""
+def _has_read(written: Collection[str]) -> ColumnElement[bool]:
+    """Returns the SQL condition that a rendering has read one of the `written` sources.
+
+    A source is "table" or "table:part". A change of a table affects the readers of all its parts, and a
+    change of a part affects the readers of that part and of the whole table.
+    """
     patterns = set()
     for name in written:
         table, _, part = name.partition(":")
@@ -241,92 +329,114 @@ def _reads(written: Collection[str]) -> ColumnElement[bool]:
     return or_(literal(False), *map(drawings.c.sources.contains, sorted(patterns)))
 
 
-def _find_wake(drawing: Rendering, sources: Collection[Source], now: datetime) -> datetime | None:
-    """When the clock may change a card next."""
-    spans = [max(source, SOONEST) for source in sources if isinstance(source, timedelta)]
-    if None in sources and now < drawing.recent_until:
-        spans.append(DAILY)
+def _find_wake_time(rendering: Rendering, sources: Collection[Source], now: datetime) -> datetime | None:
+    """Returns when the passing of time may change a card next, or None if it need not be checked for that.
+
+    Among the `sources`, a timedelta is the time until a change, and None is a change at an unknown time.
+    """
+    spans = [max(source, MIN_WAKE_DELAY) for source in sources if isinstance(source, timedelta)]
+    if None in sources and now < rendering.recent_until:
+        spans.append(FALLBACK_CHECK_INTERVAL)
     return now + min(spans) if spans else None
 
 
-def _read_drawing(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a row
-    of: PostedSlot | SentMessage
+def _read_rendering(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a row
+    message: PostedSlot | SentMessage
     if row.slot_id:
-        of = PostedSlot(row.slot_id, row.slot_key, tuple(row.languages))
+        message = PostedSlot(row.slot_id, row.slot_key, tuple(row.languages))
     else:
         connection = Platform(row.platform), row.tenant
-        of = SentMessage(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
-    return Rendering(row.drawing, of, row.digest, row.checked_by <= now, row.recent_until)
+        message = SentMessage(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
+    return Rendering(row.drawing, message, row.digest, row.checked_by <= now, row.recent_until)
 
 
-def _note_slot() -> Insert:
-    return _insert_sent("slot_id", slots.c.id, slots.c.id == bindparam("slot"))
+def _upsert_for_slot() -> Insert:
+    return _upsert_rendering("slot_id", slots.c.id, slots.c.id == bindparam("slot"))
 
 
-def _note_prompt() -> Insert:
+def _upsert_for_prompt() -> Insert:
     is_sent = (
         deliveries.c.key == bindparam("key"),
         deliveries.c.sent_to.is_not(None),
         deliveries.c.reference != "",
     )
-    return _insert_sent("delivery_id", deliveries.c.id, *is_sent)
+    return _upsert_rendering("delivery_id", deliveries.c.id, *is_sent)
 
 
-def _insert_sent(name: str, row_id: ColumnElement[int], *which: ColumnElement[bool]) -> Insert:
-    """Adds nothing if the message was deleted on its way. The first words of a message stay.
+def _upsert_rendering(id_column: str, row_id: ColumnElement[int], *conditions: ColumnElement[bool]) -> Insert:
+    """Builds the upsert of the rendering for the slot or delivery that `conditions` select.
 
-    An edit is not checked again if its last check came just before it was drawn. Otherwise two replicas that
-    draw it differently would correct each other for ever.
+    It adds nothing if the message was deleted while it was being sent. The text that was stored first stays.
+
+    An edit is not checked again if its last check came just before it was rendered. Otherwise two replicas
+    that render it differently would correct each other for ever.
     """
-    given = {
+    parameter_by_column = {
         "subject_id": "subject",
         "digest": "shows",
         "words": "says",
         "recent_until": "until",
         "due_at": "now",
     }
-    values = (bindparam(parameter, type_=drawings.c[column].type) for column, parameter in given.items())
-    sent = select(row_id, literal(""), *values).where(*which)
-    added = insert_or(drawings).from_select([name, "sources", *given], sent)
-    again = {column: added.excluded[column] for column in ("digest", "recent_until")}
-    drawn_at = bindparam("drawn", type_=Instant)
-    is_checked = drawings.c.checked_at.between(bindparam("since", type_=Instant), drawn_at)
-    due_at = case((is_checked, drawings.c.due_at), else_=added.excluded.due_at)
-    return added.on_conflict_do_update(index_elements=[name], set_={**again, "due_at": due_at})
+    values = (
+        bindparam(parameter, type_=drawings.c[column].type)
+        for column, parameter in parameter_by_column.items()
+    )
+    new_row = select(row_id, literal(""), *values).where(*conditions)
+    statement = insert_into(drawings).from_select([id_column, "sources", *parameter_by_column], new_row)
+    new_values = {column: statement.excluded[column] for column in ("digest", "recent_until")}
+    rendered_at = bindparam("drawn", type_=Instant)
+    is_checked = drawings.c.checked_at.between(bindparam("since", type_=Instant), rendered_at)
+    due_at = case((is_checked, drawings.c.due_at), else_=statement.excluded.due_at)
+    return statement.on_conflict_do_update(index_elements=[id_column], set_={**new_values, "due_at": due_at})
 
 
-def _words() -> Select[Any]:
+def _select_sent_text() -> Select[Any]:
     return select(drawings.c.words).join(deliveries).where(deliveries.c.key == bindparam("key"))
 
 
-def _work() -> Select[Any]:
-    row = drawings.c
-    is_due = exists().where(row.due_at.is_not(None)), exists().where(row.wake_at <= bindparam("now"))
+def _select_has_work() -> Select[Any]:
+    columns = drawings.c
+    is_due = exists().where(columns.due_at.is_not(None)), exists().where(columns.wake_at <= bindparam("now"))
     return select(or_(exists(select(writes.c.id)), *is_due).label("has_work"))
 
 
-def _wake() -> Update:
-    row = drawings.c
+def _wake_renderings() -> Update:
+    """Makes the renderings due whose `wake_at` has passed, channel messages first."""
+    columns = drawings.c
     early, late = (bindparam(name, type_=Instant) for name in ("early", "late"))
-    due_at = func.coalesce(row.due_at, case((row.slot_id.is_not(None), early), else_=late))
-    return update(drawings).where(row.wake_at <= bindparam("now")).values(due_at=due_at, wake_at=null())
+    due_at = func.coalesce(columns.due_at, case((columns.slot_id.is_not(None), early), else_=late))
+    return update(drawings).where(columns.wake_at <= bindparam("now")).values(due_at=due_at, wake_at=null())
 
 
-def _due() -> Select[Any]:
-    row = drawings.c
-    own = row.id.label("drawing"), row.slot_id, row.digest, row.recent_until, row.due_at.label("checked_by")
-    of = deliveries, NUMBER.label("number"), slots.c.key.label("slot_key"), conversations.c.languages
+def _select_due() -> Select[Any]:
+    columns = drawings.c
+    rendering_columns = (
+        columns.id.label("drawing"),
+        columns.slot_id,
+        columns.digest,
+        columns.recent_until,
+        columns.due_at.label("checked_by"),
+    )
+    message_columns = (
+        deliveries,
+        MESSAGE_NUMBER.label("number"),
+        slots.c.key.label("slot_key"),
+        conversations.c.languages,
+    )
     joined = drawings.outerjoin(deliveries).outerjoin(slots).outerjoin(conversations)
-    due = select(*own, *of).select_from(joined).where(row.due_at.is_not(None))
-    first = due.order_by(row.due_at, row.id.desc()).limit(bindparam("limit"))
-    return first.with_for_update(skip_locked=True, of=drawings)
+    due = select(*rendering_columns, *message_columns).select_from(joined).where(columns.due_at.is_not(None))
+    query = due.order_by(columns.due_at, columns.id.desc()).limit(bindparam("limit"))
+    return query.with_for_update(skip_locked=True, of=drawings)
 
 
-def _lease() -> Update:
-    claimed = update(drawings).where(among(drawings.c.id, "claimed"))
-    return claimed.values(due_at=null(), sources="", wake_at=bindparam("until"), checked_at=bindparam("now"))
+def _lease_renderings() -> Update:
+    statement = update(drawings).where(is_in_parameter(drawings.c.id, "claimed"))
+    return statement.values(
+        due_at=null(), sources="", wake_at=bindparam("until"), checked_at=bindparam("now")
+    )
 
 
-def _settle() -> Update:
-    checked = update(drawings).where(drawings.c.id == bindparam("drawing"))
-    return checked.values(sources=bindparam("read"), wake_at=bindparam("wake"))
+def _update_sources() -> Update:
+    statement = update(drawings).where(drawings.c.id == bindparam("drawing"))
+    return statement.values(sources=bindparam("read"), wake_at=bindparam("wake"))

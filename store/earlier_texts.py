@@ -1,4 +1,4 @@
-"""The earlier texts of updates and decisions that somebody has edited."""
+"""The earlier texts of updates and decisions that have been edited."""
 
 from __future__ import annotations
 
@@ -12,25 +12,34 @@ from store.statements.subject import Subject
 
 
 class EarlierTexts(Subject):
-    """The earlier texts in the table of the column `of`, which refers to the edited row."""
+    """The earlier texts in one table of versions.
 
-    def __init__(self, sql: Sql, of: Column[int]) -> None:
+    `parent_column` is that table's column which refers to the edited row, such as
+    `minute_versions.c.minute_id`.
+    """
+
+    def __init__(self, sql: Sql, parent_column: Column[int]) -> None:
         super().__init__(sql)
-        self._table = of.table
-        self._of = of
+        self._table = parent_column.table
+        self._parent_column = parent_column
 
-    def keep(self, of: int, version: int, text: str, member_id: int, **more: str | None) -> None:
-        """Stores the text that a member replaces. `more` are the values of further columns."""
-        earlier = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}
-        self._sql.insert(self._table, **{self._of.name: of}, **earlier, **more)
+    def add(
+        self, parent_id: int, version: int, text: str, member_id: int, **other_columns: str | None
+    ) -> None:
+        """Stores a text that `member_id` is replacing. `other_columns` are further values for the row."""
+        values = {"version": version, "text": text, "member_id": member_id, "at": self._sql.now}
+        self._sql.insert(self._table, **{self._parent_column.name: parent_id}, **values, **other_columns)
 
-    def list_earlier(self, of: int) -> Sequence[TextVersion]:
-        """The earlier texts, oldest first."""
-        query = select(self._table).where(self._of == of).order_by(self._table.c.version)
+    def list_earlier(self, parent_id: int) -> Sequence[TextVersion]:
+        """Returns the earlier texts of a row, oldest first."""
+        query = select(self._table).where(self._parent_column == parent_id).order_by(self._table.c.version)
         return self._list(lambda row: TextVersion(row.version, row.text, row.member_id, row.at), query)
 
 
-def count_versions(of: Column[int], number: Column[int]) -> ScalarSelect[int]:
-    """The number of each row's current text. Its oldest versions may have expired."""
-    latest = func.coalesce(func.max(of.table.c.version), 0)
-    return select(latest + 1).where(of == number).scalar_subquery()
+def select_current_version(parent_column: Column[int], id_column: Column[int]) -> ScalarSelect[int]:
+    """Returns a subquery for the version number of each row's current text.
+
+    It adds 1 to the highest earlier version instead of counting them, because the oldest may have expired.
+    """
+    latest = func.coalesce(func.max(parent_column.table.c.version), 0)
+    return select(latest + 1).where(parent_column == id_column).scalar_subquery()

@@ -19,19 +19,19 @@ _read_enquiry = partial(read_row, Enquiry)
 class Enquiries(Subject):
     def add(self, member_id: int, text: str) -> Enquiry:
         return _read_enquiry(
-            self._sql.add(enquiries, member_id=member_id, text=text, at=self._sql.now, reply="")
+            self._sql.insert_returning(enquiries, member_id=member_id, text=text, at=self._sql.now, reply="")
         )
 
     def get(self, enquiry_id: int) -> Enquiry | None:
         return self._sql.find(enquiries, enquiry_id, _read_enquiry)
 
     def list_since(self, member_id: int, since: datetime) -> Sequence[Enquiry]:
-        own = select(enquiries).where(enquiries.c.member_id == member_id, enquiries.c.at >= since)
-        return self._list(_read_enquiry, own.order_by(enquiries.c.id))
+        query = select(enquiries).where(enquiries.c.member_id == member_id, enquiries.c.at >= since)
+        return self._list(_read_enquiry, query.order_by(enquiries.c.id))
 
     def list_unanswered(self) -> Sequence[Enquiry]:
-        waiting = select(enquiries).where(enquiries.c.replied_by.is_(None), enquiries.c.text != "")
-        return self._list(_read_enquiry, waiting.order_by(enquiries.c.id))
+        query = select(enquiries).where(enquiries.c.replied_by.is_(None), enquiries.c.text != "")
+        return self._list(_read_enquiry, query.order_by(enquiries.c.id))
 
     def add_reply(self, enquiry_id: int, reply: str, member_id: int) -> None:
         self._sql.update(enquiries, enquiry_id, reply=reply, replied_by=member_id)

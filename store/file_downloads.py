@@ -12,39 +12,43 @@ from bot.ports.files import DueDownload
 from bot.ports.messenger import Connection
 from store.files import Files
 from store.schema.files import file_downloads
-from store.statements.subject import Subject, name_connection
+from store.statements.subject import Subject, connection_parameters
 
-_row = file_downloads.c
+_columns = file_downloads.c
 
 
 class FileDownloads(Subject):
     def add(self, file_id: int, connection: Connection, source: str) -> None:
-        """Notes where a file is. Nothing is downloaded until `schedule` is called."""
+        """Stores where a platform has a file. Nothing is downloaded until `schedule` is called."""
         self._sql.insert(
-            file_downloads, file_id=file_id, source=source, attempts=0, **name_connection(connection)
+            file_downloads, file_id=file_id, source=source, attempts=0, **connection_parameters(connection)
         )
 
     def schedule(self, file_id: int, due_at: datetime) -> None:
-        """Allows a download. Repeating this is harmless."""
-        unscheduled = update(file_downloads).where(_row.file_id == file_id, _row.due_at.is_(None))
-        self._sql.execute(unscheduled.values(due_at=due_at))
+        """Allows a download and sets its due time, unless it is already scheduled."""
+        statement = update(file_downloads).where(_columns.file_id == file_id, _columns.due_at.is_(None))
+        self._sql.execute(statement.values(due_at=due_at))
 
     def list_due(self) -> list[int]:
-        due = select(_row.file_id).where(_row.due_at <= self._sql.now).order_by(_row.due_at)
-        return list(self._sql.execute(due).scalars())
+        """Returns the ids of the files whose download is due, oldest first."""
+        query = select(_columns.file_id).where(_columns.due_at <= self._sql.now).order_by(_columns.due_at)
+        return list(self._sql.execute(query).scalars())
 
     def lease(self, file_id: int, until: datetime) -> DueDownload | None:
-        """Takes a download that is due, or that is allowed and has not been tried yet."""
-        is_untried = (_row.attempts == 0) & _row.due_at.is_not(None)
-        free = update(file_downloads).where(
-            _row.file_id == file_id, is_untried | (_row.due_at <= self._sql.now)
+        """Leases a download if it is due, or is scheduled and has not been tried yet. Otherwise returns None.
+
+        The lease moves its due time to `until`, so it is retried then unless it has finished.
+        """
+        is_untried = (_columns.attempts == 0) & _columns.due_at.is_not(None)
+        available = update(file_downloads).where(
+            _columns.file_id == file_id, is_untried | (_columns.due_at <= self._sql.now)
         )
-        leased = free.values(due_at=until, attempts=_row.attempts + 1).returning(file_downloads)
-        row = self._sql.execute(leased).first()
+        statement = available.values(due_at=until, attempts=_columns.attempts + 1).returning(file_downloads)
+        row = self._sql.execute(statement).first()
         if row is None:
             return None
         file = expect(Files(self._sql).get(file_id))
         return DueDownload(file, (Platform(row.platform), row.tenant), row.source, row.attempts)
 
     def retry(self, file_id: int, due_at: datetime) -> None:
-        self._sql.execute(update(file_downloads).where(_row.file_id == file_id).values(due_at=due_at))
+        self._sql.execute(update(file_downloads).where(_columns.file_id == file_id).values(due_at=due_at))

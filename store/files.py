@@ -1,4 +1,9 @@
-"""Members' files, and what they are attached to."""
+"""Members' files, and what they are attached to. `store.file_contents` has their content.
+
+A new file is `WAITING` for its content, and then becomes `KEPT` or, if it is refused, `NOT_KEPT`. It counts
+as posted once it is attached to a subject, which is a key such as "update:12". Several subjects can share a
+file.
+"""
 
 from __future__ import annotations
 
@@ -29,8 +34,11 @@ class Files(Subject):
         origin: str | None = None,
         external: str | None = None,
     ) -> StoredFile:
-        """Adds a file that waits for its content."""
-        row = self._sql.add(
+        """Adds a file that has no content yet.
+
+        `origin` is the chat message that it came with, and `external` is its id within that message.
+        """
+        row = self._sql.insert_returning(
             files,
             member_id=member_id,
             name=name,
@@ -51,7 +59,7 @@ class Files(Subject):
         return self._sql.find(files, file_id, read_file)
 
     def lock(self, file_id: int) -> StoredFile | None:
-        """The file as it is after waiting for others who change it."""
+        """Locks a file, and returns it as it is once other writers have finished."""
         row = self._sql.lock_rows(select(files).where(files.c.id == file_id)).first()
         return None if row is None else read_file(row)
 
@@ -62,44 +70,45 @@ class Files(Subject):
         return [file for file in map(self.get, file_ids) if file]
 
     def list_by_member(self, member_id: int) -> list[StoredFile]:
-        """Oldest first, also those that are not kept or not posted."""
+        """Returns a member's files, oldest first, including those that are not kept or not posted."""
         return self._list_by(read_file, files.c.member_id, member_id)
 
     def list_by_origin(self, member_id: int, origin: str) -> dict[str, StoredFile]:
-        """The files that came with a member's chat message, by their id in that message."""
-        shared = select(files).where(files.c.origin == origin, files.c.member_id == member_id)
-        return {row.external: read_file(row) for row in self._sql.execute(shared.order_by(files.c.id))}
+        """Returns the files that came with a member's chat message, by their id in that message."""
+        query = select(files).where(files.c.origin == origin, files.c.member_id == member_id)
+        return {row.external: read_file(row) for row in self._sql.execute(query.order_by(files.c.id))}
 
     def list_attached(self, subject: str) -> list[StoredFile]:
-        """The files of a subject such as "update:12", oldest first, also those that are not kept."""
-        with self._sql.within(attachments, subject):
+        """Returns the files of a subject, oldest first, including those that are not kept."""
+        with self._sql.limit_to_part(attachments, subject):
             rows = self._sql.rows_by(attachments.c.subject, subject)
         return self.list_by_ids(row.file_id for row in rows)
 
     def list_subjects(self, file_id: int) -> list[str]:
-        """What a file is attached to; nothing until it is posted."""
+        """Returns the keys of the subjects that a file is attached to. There are none until it is posted."""
         return [row.subject for row in self._sql.rows_by(attachments.c.file_id, file_id)]
 
     def list_unposted(self, before: datetime, states: Sequence[FileState]) -> list[StoredFile]:
-        old = select(files).where(files.c.created_at < before, files.c.state.in_(states), _IS_UNATTACHED)
-        return self._list(read_file, old)
+        """Returns the files in these states that were added before `before` and are attached to nothing."""
+        query = select(files).where(files.c.created_at < before, files.c.state.in_(states), _IS_UNATTACHED)
+        return self._list(read_file, query)
 
     def list_latest_posted(self, limit: int) -> list[StoredFile]:
-        """Posted files that are not removed, newest first."""
-        posted = select(files).where(files.c.removed_at.is_(None), ~_IS_UNATTACHED)
-        return self._list(read_file, posted.order_by(files.c.id.desc()).limit(limit))
+        """Returns posted files that are not removed, newest first."""
+        query = select(files).where(files.c.removed_at.is_(None), ~_IS_UNATTACHED)
+        return self._list(read_file, query.order_by(files.c.id.desc()).limit(limit))
 
     def attach(self, subject: str, file_id: int) -> None:
-        """Repeating this is harmless."""
-        with self._sql.within(attachments, subject):
+        """Attaches a file to a subject. This is idempotent."""
+        with self._sql.limit_to_part(attachments, subject):
             self._sql.insert_if_new(attachments, subject=subject, file_id=file_id)
 
     def detach(self, subject: str, file_id: int) -> None:
-        with self._sql.within(attachments, subject):
+        with self._sql.limit_to_part(attachments, subject):
             self._sql.execute(delete(attachments).filter_by(subject=subject, file_id=file_id))
 
     def delete_attached(self, subject: str) -> None:
-        """Deletes the files of a subject, except those that another subject has too."""
+        """Detaches the files of a subject, and deletes those that no other subject has."""
         for file in self.list_attached(subject):
             self.lock(file.id)
             self.detach(subject, file.id)
@@ -113,15 +122,15 @@ class Files(Subject):
         self._sql.execute(delete(files).where(files.c.id == file_id))
 
     def refuse(self, file_id: int, problem: FileProblem) -> None:
-        """Notes why a file is not kept. Its name and its link stay."""
+        """Marks a file as not kept, with the reason, and deletes its content. Its name and its link stay."""
         self._sql.update(files, file_id, state=FileState.NOT_KEPT, problem=problem, secret=None)
         self._delete_content(file_id)
 
     def remove(self, file_id: int, reason: str) -> None:
         """Erases the content, the name and the link of a file. Its hash stays."""
-        erased = {"name": "", "link": "", "secret": None, "problem": None}
+        blank_values = {"name": "", "link": "", "secret": None, "problem": None}
         removal = {"state": FileState.REMOVED, "removed_at": self._sql.now, "removal_reason": reason}
-        self._sql.update(files, file_id, **erased, **removal)
+        self._sql.update(files, file_id, **blank_values, **removal)
         self._delete_content(file_id)
 
     def _delete_content(self, file_id: int) -> None:

@@ -11,49 +11,53 @@ from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.guests import Guest
 from bot.domain.people.name_spellings import NameMatcher
 from store.archive import Archive
-from store.mentions import find_in_column, find_meeting_mentions, replace_mention
-from store.minutes import note_erased_guest
+from store.mentions import find_meeting_mentions, find_mentions_in_column, replace_mention
+from store.minutes import mark_erased_guest
 from store.schema.meetings import guests
 from store.schema.people import members, organisations
 from store.schema.record import requests
 from store.statements.queries import read_row
-from store.statements.subject import Subject, remembered
+from store.statements.subject import Subject, cached_read
 
 
 class Guests(Subject):
     def add(self, meeting_id: int, name: str, presence: Presence | None = None) -> Guest:
-        return _read_guest(self._sql.add(guests, meeting_id=meeting_id, name=name, presence=presence))
+        return _read_guest(
+            self._sql.insert_returning(guests, meeting_id=meeting_id, name=name, presence=presence)
+        )
 
-    def mark(self, guest_id: int, presence: Presence | None) -> None:
+    def set_presence(self, guest_id: int, presence: Presence | None) -> None:
+        """Stores whether a guest is present. None means that they are only expected."""
         self._sql.update(guests, guest_id, presence=presence)
 
     def erase_name(self, guest: Guest, label: str) -> int:
-        """Erases the name, and puts `label` in its place in the meeting's texts. Returns how many had it.
+        """Erases a guest's name, and replaces it by `label` in the meeting's texts and in stored replies.
 
-        The row stays, because the minutes refer to it and still count the guest.
+        Returns how many of the meeting's texts contained it. The row stays, because the minutes refer to it
+        and still count the guest.
         """
         self._sql.update(guests, guest.id, name="")
-        others = union(
+        other_names = union(
             select(members.c.name),
             select(organisations.c.name),
             select(guests.c.name).filter_by(meeting_id=guest.meeting_id),
         )
-        spellings = NameMatcher((guest.name,), (), filter(None, self._sql.execute(others).scalars()))
+        spellings = NameMatcher((guest.name,), (), filter(None, self._sql.execute(other_names).scalars()))
         mentions = list(find_meeting_mentions(self._sql, spellings, guest.meeting_id))
-        receipts = list(find_in_column(self._sql, spellings, requests.c.answer))
-        for mention in (*mentions, *receipts):
+        reply_mentions = list(find_mentions_in_column(self._sql, spellings, requests.c.answer))
+        for mention in (*mentions, *reply_mentions):
             replace_mention(self._sql, mention, spellings, label)
-        note_erased_guest(self._sql, guest.id)
+        mark_erased_guest(self._sql, guest.id)
         Archive(self._sql).erase_minutes(guest.meeting_id)
-        Archive(self._sql).drop_old_words()
+        Archive(self._sql).purge_replaced_words()
         return len(mentions)
 
-    @remembered
+    @cached_read
     def list_names(self) -> Mapping[int, str]:
-        """The names of the guests of all meetings by id, unless they are erased."""
+        """Returns the names of the guests of all meetings by id, except erased ones."""
         return {row.id: row.name for row in self._sql.execute(select(guests).where(guests.c.name != ""))}
 
-    @remembered
+    @cached_read
     def of_meeting(self, meeting_id: int) -> Sequence[Guest]:
         return self._list_by(_read_guest, guests.c.meeting_id, meeting_id)
 

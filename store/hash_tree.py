@@ -1,4 +1,8 @@
-"""The hashes of a tree as in RFC 6962."""
+"""The hashes of a Merkle tree as in RFC 6962, which `store.log` builds over the events.
+
+To add a leaf or calculate the root, the tree's right edge is enough: the roots of its complete subtrees,
+largest first. A tree of 6 leaves has two of them, for 4 and for 2 leaves.
+"""
 
 from __future__ import annotations
 
@@ -7,20 +11,19 @@ from collections.abc import Sequence
 
 
 def leaf_hash(entry: bytes) -> bytes:
-    """The RFC 6962 hash of a leaf. The first byte distinguishes leaves from nodes."""
+    """Returns the hash of a leaf. The first byte distinguishes leaves from inner nodes."""
     return hashlib.sha256(b"\0" + entry).digest()
 
 
 def node_hash(left: bytes, right: bytes) -> bytes:
-    """The RFC 6962 hash of a node."""
     return hashlib.sha256(b"\1" + left + right).digest()
 
 
 def extend_edge(edge: Sequence[bytes], size: int, leaf: bytes) -> list[bytes]:
-    """The right edge of a tree of `size` leaves after adding `leaf`.
+    """Returns the right edge after adding `leaf` to a tree of `size` leaves.
 
-    The edge holds the roots of the complete subtrees, one for each binary digit 1 of the size. Adding a leaf
-    is like adding 1: each carry joins it with a subtree.
+    The edge has one subtree for each binary digit 1 of the size. Adding a leaf is like adding 1: each carry
+    joins it with a subtree.
     """
     node, subtrees = leaf, list(edge)
     while size & 1:
@@ -30,7 +33,7 @@ def extend_edge(edge: Sequence[bytes], size: int, leaf: bytes) -> list[bytes]:
 
 
 def root_hash(edge: Sequence[bytes]) -> bytes:
-    """The root for a right edge. An empty tree has the hash of an empty text."""
+    """Returns the root of the tree with this right edge. An empty tree has the hash of no bytes."""
     if not edge:
         return hashlib.sha256().digest()
     node = edge[-1]

@@ -12,18 +12,18 @@ from bot.domain.people.people import Platform
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation
 from store.schema.people import installations
-from store.statements.queries import read_row, via_connection
+from store.statements.queries import matches_connection, read_row
 from store.statements.subject import Subject
 
 
 class Installations(Subject):
     def all(self) -> Sequence[Installation]:
-        every = select(installations).order_by(installations.c.platform, installations.c.tenant)
-        return self._list(_read_installation, every)
+        query = select(installations).order_by(installations.c.platform, installations.c.tenant)
+        return self._list(_read_installation, query)
 
     def get(self, connection: Connection) -> Installation | None:
         return self._first(
-            _read_installation, select(installations).where(via_connection(installations, connection))
+            _read_installation, select(installations).where(matches_connection(installations, connection))
         )
 
     def save(self, installation: Installation) -> None:

@@ -1,4 +1,4 @@
-"""The groups that members wish to join once they are confirmed."""
+"""Requests to join a group, from members whose organisation has not confirmed them yet."""
 
 from __future__ import annotations
 
@@ -12,16 +12,19 @@ from store.statements.subject import Subject
 
 
 class JoinWishes(Subject):
-    def keep(self, member_id: int, group_id: int, role: Role) -> None:
-        """Keeps a wish to join until the member is confirmed."""
-        self.drop(member_id, group_id)
+    def add(self, member_id: int, group_id: int, role: Role) -> None:
+        """Stores a request to join until the member is confirmed.
+
+        It replaces an earlier one for this group.
+        """
+        self.delete(member_id, group_id)
         self._sql.insert(wishes, member_id=member_id, group_id=group_id, role=role)
 
     def of_member(self, member_id: int) -> Mapping[int, Role]:
-        """The roles that a member wishes to have, by group, oldest first."""
+        """Returns the roles that a member has asked for, by group id, oldest first."""
         return {row.group_id: row.role for row in self._sql.rows_by(wishes.c.member_id, member_id)}
 
-    def drop(self, member_id: int, group_id: int) -> bool:
-        """Returns whether there was such a wish."""
-        own = delete(wishes).where(wishes.c.member_id == member_id, wishes.c.group_id == group_id)
-        return self._sql.change(own) > 0
+    def delete(self, member_id: int, group_id: int) -> bool:
+        """Deletes a request to join, and returns whether there was one."""
+        statement = delete(wishes).where(wishes.c.member_id == member_id, wishes.c.group_id == group_id)
+        return self._sql.execute_write(statement) > 0

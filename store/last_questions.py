@@ -1,4 +1,7 @@
-"""The question in the latest private message to each account."""
+"""What the latest private message to each account has asked, so that a typed reply can answer it.
+
+The question is a string that `bot.facts.questions` writes and reads.
+"""
 
 from __future__ import annotations
 
@@ -16,26 +19,30 @@ from store.statements.subject import Subject
 
 class LastQuestions(Subject):
     def get(self, identity: Identity) -> str:
-        row = self._sql.row(_question, identity=identity.id, member=identity.member_id)
+        """Returns the stored question, or "" if there is none."""
+        row = self._sql.row(_select_question, identity=identity.id, member=identity.member_id)
         return "" if row is None else row.question
 
     def get_time(self, identity: Identity) -> datetime | None:
-        """When the question was stored."""
-        row = self._sql.row(_question, identity=identity.id, member=identity.member_id)
+        """Returns when the question was stored, or None if there is none."""
+        row = self._sql.row(_select_question, identity=identity.id, member=identity.member_id)
         return None if row is None else row.at
 
     def put(self, identity: Identity, question: str) -> None:
-        """Stores it for the account's present member: the request may have merged the earlier one."""
-        self._sql.run(_put, identity=identity.id, asked=question, now=self._sql.now)
+        """Replaces the account's question.
+
+        It looks up the account's member again, because the request may have merged them into another.
+        """
+        self._sql.run_prepared(_upsert_question, identity=identity.id, asked=question, now=self._sql.now)
 
 
-def _question() -> Select[Any]:
+def _select_question() -> Select[Any]:
     return select(questions.c.question, questions.c.at).where(
         questions.c.identity_id == bindparam("identity"), questions.c.member_id == bindparam("member")
     )
 
 
-def _put() -> Insert:
+def _upsert_question() -> Insert:
     member = select(identities.c.member_id).where(identities.c.id == bindparam("identity"))
     return upsert(
         questions,

@@ -1,4 +1,4 @@
-"""When members last looked at what is new."""
+"""When each member last caught up on what is new in the community."""
 
 from __future__ import annotations
 
@@ -11,9 +11,13 @@ from store.statements.subject import Subject
 
 
 class LastVisits(Subject):
-    def last_at(self, member_id: int) -> datetime | None:
+    def get(self, member_id: int) -> datetime | None:
+        """Returns the time of the member's last visit, if any.
+
+        After a merge, the latest of their rows counts.
+        """
         return self._sql.execute(select(func.max(looks.c.at)).where(looks.c.member_id == member_id)).scalar()
 
-    def set_now(self, member_id: int) -> None:
+    def record_visit(self, member_id: int) -> None:
         self._sql.execute(delete(looks).where(looks.c.member_id == member_id))
         self._sql.insert(looks, member_id=member_id, at=self._sql.now)

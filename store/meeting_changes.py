@@ -1,4 +1,8 @@
-"""The changes of meetings, as their channels hear of them."""
+"""The changes of meetings that are announced in their channels.
+
+A change is pending for a while, so that corrections end up in the same announcement. Its `heard` has the
+earlier values of the facts that have changed, as the channels last heard them.
+"""
 
 from __future__ import annotations
 
@@ -16,19 +20,19 @@ _read_change = partial(read_row, AnnouncedChange)
 
 
 class MeetingChanges(Subject):
-    def collect(self, meeting_id: int, heard: Mapping[str, str]) -> None:
-        """Adds facts to the change that still waits for corrections. Each fact keeps its earliest value."""
-        if waiting := self._lock_waiting(meeting_id):
-            self._sql.update(meeting_changes, waiting.id, heard={**heard, **waiting.heard})
+    def add_to_pending(self, meeting_id: int, old_facts: Mapping[str, str]) -> None:
+        """Adds facts to the meeting's pending change, or starts one. Each fact keeps its earliest value."""
+        if pending := self._lock_pending(meeting_id):
+            self._sql.update(meeting_changes, pending.id, heard={**old_facts, **pending.heard})
         else:
-            self._sql.insert(meeting_changes, meeting_id=meeting_id, heard=dict(heard))
+            self._sql.insert(meeting_changes, meeting_id=meeting_id, heard=dict(old_facts))
 
-    def take_collected(self, meeting_id: int) -> AnnouncedChange | None:
-        """Returns the change that has waited for corrections. Later ones make a new change."""
-        waiting = self._lock_waiting(meeting_id)
-        if waiting:
-            self._sql.update(meeting_changes, waiting.id, shown_at=self._sql.now)
-        return waiting
+    def take_pending(self, meeting_id: int) -> AnnouncedChange | None:
+        """Marks the pending change as announced and returns it, if any. Later facts start a new change."""
+        pending = self._lock_pending(meeting_id)
+        if pending:
+            self._sql.update(meeting_changes, pending.id, shown_at=self._sql.now)
+        return pending
 
     def get(self, change_id: int) -> AnnouncedChange | None:
         return self._sql.find(meeting_changes, change_id, _read_change)
@@ -37,8 +41,8 @@ class MeetingChanges(Subject):
         query = select(meeting_changes).where(meeting_changes.c.meeting_id == meeting_id)
         return self._list(_read_change, query)
 
-    def _lock_waiting(self, meeting_id: int) -> AnnouncedChange | None:
-        row = meeting_changes.c
-        waiting = select(meeting_changes).where(row.meeting_id == meeting_id, row.shown_at.is_(None))
-        found = self._sql.lock_rows(waiting.order_by(row.id)).first()
-        return None if found is None else _read_change(found)
+    def _lock_pending(self, meeting_id: int) -> AnnouncedChange | None:
+        columns = meeting_changes.c
+        query = select(meeting_changes).where(columns.meeting_id == meeting_id, columns.shown_at.is_(None))
+        row = self._sql.lock_rows(query.order_by(columns.id)).first()
+        return None if row is None else _read_change(row)

@@ -1,4 +1,8 @@
-"""How things were when a meeting ended: who was a member, who owned its actions, and its quorum."""
+"""Snapshots of how things were on the day of a meeting, so that later changes do not alter its minutes.
+
+This is `tx.days`. It stores the organisations and people when the meeting ended, the quorum rule when it
+began, and the owner of each action item that is handed over afterwards.
+"""
 
 from __future__ import annotations
 
@@ -16,94 +20,112 @@ from store.actions import Actions
 from store.schema.meetings import actions, day_organisations, day_owners, day_people, day_quorums, meetings
 from store.schema.people import community_roles, members, organisations
 from store.schema.types import Id
-from store.statements.queries import insert_or
-from store.statements.subject import Subject, remembered
+from store.statements.queries import insert_into
+from store.statements.subject import Subject, cached_read
 
-_ORGANISATIONS = select(
+_CURRENT_ORGANISATIONS = select(
     organisations.c.id.label("organisation_id"),
     case((organisations.c.person_id.is_(None), organisations.c.name), else_="").label("name"),
 ).where(organisations.c.unlisted.is_(None))
-_PEOPLE = select(
+_CURRENT_PEOPLE = select(
     members.c.id.label("member_id"), members.c.organisation_id, community_roles.c.role
 ).outerjoin(community_roles)
 
 
 class MeetingDays(Subject):
-    def keep_ended(self) -> None:
-        """Stores the members of each meeting that has ended since the last call.
+    def snapshot_ended_meetings(self) -> None:
+        """Stores the current organisations and people for each meeting that has ended and has no snapshot.
 
-        A timer calls it. So does each change of the list, because an operator can import one while Plenary
-        is down.
+        A timer calls it. So does each change of the member list, because an operator can import one while
+        Plenary is down.
         """
-        is_kept = exists().where(day_people.c.meeting_id == meetings.c.id)
-        ended = select(meetings.c.id).where(self._has_ended(), ~is_kept)
-        for meeting_id in self._sql.execute(ended).scalars().all():
+        has_snapshot = exists().where(day_people.c.meeting_id == meetings.c.id)
+        query = select(meetings.c.id).where(self._has_ended(), ~has_snapshot)
+        for meeting_id in self._sql.execute(query).scalars().all():
             meeting = literal(meeting_id, Id).label("meeting_id")
-            self._copy(day_organisations, _ORGANISATIONS.add_columns(meeting))
-            self._copy(day_people, _PEOPLE.add_columns(meeting).order_by(members.c.id))
+            self._copy(day_organisations, _CURRENT_ORGANISATIONS.add_columns(meeting))
+            self._copy(day_people, _CURRENT_PEOPLE.add_columns(meeting).order_by(members.c.id))
 
-    def keep_quorum(self, meeting_id: int, rule: MeetingQuorum) -> None:
-        """Stores the rule, unless the meeting already has one."""
-        keeping = insert_or(day_quorums).values(
+    def save_quorum(self, meeting_id: int, rule: MeetingQuorum) -> None:
+        """Stores the quorum rule, unless the meeting already has one."""
+        statement = insert_into(day_quorums).values(
             meeting_id=meeting_id, quorum=write_quorum(rule.quorum), non_voters=sorted(rule.non_voters)
         )
-        self._sql.execute(keeping.on_conflict_do_nothing())
+        self._sql.execute(statement.on_conflict_do_nothing())
 
     def find_quorum(self, meeting_id: int) -> MeetingQuorum | None:
         row = self._sql.execute(select(day_quorums).filter_by(meeting_id=meeting_id)).first()
         return MeetingQuorum(read_quorum(row.quorum), frozenset(row.non_voters)) if row else None
 
-    def forget_quorum(self, meeting_id: int) -> None:
+    def delete_quorum(self, meeting_id: int) -> None:
         self._sql.execute(delete(day_quorums).filter_by(meeting_id=meeting_id))
 
-    def keep_owner(self, action_id: int) -> None:
-        """Stores the owner of an action before it is handed over, if its meeting has ended."""
+    def save_minuted_owner(self, action_id: int) -> None:
+        """Stores the owner of an action item before it is handed over, if its meeting has ended.
+
+        The minutes then continue to name that owner.
+        """
         owner = select(actions.c.id.label("action_id"), actions.c.member_id, actions.c.organisation_id)
         self._copy(day_owners, owner.join(meetings).where(actions.c.id == action_id, self._has_ended()))
 
-    def forget_owner(self, action_id: int) -> None:
-        """Makes the present owner of an action the one in the minutes."""
+    def reset_minuted_owner(self, action_id: int) -> None:
+        """Makes the minutes name the current owner of an action item."""
         self._sql.execute(delete(day_owners).filter_by(action_id=action_id))
 
-    def forget(self, meeting_id: int) -> None:
-        """Deletes the day of a coming meeting, which was stored while the clock was ahead."""
+    def delete_snapshot(self, meeting_id: int) -> None:
+        """Deletes the snapshot of an upcoming meeting, which was taken by mistake while the clock
+        was ahead.
+        """
         own_actions = select(actions.c.id).filter_by(meeting_id=meeting_id)
         self._sql.execute(delete(day_owners).where(day_owners.c.action_id.in_(own_actions)))
         self._sql.execute(delete(day_organisations).filter_by(meeting_id=meeting_id))
         self._sql.execute(delete(day_people).filter_by(meeting_id=meeting_id))
 
-    @remembered
+    @cached_read
     def list_organisations(self, meeting_id: int | None) -> Mapping[int, str]:
-        """The names of the members by id, or of today's if no day is stored. A person's is empty."""
-        kept = select(day_organisations).filter_by(meeting_id=meeting_id)
-        rows = self._sql.execute(kept).all() or self._sql.execute(_ORGANISATIONS).all()
+        """Returns the names of the member organisations by id: from the snapshot, or as of today without one.
+
+        The name is empty for a person who is a member in their own name.
+        """
+        snapshot = select(day_organisations).filter_by(meeting_id=meeting_id)
+        rows = self._sql.execute(snapshot).all() or self._sql.execute(_CURRENT_ORGANISATIONS).all()
         return {row.organisation_id: row.name for row in rows}
 
     def list_people(self, meeting_id: int) -> Sequence[tuple[int, int | None, str | None]]:
-        """Each person's id, organisation and role in the community, in one row per role.
+        """Returns (member id, organisation id, community role) for each person, with one row per role.
 
-        People whom the day does not know are listed as they are today.
+        People who are not in the snapshot are listed as they are today.
         """
-        kept = select(day_people.c.member_id, day_people.c.organisation_id, day_people.c.role)
-        kept = kept.filter_by(meeting_id=meeting_id)
-        others = _PEOPLE.where(members.c.id.not_in(kept.with_only_columns(day_people.c.member_id)))
-        return self._list(tuple, kept.union_all(others))
+        snapshot = select(day_people.c.member_id, day_people.c.organisation_id, day_people.c.role)
+        snapshot = snapshot.filter_by(meeting_id=meeting_id)
+        others = _CURRENT_PEOPLE.where(
+            members.c.id.not_in(snapshot.with_only_columns(day_people.c.member_id))
+        )
+        return self._list(tuple, snapshot.union_all(others))
 
     def list_actions(self, meeting_id: int) -> Sequence[ActionPoint]:
-        """A meeting's actions with the owners that it chose. A correction counts, a hand-over does not."""
-        kept = self._sql.execute(
+        """Returns a meeting's action items with the owners that its minutes name.
+
+        A correction changes that owner, but a later hand-over does not.
+        """
+        minuted_owners = self._sql.execute(
             select(day_owners).join(actions).filter_by(meeting_id=meeting_id, withdrawn_at=None)
         )
-        agreed = {action.id: action for action in Actions(self._sql).of_meeting(meeting_id)}
-        for row in kept.all():
+        actions_by_id = {action.id: action for action in Actions(self._sql).of_meeting(meeting_id)}
+        for row in minuted_owners.all():
             owner = {"member_id": row.member_id or 0, "organisation_id": row.organisation_id}
-            agreed[row.action_id] = replace(agreed[row.action_id], **owner)
-        return [*agreed.values()]
+            actions_by_id[row.action_id] = replace(actions_by_id[row.action_id], **owner)
+        return [*actions_by_id.values()]
 
     def _has_ended(self) -> ColumnElement[bool]:
+        """Returns the SQL condition that a meeting is over.
+
+        Unless it is adjourned, it may overrun its end.
+        """
         is_adjourned = meetings.c.adjourned_at.is_not(None) & (meetings.c.ends_at <= self._sql.now)
         return is_adjourned | (meetings.c.ends_at <= self._sql.now - MAX_OVERRUN)
 
     def _copy(self, table: Table, rows: Select[Any]) -> None:
-        copying = insert_or(table).from_select(rows.selected_columns.keys(), rows)
-        self._sql.execute(copying.on_conflict_do_nothing())
+        """Inserts the rows of a query into a table, skipping those that it already has."""
+        statement = insert_into(table).from_select(rows.selected_columns.keys(), rows)
+        self._sql.execute(statement.on_conflict_do_nothing())

@@ -1,4 +1,8 @@
-"""Memberships: who belongs to which group, and in which role."""
+"""Stores memberships: who belongs to which group, and in which role.
+
+A membership lasts from `since` to `until`, and is current while `until` is NULL. Ended ones stay in the
+table. A member with two roles in a group has two memberships.
+"""
 
 from __future__ import annotations
 
@@ -12,83 +16,95 @@ from sqlalchemy import Select, bindparam, exists, func, select, update
 from bot.domain.groups.groups import NON_VOTING_ROLES, Role
 from bot.domain.groups.memberships import Membership
 from store.schema.groups import memberships
-from store.statements.queries import among, read_row
-from store.statements.subject import Subject, remembered
+from store.statements.queries import is_in_parameter, read_row
+from store.statements.subject import Subject, cached_read
 
-_OFFICES = tuple(role.value for role in Role if role is not Role.REPRESENTATIVE)
-_WITHOUT_VOTE = tuple(sorted(role.value for role in NON_VOTING_ROLES))
+_OFFICER_ROLES = tuple(role.value for role in Role if role is not Role.REPRESENTATIVE)
+_ROLES_WITHOUT_VOTE = tuple(sorted(role.value for role in NON_VOTING_ROLES))
 
 
 class Memberships(Subject):
     def of_group(self, group_id: int) -> Sequence[Membership]:
-        """Memberships in force now, oldest first."""
-        return [_read_membership(row) for row in self._sql.rows(_members_of, group_id=group_id)]
+        """Returns a group's current memberships, oldest first."""
+        return [_read_membership(row) for row in self._sql.rows(_select_of_group, group_id=group_id)]
 
-    @remembered
-    def list_joined_before(self, group_id: int, at: datetime) -> frozenset[int]:
-        """The ids of a group's current people who have been in it since before an instant."""
+    @cached_read
+    def list_ids_joined_before(self, group_id: int, at: datetime) -> frozenset[int]:
+        """Returns the ids of a group's current members who joined before `at`."""
         return frozenset(
-            row.member_id for row in self._sql.rows(_members_of, group_id=group_id) if row.since < at
+            row.member_id for row in self._sql.rows(_select_of_group, group_id=group_id) if row.since < at
         )
 
     def list_officers(self, group_id: int) -> Sequence[Membership]:
-        """The same without representatives, of whom there can be thousands."""
+        """Returns a group's current memberships in every role except representative.
+
+        There can be thousands of representatives, so this is cheaper than `of_group`.
+        """
         return [
-            _read_membership(row) for row in self._sql.rows(_officers_of, group_id=group_id, roles=_OFFICES)
+            _read_membership(row)
+            for row in self._sql.rows(_select_officers, group_id=group_id, roles=_OFFICER_ROLES)
         ]
 
-    @remembered
-    def is_held(self, role: Role) -> bool:
+    @cached_read
+    def is_role_held(self, role: Role) -> bool:
         """Whether anybody has this role in any group."""
         return self._has(select(memberships.c.id).filter_by(role=role.value, until=None))
 
     def list_ids_without_vote(self, group_id: int, since: datetime | None = None) -> frozenset[int]:
-        """The ids of a group's observers and guests, also of those who have left it `since` an instant."""
-        rows = self._sql.rows(_without_vote, group_id=group_id, roles=_WITHOUT_VOTE, since=since)
+        """Returns the member ids of a group's observers and guests.
+
+        With `since`, it includes those who have left the group at that time or later, and are not in it
+        again.
+        """
+        rows = self._sql.rows(
+            _select_ids_without_vote, group_id=group_id, roles=_ROLES_WITHOUT_VOTE, since=since
+        )
         return frozenset(row.member_id for row in rows)
 
     def list_representatives(self, group_id: int, organisation_id: int) -> Sequence[Membership]:
-        """The current representatives of one organisation, oldest first."""
-        rows = self._sql.rows(_memberships_of, organisation_id=organisation_id)
+        """Returns one organisation's current representatives in a group, oldest first."""
+        rows = self._sql.rows(_select_of_organisation, organisation_id=organisation_id)
         return [_read_membership(r) for r in rows if (r.group_id, r.role) == (group_id, Role.REPRESENTATIVE)]
 
-    def count_represented(self, group_id: int) -> int:
-        """How many organisations have a representative now."""
+    def count_organisations(self, group_id: int) -> int:
+        """Counts the organisations that currently have a representative in a group."""
         count = select(func.count(memberships.c.organisation_id.distinct()))
-        held = count.filter_by(group_id=group_id, role=Role.REPRESENTATIVE, until=None)
-        return self._sql.execute(held).scalar() or 0
+        query = count.filter_by(group_id=group_id, role=Role.REPRESENTATIVE, until=None)
+        return self._sql.execute(query).scalar() or 0
 
     def count_people(self, group_ids: Collection[int]) -> Mapping[int, int]:
-        """How many people each of these groups has now."""
+        """Returns the number of current members by group id. Empty groups are left out."""
         count = select(memberships.c.group_id, func.count(memberships.c.member_id.distinct()).label("people"))
-        held = count.where(memberships.c.group_id.in_(group_ids), memberships.c.until.is_(None))
-        return {row.group_id: row.people for row in self._sql.execute(held.group_by(memberships.c.group_id))}
+        query = count.where(memberships.c.group_id.in_(group_ids), memberships.c.until.is_(None))
+        return {row.group_id: row.people for row in self._sql.execute(query.group_by(memberships.c.group_id))}
 
     def list_ended(self, group_id: int, since: datetime) -> Sequence[Membership]:
-        """Memberships that ended at `since` or later, in the order of their end."""
-        return list(map(_read_membership, self._sql.rows_since(_ended, "until", since, group_id=group_id)))
+        """Returns a group's memberships that ended at `since` or later, in the order of their end."""
+        return list(
+            map(_read_membership, self._sql.rows_since(_select_ended, "until", since, group_id=group_id))
+        )
 
     def find_last_change(self, group_id: int, roles: Collection[Role]) -> datetime | None:
-        """When somebody last took or left one of these roles."""
-        last: datetime | None = self._sql.row(_last_change, group_id=group_id, roles=tuple(roles)).at
+        """Returns when somebody last took or left one of these roles, or None if nobody has."""
+        last: datetime | None = self._sql.row(_select_last_change, group_id=group_id, roles=tuple(roles)).at
         return last
 
     def of_member(self, member_id: int) -> Sequence[Membership]:
-        """A member's memberships in force now, oldest first."""
-        return [_read_membership(row) for row in self._sql.rows(_groups_of, member_id=member_id)]
+        """Returns a member's current memberships, oldest first."""
+        return [_read_membership(row) for row in self._sql.rows(_select_of_member, member_id=member_id)]
 
     def list_group_ids(self, member_id: int) -> set[int]:
-        """The groups in which a member has any role now."""
-        return {held.group_id for held in self.of_member(member_id)}
+        """Returns the ids of the groups in which a member currently has any role."""
+        return {membership.group_id for membership in self.of_member(member_id)}
 
     def join(
         self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
     ) -> Membership:
-        """Adds a membership from now on, or returns the current one in this role."""
-        for held in self.of_member(member_id):
-            if (held.group_id, held.role) == (group_id, role):
-                return held
-        row = self._sql.add(
+        """Adds a membership from now on. If the member already has this role, returns that membership."""
+        for membership in self.of_member(member_id):
+            if (membership.group_id, membership.role) == (group_id, role):
+                return membership
+        row = self._sql.insert_returning(
             memberships,
             group_id=group_id,
             member_id=member_id,
@@ -99,58 +115,63 @@ class Memberships(Subject):
         )
         return _read_membership(row)
 
-    def transfer(self, member_id: int, organisation_id: int) -> None:
-        """Lets a member keep their groups and roles for another member of the community."""
-        held = update(memberships).filter_by(member_id=member_id, until=None)
-        self._sql.execute(held.values(organisation_id=organisation_id))
+    def change_organisation(self, member_id: int, organisation_id: int) -> None:
+        """Moves a member's current memberships to another organisation, with the same groups and roles."""
+        current = update(memberships).filter_by(member_id=member_id, until=None)
+        self._sql.execute(current.values(organisation_id=organisation_id))
 
     def leave(self, group_id: int, member_id: int, roles: Collection[Role] = tuple(Role)) -> None:
         """Ends a member's memberships in a group, by default in all roles."""
-        held = update(memberships).filter_by(group_id=group_id, member_id=member_id, until=None)
-        self._sql.execute(held.where(memberships.c.role.in_(sorted(roles))).values(until=self._sql.now))
+        current = update(memberships).filter_by(group_id=group_id, member_id=member_id, until=None)
+        self._sql.execute(current.where(memberships.c.role.in_(sorted(roles))).values(until=self._sql.now))
 
 
 _read_membership = partial(read_row, Membership)
 
 
-def _members_of() -> Select[Any]:
-    return _current_memberships().where(memberships.c.group_id == bindparam("group_id"))
+def _select_of_group() -> Select[Any]:
+    return _select_current().where(memberships.c.group_id == bindparam("group_id"))
 
 
-def _officers_of() -> Select[Any]:
-    return _members_of().where(among(memberships.c.role, "roles"))
+def _select_officers() -> Select[Any]:
+    return _select_of_group().where(is_in_parameter(memberships.c.role, "roles"))
 
 
-def _without_vote() -> Select[Any]:
-    held, other = memberships.c, memberships.alias().c
-    is_in = exists().where(other.member_id == held.member_id, other.group_id == held.group_id)
-    has_left = (held.until >= bindparam("since")) & ~is_in.where(other.until.is_(None))
-    named = select(held.member_id).where(held.group_id == bindparam("group_id"), among(held.role, "roles"))
-    return named.where(held.until.is_(None) | has_left)
-
-
-def _ended() -> Select[Any]:
-    held = memberships.c
-    ended = select(memberships).where(
-        held.group_id == bindparam("group_id"), held.until >= bindparam("since")
+def _select_ids_without_vote() -> Select[Any]:
+    membership, other = memberships.c, memberships.alias().c
+    in_same_group = exists().where(
+        other.member_id == membership.member_id, other.group_id == membership.group_id
     )
-    return ended.order_by(held.until, held.id)
+    # This role has ended since then, and the member has no current role in the group.
+    has_left = (membership.until >= bindparam("since")) & ~in_same_group.where(other.until.is_(None))
+    query = select(membership.member_id).where(
+        membership.group_id == bindparam("group_id"), is_in_parameter(membership.role, "roles")
+    )
+    return query.where(membership.until.is_(None) | has_left)
 
 
-def _last_change() -> Select[Any]:
-    held = memberships.c
-    last = select(func.max(func.coalesce(held.until, held.since)).label("at"))
-    return last.where(held.group_id == bindparam("group_id"), among(held.role, "roles"))
+def _select_ended() -> Select[Any]:
+    membership = memberships.c
+    ended = select(memberships).where(
+        membership.group_id == bindparam("group_id"), membership.until >= bindparam("since")
+    )
+    return ended.order_by(membership.until, membership.id)
 
 
-def _memberships_of() -> Select[Any]:
-    return _current_memberships().where(memberships.c.organisation_id == bindparam("organisation_id"))
+def _select_last_change() -> Select[Any]:
+    membership = memberships.c
+    last = select(func.max(func.coalesce(membership.until, membership.since)).label("at"))
+    return last.where(membership.group_id == bindparam("group_id"), is_in_parameter(membership.role, "roles"))
 
 
-def _groups_of() -> Select[Any]:
-    return _current_memberships().where(memberships.c.member_id == bindparam("member_id"))
+def _select_of_organisation() -> Select[Any]:
+    return _select_current().where(memberships.c.organisation_id == bindparam("organisation_id"))
 
 
-def _current_memberships() -> Select[Any]:
-    held = select(memberships).where(memberships.c.until.is_(None))
-    return held.order_by(memberships.c.since, memberships.c.id)
+def _select_of_member() -> Select[Any]:
+    return _select_current().where(memberships.c.member_id == bindparam("member_id"))
+
+
+def _select_current() -> Select[Any]:
+    query = select(memberships).where(memberships.c.until.is_(None))
+    return query.order_by(memberships.c.since, memberships.c.id)

@@ -1,4 +1,10 @@
-"""Finds and replaces a person's name in every column that has people's words."""
+"""Finds and replaces a person's name in all stored texts, when their data is erased.
+
+A `Mention` is the location of one text that contains the name: its table, column and row. `NameMatcher`
+recognises the variants of the name. `INVENTORY` lists the text columns of each table, in strings that are
+separated by spaces: `own` has the texts that members write in their own name, and `words` the other texts and
+names.
+"""
 
 from __future__ import annotations
 
@@ -16,11 +22,11 @@ from bot.domain.votes.rule import Rule, read_rule
 from bot.ports.people import Mention
 from store.archive import Archive
 from store.elections import Elections
-from store.minutes import note_changed_text
+from store.minutes import mark_erased_text
 from store.schema import metadata
 from store.schema.archive import archive
 from store.schema.groups import calls, outputs, updates
-from store.schema.inventory import HOLDINGS
+from store.schema.inventory import INVENTORY
 from store.schema.meetings import (
     actions,
     agenda_items,
@@ -37,42 +43,45 @@ from store.schema.votes import rolls, votes
 from store.statements.sql import Sql
 from store.vote_rules import replace_rule
 
-NOT_SEARCHED = frozenset({members, identities, conversations, mailboxes, channel_members, archive})
-"""Tables with people's own names, and the search index, which is written again from each changed text."""
-AT_ONCE = 2000
+SKIPPED_TABLES = frozenset({members, identities, conversations, mailboxes, channel_members, archive})
+"""The tables with people's own names, and the search index, which is updated from each changed text."""
+BATCH_SIZE = 2000
 """How many texts are in memory during a search."""
 
-_INDEXED = {
+_SEARCH_ENTRIES = {
     updates: (PieceKind.UPDATE, "{text} {request}"),
     minutes: (PieceKind.DECISION, "{text}"),
     outputs: (PieceKind.OUTPUT, "{title}"),
     calls: (PieceKind.CALL, "call {topic}"),
 }
-"""What the search index has of a table's rows."""
+"""For each table in the search index, the kind of its entries and a template for their text."""
 
 
 def find_mentions(sql: Sql, spellings: NameMatcher) -> Iterator[Mention]:
-    """No query can find every spelling, so this reads all texts."""
+    """Yields every mention of the name. It reads all texts, because no query can find every spelling."""
     for table in metadata.sorted_tables:
-        if table in NOT_SEARCHED:
+        if table in SKIPPED_TABLES:
             continue
-        holding = HOLDINGS[table.name]
+        holding = INVENTORY[table.name]
         for name in (*holding.own.split(), *holding.words.split()):
-            yield from find_in_column(sql, spellings, table.c[name])
+            yield from find_mentions_in_column(sql, spellings, table.c[name])
 
 
 def find_meeting_mentions(sql: Sql, spellings: NameMatcher, meeting_id: int) -> Iterator[Mention]:
-    """The mentions in the agenda, notes, decisions, actions and minutes of one meeting, and as its chair."""
+    """Yields the mentions in one meeting's details, agenda, notes, decisions, action items and minutes.
+
+    The details include the name of its chair.
+    """
     tables = (agenda_items, minutes, minute_texts, minuted_facts, actions, note_versions)
     scopes = {table: table.c.meeting_id == meeting_id for table in tables}
     scopes[minute_versions] = minute_versions.c.minute_id.in_(select(minutes.c.id).where(scopes[minutes]))
     scopes[meetings] = meetings.c.id == meeting_id
     for table, scope in scopes.items():
-        for name in HOLDINGS[table.name].words.split():
-            yield from find_in_column(sql, spellings, table.c[name], scope)
+        for name in INVENTORY[table.name].words.split():
+            yield from find_mentions_in_column(sql, spellings, table.c[name], scope)
 
 
-def find_in_column(
+def find_mentions_in_column(
     sql: Sql, spellings: NameMatcher, column: Column[Any], *conditions: ColumnElement[bool]
 ) -> Iterator[Mention]:
     for *key, text in _read_texts(sql, column, *conditions):
@@ -81,51 +90,60 @@ def find_in_column(
 
 
 def _read_texts(sql: Sql, column: Column[Any], *conditions: ColumnElement[bool]) -> Iterator[Any]:
-    """The key and the text of each row that has one."""
+    """Yields `(*primary key, text)` for each row whose text is not empty, reading in batches."""
     keys = list(column.table.primary_key.columns)
     text = type_coerce(column, Text)
-    query = select(*keys, text).where(text != "", *conditions).order_by(*keys).limit(AT_ONCE)
+    query = select(*keys, text).where(text != "", *conditions).order_by(*keys).limit(BATCH_SIZE)
     rows = sql.execute(query).all()
     yield from rows
-    while len(rows) == AT_ONCE:
+    while len(rows) == BATCH_SIZE:
+        # Continue after the primary key of the last row.
         rows = sql.execute(query.where(tuple_(*keys) > tuple(rows[-1][:-1]))).all()
         yield from rows
 
 
 def replace_mention(sql: Sql, mention: Mention, spellings: NameMatcher, label: str) -> list[int]:
-    """Replaces the name in one text. Returns the numbers of the log entries that had to be erased."""
+    """Replaces the name by `label` in one text, and updates what is derived from that text.
+
+    Returns the numbers of the log entries that had to be erased.
+    """
     table = metadata.tables[mention.table]
     column = table.c[mention.column]
-    this = [key == value for key, value in zip(table.primary_key.columns, mention.key, strict=True)]
-    text = sql.execute(select(type_coerce(column, Text)).where(*this)).scalar() or ""
-    changed = spellings.replace(text, fold_text(label) if column.name == "folded" else label)
-    if changed == text:
+    is_row = [key == value for key, value in zip(table.primary_key.columns, mention.key, strict=True)]
+    text = sql.execute(select(type_coerce(column, Text)).where(*is_row)).scalar() or ""
+    # A `folded` column holds a name without case and accents, for searching.
+    new_text = spellings.replace(text, fold_text(label) if column.name == "folded" else label)
+    if new_text == text:
         return []
-    if table is events and (entries := _erase_entries(sql, *this)):
+    if table is events and (entries := _erase_entries(sql, *is_row)):
         return entries
     if table is quotes:  # a changed text would not match the digest in the log
-        sql.execute(delete(quotes).where(*this))
+        sql.execute(delete(quotes).where(*is_row))
         return []
     if column is votes.c.rule:
         _change_rule(sql, int(mention.key[0]), _remove_from_rule(read_rule(text), spellings, label))
         return []
-    written = update(table).where(*this).values({column.name: type_coerce(changed, Text)})
-    row = sql.execute(written.returning(table)).mappings().one()
-    if table in _INDEXED:
-        kind, words = _INDEXED[table]
-        Archive(sql).replace_words(kind, row["id"], words.format_map(row))
+    statement = update(table).where(*is_row).values({column.name: type_coerce(new_text, Text)})
+    row = sql.execute(statement.returning(table)).mappings().one()
+    if table in _SEARCH_ENTRIES:
+        kind, template = _SEARCH_ENTRIES[table]
+        Archive(sql).replace_words(kind, row["id"], template.format_map(row))
     if table is note_versions:
-        note_changed_text(sql, row["meeting_id"], row["version"])
-    return _erase_frozen_roll(sql, row["vote_id"]) if table is rolls else []
+        mark_erased_text(sql, row["meeting_id"], row["version"])
+    return _erase_opening_entry(sql, row["vote_id"]) if table is rolls else []
 
 
 def _remove_from_rule(rule: Rule, spellings: NameMatcher, label: str) -> Rule:
-    """A rule without the name. A veiled name disappears with its salt, so the rule's code stays the same."""
+    """Returns a vote's rule with `label` in place of the name.
+
+    A veil is a salted digest that the rule's verification code hashes instead of a name. A veiled name is
+    removed together with its salt, so the code stays the same.
+    """
     for veil in rule.veils:
         names = rule.names_under(veil.over)
-        instead = tuple((language, spellings.replace(name, label)) for language, name in names)
-        if instead != names:
-            rule = rule.without_name(veil.over, instead)
+        new_names = tuple((language, spellings.replace(name, label)) for language, name in names)
+        if new_names != names:
+            rule = rule.without_name(veil.over, new_names)
     erased = read_rule(spellings.replace(rule.to_json(), label))
     # A very short name can equal the key of an option, which the ballots still use.
     options = (replace(new, key=old.key) for new, old in zip(erased.options, rule.options, strict=True))
@@ -133,18 +151,25 @@ def _remove_from_rule(rule: Rule, spellings: NameMatcher, label: str) -> Rule:
 
 
 def _change_rule(sql: Sql, vote_id: int, rule: Rule) -> None:
+    """Stores a vote's new rule, and updates the search index."""
     replace_rule(sql, vote_id, rule)
-    words = rule.searchable_text(people=Elections(sql).of_vote(vote_id) is not None)
-    Archive(sql).replace_words(PieceKind.VOTE, vote_id, words)
+    text = rule.searchable_text(people=Elections(sql).of_vote(vote_id) is not None)
+    Archive(sql).replace_words(PieceKind.VOTE, vote_id, text)
 
 
-def _erase_frozen_roll(sql: Sql, vote_id: int) -> list[int]:
-    """Erases the entry with the hash of a roll's names, after one of these names has changed."""
+def _erase_opening_entry(sql: Sql, vote_id: int) -> list[int]:
+    """Erases the log entry of a vote's opening, after a name on its roll (its list of voters) has changed.
+
+    That entry contains a hash of the roll's names.
+    """
     opening = (events.c.subject == Key.VOTE.of(vote_id), events.c.kind == "vote-opened")
     return _erase_entries(sql, *opening, type_coerce(events.c.payload, Text).contains('"roll":'))
 
 
-def _erase_entries(sql: Sql, *which: ColumnElement[bool]) -> list[int]:
-    """Erases numbered log entries. Their hashes are in the tree, so their texts cannot be changed."""
-    numbered = update(events).where(*which, events.c.number.is_not(None))
+def _erase_entries(sql: Sql, *conditions: ColumnElement[bool]) -> list[int]:
+    """Erases the matching log entries that already have a number, and returns those numbers.
+
+    Their hashes are in the record's Merkle tree, so their texts cannot be changed.
+    """
+    numbered = update(events).where(*conditions, events.c.number.is_not(None))
     return list(sql.execute(numbered.values(payload={}, canonical=None).returning(events.c.number)).scalars())

@@ -1,4 +1,9 @@
-"""The private messages that were sent. Each contains one or more prompts."""
+"""Reads the private messages that were sent.
+
+Messages have no table of their own. Each consists of one or more prompts, which are rows of `deliveries`, and
+its number is the id of its first prompt. A prompt's `kind` is the name of its notification, and `subject_id`
+is the id of the vote, meeting or other thing that it is about.
+"""
 
 from __future__ import annotations
 
@@ -15,85 +20,104 @@ from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.outgoing import INVITATION_ONLY_REASON, SentMessage
 from store.deliveries import read_prompt
 from store.schema.meetings import meeting_moves, meetings
-from store.schema.outgoing import SENT, deliveries
-from store.statements.queries import among
+from store.schema.outgoing import IS_SENT, deliveries
+from store.statements.queries import is_in_parameter
 from store.statements.subject import Subject
 
-NUMBER: ColumnElement[int] = func.coalesce(deliveries.c.message, deliveries.c.id)
+MESSAGE_NUMBER: ColumnElement[int] = func.coalesce(deliveries.c.message, deliveries.c.id)
 """The number of the message that contains a prompt."""
 
 
 class Messages(Subject):
     def list_readers(self, kinds: Collection[str], subject_id: int) -> Sequence[int]:
-        """The members who got a message of these kinds about a subject."""
-        return [row.sent_to for row in self._sql.rows(_readers, kinds=tuple(kinds), subject=subject_id)]
+        """Returns the ids of the members who got a message of these kinds about a subject."""
+        return [
+            row.sent_to for row in self._sql.rows(_select_readers, kinds=tuple(kinds), subject=subject_id)
+        ]
 
-    def find_mail_times(self, kinds: Collection[str], subject_id: int) -> Mapping[int, datetime]:
-        """The members who got an email of these kinds about a subject, each with the time of the latest.
+    def map_last_email_times(self, kinds: Collection[str], subject_id: int) -> Mapping[int, datetime]:
+        """Returns, by member id, when each member last got an email of these kinds about a subject.
 
-        An email that still waits does not count, and neither does the short one for invited people.
+        A pending email does not count, and neither does the short one for invited people.
         """
-        row = deliveries.c
+        delivery = deliveries.c
         platform, tenant = EMAIL_CONNECTION
-        about = row.kind.in_(kinds), row.subject_id == subject_id, row.sent_to.is_not(None)
-        by_mail = row.platform == platform.value, row.tenant == tenant, row.reason != INVITATION_ONLY_REASON
-        query = select(row.sent_to, row.sent_at).where(*about, *by_mail).order_by(row.sent_at)
+        about = delivery.kind.in_(kinds), delivery.subject_id == subject_id, delivery.sent_to.is_not(None)
+        by_email = (
+            delivery.platform == platform.value,
+            delivery.tenant == tenant,
+            delivery.reason != INVITATION_ONLY_REASON,
+        )
+        query = select(delivery.sent_to, delivery.sent_at).where(*about, *by_email).order_by(delivery.sent_at)
         return {sent.sent_to: sent.sent_at for sent in self._sql.execute(query)}
 
     def get(self, number: int, reader_id: int) -> SentMessage | None:
         return next(
-            iter(_group_by_message(self._sql.rows(_message_to, message_number=number, reader=reader_id))),
+            iter(
+                _group_by_message(
+                    self._sql.rows(_select_message_by_number, message_number=number, reader=reader_id)
+                )
+            ),
             None,
         )
 
-    def find(self, reference: str, reader_id: int) -> SentMessage | None:
-        """The private message with this reference of its platform."""
+    def find_by_reference(self, reference: str, reader_id: int) -> SentMessage | None:
+        """Returns the message to this reader that the platform knows by `reference`, or None."""
         messages = self._list_messages(deliveries.c.sent_to == reader_id, deliveries.c.reference == reference)
         return next(iter(messages), None)
 
-    def sending_times(
+    def map_times_for_deadline(
         self, kinds: Collection[str], subject_id: int, deadline: datetime, since: datetime | None = None
     ) -> Mapping[int, Sequence[datetime]]:
-        """When each member got prompts of these kinds about a subject and its deadline, oldest first.
+        """Returns when each member got prompts of these kinds about a subject and its deadline.
 
-        If a meeting has moved to this deadline, the prompts for its earlier dates count from `since` on.
+        The keys are member ids, and the times are oldest first. With `since`, if a meeting has moved to this
+        deadline, the prompts for its earlier dates count too, if they were sent at `since` or later.
         """
-        about = {"subject": subject_id, "deadline": deadline, **({"since": since} if since else {})}
-        query = _sent_for_any_date if since else _sent_deliveries
-        return _group_by_reader([row for kind in kinds for row in self._sql.rows(query, kind=kind, **about)])
+        parameters = {"subject": subject_id, "deadline": deadline, **({"since": since} if since else {})}
+        query = _select_times_including_moves if since else _select_times_for_deadline
+        return _group_by_reader(
+            [row for kind in kinds for row in self._sql.rows(query, kind=kind, **parameters)]
+        )
 
-    def find_times_since(
+    def map_times_since(
         self, kinds: Collection[str], subject_id: int, since: datetime
     ) -> Mapping[int, Sequence[datetime]]:
-        """The same for all deadlines of a subject, from an instant on."""
-        about = {"subject": subject_id, "since": since}
-        sent = [row for kind in kinds for row in self._sql.rows(_sent_since, kind=kind, **about)]
-        return _group_by_reader(sent)
+        """Returns when each member got prompts of these kinds about a subject, from `since` on.
+
+        Prompts for any deadline count. The keys are member ids, and the times are oldest first.
+        """
+        parameters = {"subject": subject_id, "since": since}
+        rows = [row for kind in kinds for row in self._sql.rows(_select_times_since, kind=kind, **parameters)]
+        return _group_by_reader(rows)
 
     def list_sent_to(
         self, member_id: int, limit: int, kinds: Collection[str] = ()
     ) -> Sequence[tuple[Prompt, datetime]]:
-        """Prompts sent to a member and when, newest first; only of `kinds`, if given."""
-        chosen = {"reader": member_id, "limit": limit}
+        """Returns a member's latest prompts as (prompt, time sent), newest first. Empty `kinds` means all."""
+        parameters = {"reader": member_id, "limit": limit}
         rows = (
-            self._sql.rows(_sent_of_kinds, kinds=tuple(kinds), **chosen)
+            self._sql.rows(_select_latest_of_kinds, kinds=tuple(kinds), **parameters)
             if kinds
-            else self._sql.rows(_sent_to, **chosen)
+            else self._sql.rows(_select_latest_to_reader, **parameters)
         )
         return [(read_prompt(row), row.sent_at) for row in rows]
 
-    def _list_messages(self, *which: ColumnElement[bool]) -> Sequence[SentMessage]:
-        return _group_by_message(self._sql.execute(_select_messages(*which)).all())
+    def _list_messages(self, *conditions: ColumnElement[bool]) -> Sequence[SentMessage]:
+        return _group_by_message(self._sql.execute(_select_messages(*conditions)).all())
 
 
-def _readers() -> Select[Any]:
-    row = deliveries.c
-    about = among(row.kind, "kinds"), row.subject_id == bindparam("subject"), row.sent_to.is_not(None)
-    return select(row.sent_to).where(*about).distinct()
+def _select_readers() -> Select[Any]:
+    delivery = deliveries.c
+    about = (
+        is_in_parameter(delivery.kind, "kinds"),
+        delivery.subject_id == bindparam("subject"),
+        delivery.sent_to.is_not(None),
+    )
+    return select(delivery.sent_to).where(*about).distinct()
 
 
-def _sent_to() -> Select[Any]:
-    """The latest prompts to a member, the newest first."""
+def _select_latest_to_reader() -> Select[Any]:
     return (
         select(deliveries)
         .where(deliveries.c.sent_to == bindparam("reader"))
@@ -102,33 +126,35 @@ def _sent_to() -> Select[Any]:
     )
 
 
-def _sent_of_kinds() -> Select[Any]:
-    return _sent_to().where(among(deliveries.c.kind, "kinds"))
+def _select_latest_of_kinds() -> Select[Any]:
+    return _select_latest_to_reader().where(is_in_parameter(deliveries.c.kind, "kinds"))
 
 
-def _select_messages(*which: ColumnElement[bool]) -> Select[Any]:
-    """Sent prompts with the number of their message, in the order in which it shows them."""
+def _select_messages(*conditions: ColumnElement[bool]) -> Select[Any]:
+    """Selects sent prompts with the number of their message, in the order in which it shows them."""
     sent = (
-        SENT,
+        IS_SENT,
         deliveries.c.reference != "",
         deliveries.c.platform.is_not(None),
     )
-    number = NUMBER.label("number")
+    number = MESSAGE_NUMBER.label("number")
     return (
-        select(deliveries, number).where(*sent, *which).order_by(number, deliveries.c.due_at, deliveries.c.id)
+        select(deliveries, number)
+        .where(*sent, *conditions)
+        .order_by(number, deliveries.c.due_at, deliveries.c.id)
     )
 
 
-def _message_to() -> Select[Any]:
+def _select_message_by_number() -> Select[Any]:
     return _select_messages(
-        bindparam("message_number") == NUMBER, deliveries.c.sent_to == bindparam("reader")
+        bindparam("message_number") == MESSAGE_NUMBER, deliveries.c.sent_to == bindparam("reader")
     )
 
 
 def _group_by_message(rows: Sequence[Any]) -> Sequence[SentMessage]:
     messages = []
-    for number, together in groupby(rows, key=lambda row: row.number):
-        first, *others = together
+    for number, message_rows in groupby(rows, key=lambda row: row.number):
+        first, *others = message_rows
         connection, prompts = (Platform(first.platform), first.tenant), map(read_prompt, (first, *others))
         messages.append(
             SentMessage(number, first.sent_to or first.member_id, first.reference, connection, tuple(prompts))
@@ -143,28 +169,29 @@ def _group_by_reader(rows: Sequence[Any]) -> Mapping[int, Sequence[datetime]]:
     return times
 
 
-def _select_sent(*which: ColumnElement[bool]) -> Select[Any]:
+def _select_sent_times(*conditions: ColumnElement[bool]) -> Select[Any]:
     return select(deliveries.c.sent_to, deliveries.c.sent_at).where(
         deliveries.c.kind == bindparam("kind"),
         deliveries.c.subject_id == bindparam("subject"),
         deliveries.c.sent_to.is_not(None),
-        *which,
+        *conditions,
     )
 
 
-def _sent_deliveries() -> Select[Any]:
-    return _select_sent(deliveries.c.deadline == bindparam("deadline"))
+def _select_times_for_deadline() -> Select[Any]:
+    return _select_sent_times(deliveries.c.deadline == bindparam("deadline"))
 
 
-def _sent_since() -> Select[Any]:
-    return _select_sent(deliveries.c.sent_at >= bindparam("since"))
+def _select_times_since() -> Select[Any]:
+    return _select_sent_times(deliveries.c.sent_at >= bindparam("since"))
 
 
-def _sent_for_any_date() -> Select[Any]:
+def _select_times_including_moves() -> Select[Any]:
+    """Selects the times for the deadline, and for earlier dates of a meeting that has moved to it."""
     earlier_dates = select(meeting_moves.c.was).where(
         meeting_moves.c.meeting_id == meetings.c.id,
         meetings.c.starts_at == bindparam("deadline"),
         meetings.c.dropped_at.is_(None),
     )
     before_move = deliveries.c.deadline.in_(earlier_dates) & (deliveries.c.sent_at >= bindparam("since"))
-    return _select_sent((deliveries.c.deadline == bindparam("deadline")) | before_move)
+    return _select_sent_times((deliveries.c.deadline == bindparam("deadline")) | before_move)

@@ -1,4 +1,4 @@
-"""The secretariat's own wordings and translations of the texts in the minutes."""
+"""Stores the secretariat's rewordings and translations of the texts in the minutes."""
 
 from __future__ import annotations
 
@@ -11,27 +11,27 @@ from sqlalchemy import delete, select
 from bot.domain.meetings.minute_texts import MinuteText
 from store.schema.meetings import minute_texts
 from store.statements.queries import read_row
-from store.statements.subject import Subject, remembered
+from store.statements.subject import Subject, cached_read
 
-_KEY = ("meeting_id", "key", "language")
+_KEY_COLUMNS = ("meeting_id", "key", "language")
 
 
 class MinuteTexts(Subject):
-    @remembered
+    @cached_read
     def of_meeting(self, meeting_id: int) -> Sequence[MinuteText]:
-        query = select(minute_texts).filter_by(meeting_id=meeting_id).order_by(*_KEY)
+        query = select(minute_texts).filter_by(meeting_id=meeting_id).order_by(*_KEY_COLUMNS)
         return self._list(partial(read_row, MinuteText), query)
 
     def add(self, meeting_id: int, text: MinuteText, member_id: int | None) -> None:
-        """Does nothing if there is a text with the same key and language."""
-        self._sql.insert_if_new(minute_texts, **self._list_values(meeting_id, text, member_id))
+        """Adds a text, unless the meeting has one with the same key and language."""
+        self._sql.insert_if_new(minute_texts, **self._build_row(meeting_id, text, member_id))
 
     def set(self, meeting_id: int, text: MinuteText, member_id: int | None) -> None:
-        """Replaces the text with the same key and language."""
-        self._sql.upsert(minute_texts, _KEY, **self._list_values(meeting_id, text, member_id))
+        """Adds a text, or replaces the one with the same key and language."""
+        self._sql.upsert(minute_texts, _KEY_COLUMNS, **self._build_row(meeting_id, text, member_id))
 
-    def drop(self, meeting_id: int, key: str, language: str) -> None:
+    def delete(self, meeting_id: int, key: str, language: str) -> None:
         self._sql.execute(delete(minute_texts).filter_by(meeting_id=meeting_id, key=key, language=language))
 
-    def _list_values(self, meeting_id: int, text: MinuteText, member_id: int | None) -> dict[str, object]:
+    def _build_row(self, meeting_id: int, text: MinuteText, member_id: int | None) -> dict[str, object]:
         return {**asdict(text), "meeting_id": meeting_id, "member_id": member_id, "at": self._sql.now}

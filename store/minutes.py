@@ -1,4 +1,8 @@
-"""The minutes of meetings, with their versions."""
+"""Stores the minutes of meetings, with their versions.
+
+The tables have other names: `notes` has one row for the minutes of each meeting, `note_versions` has their
+versions, and `note_calls` has their consensus calls, the votes in which members agree them.
+"""
 
 from __future__ import annotations
 
@@ -15,13 +19,13 @@ from store.schema.groups import community
 from store.schema.meetings import meetings, minuted_facts, note_calls, note_versions, notes
 from store.statements.queries import read_row
 from store.statements.sql import Sql
-from store.statements.subject import Subject, remembered
+from store.statements.subject import Subject, cached_read
 
-_PUBLISHED = select(notes.c.meeting_id).where(notes.c.published_at.is_not(None))
+_SELECT_PUBLISHED = select(notes.c.meeting_id).where(notes.c.published_at.is_not(None))
 
 
 class MinuteBook(Subject):
-    @remembered
+    @cached_read
     def get(self, meeting_id: int) -> Minutes | None:
         rows = self._sql.rows_by(notes.c.meeting_id, meeting_id)
         if not rows:
@@ -30,7 +34,10 @@ class MinuteBook(Subject):
         versions = self._sql.rows_by(note_versions.c.meeting_id, meeting_id)
         return Minutes(
             meeting_id,
-            tuple(MinutesVersion(one.version, one.content, one.at, one.member_id) for one in versions),
+            tuple(
+                MinutesVersion(version.version, version.content, version.at, version.member_id)
+                for version in versions
+            ),
             tuple(call.vote_id for call in self._sql.rows_by(note_calls.c.meeting_id, meeting_id)),
             None if row.year is None else MinutesNumber(row.year, row.place),
             row.published_at,
@@ -39,63 +46,68 @@ class MinuteBook(Subject):
         )
 
     def list_latest(self, limit: int = 20) -> Sequence[Minutes]:
-        """The latest minutes, by meeting."""
+        """Returns the minutes of the latest meetings, newest first."""
         latest = select(notes.c.meeting_id).join(meetings).order_by(meetings.c.starts_at.desc())
         meeting_ids = self._sql.execute(latest.order_by(meetings.c.id.desc()).limit(limit)).scalars().all()
         return [self._require(meeting_id) for meeting_id in meeting_ids]
 
-    def list_published(self) -> Sequence[int]:
-        """The meetings whose minutes are published."""
-        return self._sql.execute(_PUBLISHED).scalars().all()
+    def list_published_meeting_ids(self) -> Sequence[int]:
+        return self._sql.execute(_SELECT_PUBLISHED).scalars().all()
 
-    def list_unindexed(self) -> Sequence[int]:
-        """The meetings whose published minutes are not in the search index."""
+    def list_unindexed_meeting_ids(self) -> Sequence[int]:
+        """Returns the ids of the meetings whose published minutes are not in the search index."""
         indexed = select(archive.c.number).where(archive.c.kind == PieceKind.MINUTES.value)
-        return self._sql.execute(_PUBLISHED.where(notes.c.meeting_id.not_in(indexed))).scalars().all()
+        return self._sql.execute(_SELECT_PUBLISHED.where(notes.c.meeting_id.not_in(indexed))).scalars().all()
 
-    def add(self, meeting_id: int, content: str, member_id: int | None) -> Minutes:
-        """Adds a version of the minutes, or the first, and locks them until the transaction ends."""
+    def add_version(self, meeting_id: int, content: str, member_id: int | None) -> Minutes:
+        """Adds a version, creating the minutes if necessary, and locks them until the transaction ends."""
         self._sql.insert_if_new(notes, meeting_id=meeting_id)
         self._sql.lock_rows(select(notes).where(notes.c.meeting_id == meeting_id))
         number = len(self._require(meeting_id).versions) + 1
-        new = {"version": number, "content": content, "member_id": member_id, "at": self._sql.now}
-        self._sql.insert(note_versions, meeting_id=meeting_id, **new)
+        values = {"version": number, "content": content, "member_id": member_id, "at": self._sql.now}
+        self._sql.insert(note_versions, meeting_id=meeting_id, **values)
         return self._require(meeting_id)
 
-    @remembered
+    @cached_read
     def list_facts(self, meeting_id: int) -> Sequence[MinutedFact]:
-        """The facts behind the latest version."""
+        """Returns the meeting's facts as they were when the latest version was stored."""
         return [
             read_row(MinutedFact, row) for row in self._sql.rows_by(minuted_facts.c.meeting_id, meeting_id)
         ]
 
     def set_facts(self, meeting_id: int, facts: Sequence[MinutedFact]) -> None:
+        """Replaces the stored facts. Writes only those that differ."""
         stored = self.list_facts(meeting_id)
-        for gone in (fact for fact in stored if fact not in facts):
+        for old in (fact for fact in stored if fact not in facts):
             self._sql.execute(
-                delete(minuted_facts).filter_by(meeting_id=meeting_id, kind=gone.kind, key=gone.key)
+                delete(minuted_facts).filter_by(meeting_id=meeting_id, kind=old.kind, key=old.key)
             )
         for new in (fact for fact in facts if fact not in stored):
             self._sql.upsert(
                 minuted_facts, ("meeting_id", "kind", "key"), meeting_id=meeting_id, **asdict(new)
             )
 
-    def add_call(self, meeting_id: int, vote_id: int) -> None:
+    def add_consensus_call(self, meeting_id: int, vote_id: int) -> None:
         self._sql.insert(note_calls, vote_id=vote_id, meeting_id=meeting_id)
 
-    @remembered
-    def find_by_call(self, vote_id: int) -> Minutes | None:
+    @cached_read
+    def find_by_consensus_call(self, vote_id: int) -> Minutes | None:
         calls = self._sql.rows_by(note_calls.c.vote_id, vote_id)
         return self._require(calls[0].meeting_id) if calls else None
 
     def publish(self, meeting_id: int, year: int) -> Minutes:
-        """Publishes the minutes with the next number of the year. A lock keeps numbers unique."""
+        """Publishes the minutes with the next number of the year.
+
+        A lock on the community's row keeps the numbers unique.
+        """
         self._sql.lock_rows(select(community.c.id))
-        last = self._sql.execute(select(func.max(notes.c.place)).where(notes.c.year == year)).scalar()
+        last_number = self._sql.execute(select(func.max(notes.c.place)).where(notes.c.year == year)).scalar()
         self._sql.execute(
             update(notes)
             .where(notes.c.meeting_id == meeting_id)
-            .values(year=year, place=(last or 0) + 1, published_at=self._sql.now, says_representative=True)
+            .values(
+                year=year, place=(last_number or 0) + 1, published_at=self._sql.now, says_representative=True
+            )
         )
         return self._require(meeting_id)
 
@@ -106,29 +118,35 @@ class MinuteBook(Subject):
         return minutes
 
 
-def note_changed_text(sql: Sql, meeting_id: int, version: int) -> None:
-    """Stores that an erasure has changed the text of a version, if that is the published one."""
-    this = _is_published(note_versions.c.version == version)
-    sql.execute(update(notes).where(notes.c.meeting_id == meeting_id, this).values(erased=ErasureScope.TEXT))
+def mark_erased_text(sql: Sql, meeting_id: int, version: int) -> None:
+    """Records that an erasure has changed the text of a version, if that is the published one."""
+    is_published_version = _is_published_with(note_versions.c.version == version)
+    sql.execute(
+        update(notes)
+        .where(notes.c.meeting_id == meeting_id, is_published_version)
+        .values(erased=ErasureScope.TEXT)
+    )
 
 
-def note_erased_person(sql: Sql, member_id: int) -> None:
-    """Stores which published minutes have shown the name of a member who is erased."""
-    _note_erased(sql, f'"member_id":{member_id}')
+def mark_erased_member(sql: Sql, member_id: int) -> None:
+    """Marks the published minutes that refer to this member as changed by an erasure."""
+    _mark_erased_person(sql, f'"member_id":{member_id}')
 
 
-def note_erased_guest(sql: Sql, guest_id: int) -> None:
-    _note_erased(sql, f'"guest_id":{guest_id}')
+def mark_erased_guest(sql: Sql, guest_id: int) -> None:
+    """Marks the published minutes that refer to this guest as changed by an erasure."""
+    _mark_erased_person(sql, f'"guest_id":{guest_id}')
 
 
-def _note_erased(sql: Sql, reference: str) -> None:
-    named = or_(*(note_versions.c.content.contains(f"{reference}{end}") for end in ",}"))
-    unchanged = update(notes).where(notes.c.erased.is_(None), _is_published(named))
-    sql.execute(unchanged.values(erased=ErasureScope.PERSON))
+def _mark_erased_person(sql: Sql, json_field: str) -> None:
+    # The content is JSON. The comma or brace after the id keeps 12 from matching 123.
+    has_field = or_(*(note_versions.c.content.contains(f"{json_field}{end}") for end in ",}"))
+    statement = update(notes).where(notes.c.erased.is_(None), _is_published_with(has_field))
+    sql.execute(statement.values(erased=ErasureScope.PERSON))
 
 
-def _is_published(condition: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Whether minutes are published, and their last version meets the condition."""
+def _is_published_with(condition: ColumnElement[bool]) -> ColumnElement[bool]:
+    """SQL condition: the minutes are published, and their last version meets `condition`."""
     later = note_versions.alias()
     has_later = exists().where(
         later.c.meeting_id == note_versions.c.meeting_id, later.c.version > note_versions.c.version

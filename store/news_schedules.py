@@ -1,4 +1,4 @@
-"""The regular requests for news of groups, and who has turned them off."""
+"""Stores each group's schedule of recurring update requests, and which members have turned them off."""
 
 from __future__ import annotations
 
@@ -34,7 +34,8 @@ class NewsSchedules(Subject):
         if is_muted:
             self._sql.insert(muted_news, group_id=group_id, member_id=member_id)
 
-    def list_muting(self, group_id: int) -> set[int]:
+    def list_muted_member_ids(self, group_id: int) -> set[int]:
+        """Returns the ids of the members who have turned off a group's update requests."""
         return {row.member_id for row in self._sql.rows_by(muted_news.c.group_id, group_id)}
 
 

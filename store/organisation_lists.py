@@ -1,4 +1,8 @@
-"""Loads a list of organisations with their delegates, in a fixed number of statements."""
+"""Imports a list of organisations with their delegates, in a fixed number of SQL statements.
+
+The `folded` column is a name without case and accents. It is unique among organisations, so the import uses
+it to find the ids of the rows that it has inserted.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +17,18 @@ from bot.domain.people.delegations import Rank
 from bot.domain.spelling import fold_text
 from store.people import build_member_row
 from store.schema.people import delegations, members, organisations
-from store.statements.queries import insert_or
+from store.statements.queries import insert_into
 from store.statements.sql import Sql
 
-Person = tuple[int, Rank, Mapping[str, str]]
-"""Organisation, rank, and the person's fields in the list."""
+ListedPerson = tuple[int, Rank, Mapping[str, str]]
+"""A delegate or alternate in the list, as (organisation id, rank, profile fields)."""
 
 
 def add_organisations(sql: Sql, rows: Sequence[OrganisationRow], language: str, zone: str) -> list[int]:
+    """Adds the organisations with their delegates and alternates. Returns the ids in the order of `rows`.
+
+    `language` and `zone` are the defaults for the new people.
+    """
     values = [
         {
             "name": r.name,
@@ -32,51 +40,67 @@ def add_organisations(sql: Sql, rows: Sequence[OrganisationRow], language: str, 
         }
         for r in rows
     ]
-    adding = insert_or(organisations)
-    listed = {name: adding.excluded[name] for name in ("name", "kind", "votes", "parent_id", "unlisted")}
-    unlisted = organisations.c.unlisted.is_not(None)
-    sql.execute(adding.on_conflict_do_update(index_elements=["folded"], set_=listed, where=unlisted), values)
-    every = sql.execute(select(organisations.c.folded, organisations.c.id))
-    ids = {row.folded: row.id for row in every}
-    below = [{"own": ids[fold_text(r.name)], "above": ids[fold_text(r.parent)]} for r in rows if r.parent]
-    if below:
+    # An organisation that is stored, but is not a member of the community, becomes one.
+    statement = insert_into(organisations)
+    new_values = {
+        name: statement.excluded[name] for name in ("name", "kind", "votes", "parent_id", "unlisted")
+    }
+    is_unlisted = organisations.c.unlisted.is_not(None)
+    sql.execute(
+        statement.on_conflict_do_update(index_elements=["folded"], set_=new_values, where=is_unlisted), values
+    )
+    stored = sql.execute(select(organisations.c.folded, organisations.c.id))
+    ids = {row.folded: row.id for row in stored}
+    parent_links = [
+        {"own": ids[fold_text(r.name)], "above": ids[fold_text(r.parent)]} for r in rows if r.parent
+    ]
+    if parent_links:
         attach = update(organisations).where(organisations.c.id == bindparam("own"))
-        sql.execute(attach.values(parent_id=bindparam("above")), below)
-    added = [ids[fold_text(row.name)] for row in rows]
+        sql.execute(attach.values(parent_id=bindparam("above")), parent_links)
+    added_ids = [ids[fold_text(row.name)] for row in rows]
     if people := [
-        person for own, row in zip(added, rows, strict=True) for person in _listed_people(own, row)
+        person
+        for organisation_id, row in zip(added_ids, rows, strict=True)
+        for person in _iterate_people(organisation_id, row)
     ]:
         _add_people(sql, people, language, zone)
-    return added
+    return added_ids
 
 
-def _listed_people(organisation: int, row: OrganisationRow) -> Iterator[Person]:
+def _iterate_people(organisation_id: int, row: OrganisationRow) -> Iterator[ListedPerson]:
     for rank, name, mail in (
         (Rank.DELEGATE, row.delegate, row.mail),
         (Rank.ALTERNATE, row.alternate, ""),
     ):
         if name:
-            yield organisation, rank, {"name": name, "mail": mail, "language": row.language}
+            yield organisation_id, rank, {"name": name, "mail": mail, "language": row.language}
 
 
-def build_listed_row(
-    organisation: int | None, fields: Mapping[str, str], language: str, zone: str, at: datetime
+def build_imported_member_row(
+    organisation_id: int | None, fields: Mapping[str, str], language: str, zone: str, at: datetime
 ) -> dict[str, Any]:
-    """The row of a person on a list. No platform overwrites what the list says about them."""
+    """Builds the `members` row for a person from an imported list.
+
+    `fields` has their "name", "mail" and "language". Those that are not empty are named in the column `own`,
+    so that no platform overwrites them. `language` and `zone` are the defaults.
+    """
     row = build_member_row(fields["name"], fields["language"] or language, zone, at, fields["mail"])
-    own = ",".join(sorted(field for field, word in fields.items() if word))
-    return {**row, "organisation_id": organisation, "own": own}
+    own_fields = ",".join(sorted(field for field, value in fields.items() if value))
+    return {**row, "organisation_id": organisation_id, "own": own_fields}
 
 
-def _add_people(sql: Sql, people: Sequence[Person], language: str, zone: str) -> None:
-    """Adds the people and their mandates."""
-    values = [build_listed_row(own, fields, language, zone, sql.now) for own, _, fields in people]
+def _add_people(sql: Sql, people: Sequence[ListedPerson], language: str, zone: str) -> None:
+    """Adds the people as members, and appoints them as delegates or alternates."""
+    values = [
+        build_imported_member_row(organisation_id, fields, language, zone, sql.now)
+        for organisation_id, _, fields in people
+    ]
     sql.execute(insert(members), values)
-    first = min(organisation for organisation, *_ in people)
-    added = select(members.c.id, members.c.organisation_id, members.c.folded)
-    rows = sql.execute(added.where(members.c.organisation_id >= first))
+    lowest_id = min(organisation for organisation, *_ in people)
+    query = select(members.c.id, members.c.organisation_id, members.c.folded)
+    rows = sql.execute(query.where(members.c.organisation_id >= lowest_id))
     ids = {(row.organisation_id, row.folded): row.id for row in rows}
-    mandates = [
+    delegation_rows = [
         {
             "organisation_id": organisation,
             "member_id": ids[organisation, fold_text(fields["name"])],
@@ -86,4 +110,4 @@ def _add_people(sql: Sql, people: Sequence[Person], language: str, zone: str) ->
         }
         for organisation, rank, fields in people
     ]
-    sql.execute(insert(delegations), mandates)
+    sql.execute(insert(delegations), delegation_rows)

@@ -1,4 +1,4 @@
-"""What loading a list of people needs to know about everybody at once, and adding them."""
+"""Supports the import of a list of people: reads all existing members at once, and adds new ones."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from sqlalchemy import insert, select
 from bot.domain.groups.memberships import Membership
 from bot.domain.keys import split_key
 from bot.domain.people.people import Member
-from store.organisation_lists import build_listed_row
+from store.organisation_lists import build_imported_member_row
 from store.people import read_member, select_members
 from store.schema.groups import memberships
 from store.schema.people import members
@@ -24,23 +24,26 @@ class PeopleLists(Subject):
         return self._list(read_member, select_members().order_by(members.c.id))
 
     def list_memberships(self) -> Sequence[Membership]:
-        """The memberships in all groups, also those that have ended."""
+        """Returns the memberships of all groups, including those that have ended."""
         return self._list(partial(read_row, Membership), select(memberships))
 
     def list_departures(self) -> set[tuple[int, int]]:
-        """Each member who has left an organisation or their own membership, with its id."""
-        left = select(events.c.subject, events.c.payload).where(events.c.kind == "left-organisation")
-        rows = self._sql.execute(left)
+        """Returns (member id, organisation id) for each member who has left an organisation.
+
+        That includes a person who has ended their personal membership. The data comes from the event log.
+        """
+        query = select(events.c.subject, events.c.payload).where(events.c.kind == "left-organisation")
+        rows = self._sql.execute(query)
         return {(int(split_key(row.subject)[1]), row.payload["organisation"]) for row in rows}
 
     def add_person(
         self, name: str, mail: str, language: str, organisation_id: int | None, defaults: tuple[str, str]
     ) -> int:
-        """Adds somebody without an account, and returns their id. `defaults` are a language and a zone."""
+        """Adds a member without an account, and returns their id. `defaults` is (language, time zone)."""
         fields = {"name": name, "mail": mail, "language": language}
-        row = build_listed_row(organisation_id, fields, *defaults, self._sql.now)
-        added: int = self._sql.execute(_ADD, row).scalar_one()
-        return added
+        row = build_imported_member_row(organisation_id, fields, *defaults, self._sql.now)
+        member_id: int = self._sql.execute(_INSERT_MEMBER, row).scalar_one()
+        return member_id
 
 
-_ADD = insert(members).returning(members.c.id)
+_INSERT_MEMBER = insert(members).returning(members.c.id)

@@ -1,4 +1,4 @@
-"""The times that somebody has set for the phases of a meeting."""
+"""Stores the times that were set by hand for a meeting's phases, such as the closing of its agenda."""
 
 from __future__ import annotations
 
@@ -15,13 +15,16 @@ from store.statements.subject import Subject
 
 class Phases(Subject):
     def of_meeting(self, meeting_id: int) -> Mapping[Phase, datetime]:
-        """The phase times set for this meeting; `bot.domain.meetings.meetings` calculates the others."""
-        rows = self._sql.rows(_phases, meeting=meeting_id)
+        """Returns the times that were set for this meeting.
+
+        `bot.domain.meetings.meetings` calculates the rest.
+        """
+        rows = self._sql.rows(_select_of_meeting, meeting=meeting_id)
         return {Phase(row.phase): row.at for row in rows}
 
     def set(self, meeting_id: int, phase: Phase, at: datetime) -> None:
         self._sql.upsert(phases, ["meeting_id", "phase"], meeting_id=meeting_id, phase=phase.value, at=at)
 
 
-def _phases() -> Select[Any]:
+def _select_of_meeting() -> Select[Any]:
     return select(phases).where(phases.c.meeting_id == bindparam("meeting"))

@@ -1,4 +1,9 @@
-"""Quick polls and their answers."""
+"""Stores polls and their answers.
+
+Options are numbered from 1. `quick_counts` has a running count for each option, so that showing an open poll
+does not read all its answers. The answers are authoritative: they are counted instead if the poll is closed
+or has no running counts.
+"""
 
 from __future__ import annotations
 
@@ -11,12 +16,13 @@ from sqlalchemy import Insert, Select, Text, Update, bindparam, case, delete, fu
 from bot.domain.votes.quick_polls import MAX_NAMES_PER_OPTION, Answers, QuickPoll, Tally, count_answers
 from store.schema.people import members
 from store.schema.votes import quick_additions, quick_answers, quick_counts, quick_polls
-from store.statements.queries import among, read_row, upsert
+from store.statements.queries import is_in_parameter, read_row, upsert
 from store.statements.sql import Sql
 from store.statements.subject import Subject
 
 ANY_OPTION = 0
-_IS_SHOWN = quick_polls.c.withdrawn_at.is_(None)
+"""The option number under which `quick_counts` counts everybody who has answered."""
+_IS_NOT_WITHDRAWN = quick_polls.c.withdrawn_at.is_(None)
 
 
 class QuickPolls(Subject):
@@ -52,16 +58,17 @@ class QuickPolls(Subject):
             "group_id": group_id,
             "via": via,
         }
-        poll = _read_poll(self._sql.add(quick_polls, **values))
+        poll = _read_poll(self._sql.insert_returning(quick_polls, **values))
         self._store_counts(poll, {})
         return poll
 
     def _store_counts(self, poll: QuickPoll, answers: Answers) -> None:
+        """Inserts the running counts: first the total as `ANY_OPTION`, then one for each option."""
         for option, people in enumerate((len(answers), *count_answers(poll, answers.values())), ANY_OPTION):
             self._sql.insert(quick_counts, poll_id=poll.id, option=option, people=people)
 
     def change(self, poll: QuickPoll) -> None:
-        """Stores what an edit can change, and deletes the answers for removed options. `lock` it first."""
+        """Stores an edited poll, and deletes the answers for removed options. Call `lock` first."""
         self._sql.update(
             quick_polls,
             poll.id,
@@ -72,79 +79,87 @@ class QuickPolls(Subject):
             allows_additions=poll.allows_additions,
             closes_at=poll.closes_at,
         )
-        self._delete_removed(poll)
+        self._purge_removed_options(poll)
         self._sql.execute(delete(quick_counts).filter_by(poll_id=poll.id))
         self._store_counts(poll, self.answers(poll.id))
 
-    def _delete_removed(self, poll: QuickPoll) -> None:
-        present = poll.options_by_number
+    def _purge_removed_options(self, poll: QuickPoll) -> None:
+        options = poll.options_by_number
         additions = delete(quick_additions).filter_by(poll_id=poll.id)
-        self._sql.execute(additions.where(quick_additions.c.option.not_in([*present])))
+        self._sql.execute(additions.where(quick_additions.c.option.not_in([*options])))
         for member_id, choices in self.answers(poll.id).items():
-            own = {"poll_id": poll.id, "member_id": member_id}
-            kept = [number for number in choices if number in present]
-            if not kept:
-                self._sql.execute(delete(quick_answers).filter_by(**own))
-            elif len(kept) < len(choices):
-                self._sql.execute(update(quick_answers).filter_by(**own).values(choices=kept))
+            key = {"poll_id": poll.id, "member_id": member_id}
+            remaining = [number for number in choices if number in options]
+            if not remaining:
+                self._sql.execute(delete(quick_answers).filter_by(**key))
+            elif len(remaining) < len(choices):
+                self._sql.execute(update(quick_answers).filter_by(**key).values(choices=remaining))
 
-    def note_addition(self, poll_id: int, option: int, member_id: int | None) -> None:
-        """Stores that somebody other than the author has added an option."""
+    def record_addition(self, poll_id: int, option: int, member_id: int | None) -> None:
+        """Records that somebody other than the author has added an option.
+
+        `member_id` is None in an anonymous poll.
+        """
         self._sql.insert(quick_additions, poll_id=poll_id, option=option, member_id=member_id)
 
     def list_additions(self, poll_id: int) -> Mapping[int, int | None]:
-        """The numbers of the options that others have added, each with its member if that is stored."""
+        """Returns who has added each option, as {option number: member id, or None if it is not stored}."""
         return {row.option: row.member_id for row in self._sql.rows_by(quick_additions.c.poll_id, poll_id)}
 
     def withdraw(self, poll_id: int) -> None:
-        """Erases its words and answers. The row stays, so that its messages can say what happened."""
+        """Erases a poll's texts and answers. The row stays, so that its messages can say what happened."""
         self.close(poll_id)
         self._sql.update(quick_polls, poll_id, withdrawn_at=self._sql.now, question="", options=[])
         for table in (quick_additions, quick_answers, quick_counts):
             self._sql.execute(delete(table).filter_by(poll_id=poll_id))
 
     def lock(self, poll_id: int) -> None:
-        """Waits for the answers that are being stored, and keeps new ones out."""
+        """Takes an exclusive lock: waits for the answers that are being stored, and blocks new ones."""
         self._sql.lock_rows(select(quick_polls.c.id).filter_by(id=poll_id))
 
-    def hold(self, poll_id: int) -> None:
-        """Keeps its options as they are while an answer is stored. Other answers do not wait."""
-        self._sql.lock(_hold_poll, poll=poll_id)
+    def lock_shared(self, poll_id: int) -> None:
+        """Takes a shared lock, so that the options cannot change while an answer is stored.
+
+        Other answers do not wait for it.
+        """
+        self._sql.lock(_lock_poll_shared, poll=poll_id)
 
     def get(self, poll_id: int) -> QuickPoll | None:
         return self._sql.find(quick_polls, poll_id, _read_poll)
 
-    def list_asked(self, asker_id: int, since: datetime) -> Sequence[QuickPoll]:
-        """The polls that somebody has asked since then."""
-        asked = (quick_polls.c.member_id == asker_id, quick_polls.c.opened_at > since)
-        return self._list(_read_poll, select(quick_polls).where(*asked))
+    def list_by_asker(self, asker_id: int, since: datetime) -> Sequence[QuickPoll]:
+        """Returns the polls that a member has opened after `since`."""
+        conditions = (quick_polls.c.member_id == asker_id, quick_polls.c.opened_at > since)
+        return self._list(_read_poll, select(quick_polls).where(*conditions))
 
     def list_of_groups(self, group_ids: Collection[int], since: datetime) -> Sequence[QuickPoll]:
-        """The polls to these groups that were open after `since`, the latest first."""
+        """Returns these groups' polls that were open after `since`, newest first."""
         ends_at = func.coalesce(quick_polls.c.closed_at, quick_polls.c.closes_at)
-        asked = select(quick_polls).where(quick_polls.c.group_id.in_(group_ids), ends_at > since, _IS_SHOWN)
-        return self._list(_read_poll, asked.order_by(quick_polls.c.id.desc()))
+        query = select(quick_polls).where(
+            quick_polls.c.group_id.in_(group_ids), ends_at > since, _IS_NOT_WITHDRAWN
+        )
+        return self._list(_read_poll, query.order_by(quick_polls.c.id.desc()))
 
     def list_latest(
         self, member_id: int, conversation_id: int, group_ids: Collection[int], limit: int
     ) -> Sequence[QuickPoll]:
-        """The latest polls by a member, in a conversation, or to these groups."""
-        return self._list(_read_poll, _select_near(member_id, conversation_id, group_ids).limit(limit))
+        """Returns the latest polls that are by this member, or in this conversation, or for these groups."""
+        return self._list(_read_poll, _select_related(member_id, conversation_id, group_ids).limit(limit))
 
     def list_open(
         self, member_id: int, conversation_id: int, group_ids: Collection[int]
     ) -> Sequence[QuickPoll]:
-        """The open polls by a member, in a conversation, or to these groups, the latest first."""
+        """Returns the open polls by this member, in this conversation or for these groups, newest first."""
         is_open = (quick_polls.c.closed_at.is_(None), quick_polls.c.closes_at > self._sql.now)
-        return self._list(_read_poll, _select_near(member_id, conversation_id, group_ids).where(*is_open))
+        return self._list(_read_poll, _select_related(member_id, conversation_id, group_ids).where(*is_open))
 
     def close(self, poll_id: int, *, is_by_secretary: bool = False) -> None:
-        """Ends a poll now, unless it has ended."""
+        """Closes a poll now, unless it is already closed."""
         still_open = update(quick_polls).where(quick_polls.c.id == poll_id, quick_polls.c.closed_at.is_(None))
         self._sql.execute(still_open.values(closed_at=self._sql.now, is_closed_by_secretary=is_by_secretary))
 
     def reopen(self, poll: QuickPoll) -> None:
-        """Opens a closed poll again until its `closes_at`. `lock` it first."""
+        """Opens a closed poll again until its `closes_at`. Call `lock` first."""
         self._sql.update(quick_polls, poll.id, closed_at=None, is_closed_by_secretary=False)
         self.change(poll)
 
@@ -154,54 +169,66 @@ class QuickPolls(Subject):
         return {row.member_id: tuple(row.choices) for row in rows}
 
     def get_answer(self, poll_id: int, member_id: int) -> tuple[int, ...]:
-        row = self._sql.row(_answer, poll=poll_id, member=member_id)
+        """Returns the numbers of the options that a member chose; empty if they have not answered."""
+        row = self._sql.row(_select_answer, poll=poll_id, member=member_id)
         return () if row is None else tuple(row.choices)
 
-    def count(self, poll: QuickPoll) -> Tally:
-        if rows := self._sql.rows(_counts, poll=poll.id) if poll.is_open(self._sql.now) else ():
-            people, *counts = (max(row.people, 0) for row in rows)  # an older replica may not have counted
+    def tally(self, poll: QuickPoll) -> Tally:
+        """Returns how many people have answered, and how many chose each option."""
+        if rows := self._sql.rows(_select_counts, poll=poll.id) if poll.is_open(self._sql.now) else ():
+            # A count can be negative, because an older replica may not have counted an answer.
+            people, *counts = (max(row.people, 0) for row in rows)
             return Tally(people, counts)
         answers = self.answers(poll.id)
         return Tally(len(answers), count_answers(poll, answers.values()))
 
-    def list_first_names(self, poll: QuickPoll, option: int) -> Sequence[str]:
-        """The names of at most `MAX_NAMES_PER_OPTION` people who chose an option."""
+    def list_some_voter_names(self, poll: QuickPoll, option: int) -> Sequence[str]:
+        """Returns the names of the people who chose an option, up to `MAX_NAMES_PER_OPTION`."""
         if poll.several:
-            rows = self._sql.rows(_first_among_several, poll=poll.id, pattern=f"%,{option},%")
+            rows = self._sql.rows(_select_names_multiple_choice, poll=poll.id, pattern=f"%,{option},%")
         else:
-            rows = self._sql.rows(_first_of_one, poll=poll.id, chosen=(option,))
+            rows = self._sql.rows(_select_names_single_choice, poll=poll.id, chosen=(option,))
         return [row.name for row in rows]
 
-    def answer(self, poll_id: int, member_id: int, choices: Sequence[int]) -> None:
-        """Stores what somebody chose, in place of an earlier answer. Without choices it takes that back."""
+    def set_answer(self, poll_id: int, member_id: int, choices: Sequence[int]) -> None:
+        """Stores or replaces a member's answer, and adjusts the running counts.
+
+        Empty `choices` withdraw the answer.
+        """
+        # Store one answer of this member at a time: `claim` excludes the other jobs in this batch, and `lock`
+        # excludes other transactions.
         self._sql.claim("member", member_id)
         self._sql.lock(_lock_member, member=member_id)
-        before, own = self.get_answer(poll_id, member_id), {"poll": poll_id, "member": member_id}
+        old_choices, key = self.get_answer(poll_id, member_id), {"poll": poll_id, "member": member_id}
         if choices:
-            self._sql.run(_store_answer, **own, chosen=list(choices), now=self._sql.now)
+            self._sql.run_prepared(_upsert_answer, **key, chosen=list(choices), now=self._sql.now)
         else:
             self._sql.execute(delete(quick_answers).filter_by(poll_id=poll_id, member_id=member_id))
-        was, becomes = ({ANY_OPTION, *options} if options else set() for options in (before, choices))
-        self._sql.run(_change_counts, poll=poll_id, changed=sorted(was ^ becomes), added=sorted(becomes))
+        old_options, new_options = (
+            {ANY_OPTION, *options} if options else set() for options in (old_choices, choices)
+        )
+        self._sql.run_prepared(
+            _change_counts, poll=poll_id, changed=sorted(old_options ^ new_options), added=sorted(new_options)
+        )
 
 
-def drop_counts(sql: Sql, member_id: int) -> None:
+def delete_poll_counts(sql: Sql, member_id: int) -> None:
     """Deletes the running counts of the polls that a member answered. Call this before deleting answers."""
     answered = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == member_id)
     sql.execute(delete(quick_counts).where(quick_counts.c.poll_id.in_(answered)))
 
 
-def _select_near(member_id: int, conversation_id: int, group_ids: Collection[int]) -> Select[Any]:
+def _select_related(member_id: int, conversation_id: int, group_ids: Collection[int]) -> Select[Any]:
     polls = quick_polls.c
-    is_near = or_(
+    is_related = or_(
         polls.member_id == member_id,
         polls.conversation_id == conversation_id,
         polls.group_id.in_(group_ids),
     )
-    return select(quick_polls).where(is_near, _IS_SHOWN).order_by(polls.id.desc())
+    return select(quick_polls).where(is_related, _IS_NOT_WITHDRAWN).order_by(polls.id.desc())
 
 
-def _hold_poll() -> Select[Any]:
+def _lock_poll_shared() -> Select[Any]:
     return select(quick_polls.c.id).filter_by(id=bindparam("poll")).with_for_update(read=True, key_share=True)
 
 
@@ -209,40 +236,43 @@ def _lock_member() -> Select[Any]:
     return select(members.c.id).where(members.c.id == bindparam("member")).with_for_update(key_share=True)
 
 
-def _answer() -> Select[Any]:
+def _select_answer() -> Select[Any]:
     return select(quick_answers.c.choices).filter_by(poll_id=bindparam("poll"), member_id=bindparam("member"))
 
 
-def _store_answer() -> Insert:
+def _upsert_answer() -> Insert:
     key: dict[str, Any] = {"poll_id": bindparam("poll"), "member_id": bindparam("member")}
     return upsert(quick_answers, list(key), **key, choices=bindparam("chosen"), at=bindparam("now"))
 
 
-def _counts() -> Select[Any]:
+def _select_counts() -> Select[Any]:
     return select(quick_counts.c.people).filter_by(poll_id=bindparam("poll")).order_by(quick_counts.c.option)
 
 
-def _first_of_one() -> Select[Any]:
-    """An index finds these answers, however many people have answered."""
-    return _select_first_names().where(quick_answers.c.choices == bindparam("chosen"))
+def _select_names_single_choice() -> Select[Any]:
+    """Compares the whole answer, so an index finds the rows however many people have answered."""
+    return _select_names().where(quick_answers.c.choices == bindparam("chosen"))
 
 
-def _first_among_several() -> Select[Any]:
+def _select_names_multiple_choice() -> Select[Any]:
     """An answer is stored as “[2,5]”, and is searched as “,2,5,”."""
     between_commas = func.replace(func.replace(quick_answers.c.choices, "[", ","), "]", ",", type_=Text)
-    return _select_first_names().where(between_commas.like(bindparam("pattern")))
+    return _select_names().where(between_commas.like(bindparam("pattern")))
 
 
-def _select_first_names() -> Select[Any]:
+def _select_names() -> Select[Any]:
     names = select(members.c.name).join_from(quick_answers, members)
     of_poll = names.where(quick_answers.c.poll_id == bindparam("poll"))
     return of_poll.order_by(quick_answers.c.member_id).limit(MAX_NAMES_PER_OPTION)
 
 
 def _change_counts() -> Update:
+    """Adds 1 to the count of each "changed" option that is in "added", and subtracts 1 from the others."""
     counts = quick_counts.c
-    changed = update(quick_counts).where(counts.poll_id == bindparam("poll"), among(counts.option, "changed"))
-    return changed.values(people=counts.people + case((among(counts.option, "added"), 1), else_=-1))
+    changed = update(quick_counts).where(
+        counts.poll_id == bindparam("poll"), is_in_parameter(counts.option, "changed")
+    )
+    return changed.values(people=counts.people + case((is_in_parameter(counts.option, "added"), 1), else_=-1))
 
 
 def _read_poll(row: Any) -> QuickPoll:  # noqa: ANN401 - a row

@@ -1,4 +1,9 @@
-"""Remarks in the discussion of a vote, and replies to an update."""
+"""Stores remarks: the contributions to the discussion of a vote, and the replies to an update.
+
+A `RemarkOrigin` is the chat message in which a remark was written. A remark can be withdrawn, or hidden for a
+stated reason. `is_deleted` means that it is withdrawn only because its chat message was deleted, which its
+author can undo.
+"""
 
 from __future__ import annotations
 
@@ -10,15 +15,15 @@ from sqlalchemy import Select, func, select
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.remarks import ReasonBallot, Remark, RemarkKind, RemarkOrigin
 from store.schema.votes import remarks
-from store.statements.queries import among, insert_or, read_row
-from store.statements.subject import Subject, remembered
+from store.statements.queries import insert_into, is_in_parameter, read_row
+from store.statements.subject import Subject, cached_read
 
 _IS_LISTED = remarks.c.withdrawn_at.is_(None) & (remarks.c.text != "")
-"""Erasing its author empties the text of a remark."""
+"""Neither withdrawn nor empty. The text is emptied when its author's data is erased."""
 
 
 class Remarks(Subject):
-    """Reasons, comments, doubts about a question and replies. New texts are Markdown."""
+    """Reasons for ballots, comments, doubts about a question, and replies. New texts are Markdown."""
 
     def add(
         self,
@@ -29,8 +34,10 @@ class Remarks(Subject):
         text: str,
         place: RemarkOrigin | None = None,
     ) -> Remark | None:
-        """Adds a remark about a vote; None if this message is already stored."""
-        return self._add({"vote_id": vote_id, **self._new(kind, member_id, organisation_id, text)}, place)
+        """Adds a remark about a vote. Returns None if its chat message is already stored."""
+        return self._add(
+            {"vote_id": vote_id, **self._build_row(kind, member_id, organisation_id, text)}, place
+        )
 
     def add_reply(
         self,
@@ -40,44 +47,44 @@ class Remarks(Subject):
         text: str,
         place: RemarkOrigin | None = None,
     ) -> Remark | None:
-        """Adds a comment on an update; None if this message is already stored."""
-        new = self._new(RemarkKind.COMMENT, member_id, organisation_id, text)
-        return self._add({"update_id": update_id, **new}, place)
+        """Adds a reply to an update. Returns None if its chat message is already stored."""
+        values = self._build_row(RemarkKind.COMMENT, member_id, organisation_id, text)
+        return self._add({"update_id": update_id, **values}, place)
 
     def _add(self, values: dict[str, Any], place: RemarkOrigin | None) -> Remark | None:
         if place:
             values |= {"conversation_id": place.conversation_id, "message": place.message}
-        added = insert_or(remarks).values(**values)
-        added = added.on_conflict_do_nothing(index_elements=["conversation_id", "message"])
-        return self._first(_read_remark, added.returning(remarks))
+        statement = insert_into(remarks).values(**values)
+        statement = statement.on_conflict_do_nothing(index_elements=["conversation_id", "message"])
+        return self._first(_read_remark, statement.returning(remarks))
 
     def set_reason(
-        self, vote_id: int, given: ReasonBallot, member_id: int, organisation_id: int | None, text: str
+        self, vote_id: int, ballot: ReasonBallot, member_id: int, organisation_id: int | None, text: str
     ) -> Remark:
-        """Sets the reason of a ballot, and replaces the earlier one of this unit and rank."""
-        new = self._new(RemarkKind.REASON, member_id, organisation_id, text)
-        ballot = {"unit": given.unit, "rank": given.rank.value, "choice": given.choice}
+        """Stores the reason for a ballot. It replaces an earlier one for the same voting unit and rank."""
+        values = self._build_row(RemarkKind.REASON, member_id, organisation_id, text)
+        ballot_values = {"unit": ballot.unit, "rank": ballot.rank.value, "choice": ballot.choice}
         visible = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}
-        changed = {name: new[name] for name in ("member_id", "organisation_id", "text", "is_markdown")}
-        put = insert_or(remarks).values(vote_id=vote_id, **new, **ballot)
-        put = put.on_conflict_do_update(
+        changed = {name: values[name] for name in ("member_id", "organisation_id", "text", "is_markdown")}
+        statement = insert_into(remarks).values(vote_id=vote_id, **values, **ballot_values)
+        statement = statement.on_conflict_do_update(
             index_elements=["vote_id", "unit", "rank"],
-            set_={**changed, **visible, "choice": given.choice},
+            set_={**changed, **visible, "choice": ballot.choice},
         )
-        return _read_remark(self._sql.execute(put.returning(remarks)).one())
+        return _read_remark(self._sql.execute(statement.returning(remarks)).one())
 
     def get(self, remark_id: int) -> Remark | None:
         return self._sql.find(remarks, remark_id, _read_remark)
 
     def find_by_message(self, place: RemarkOrigin) -> Remark | None:
-        here = remarks.c.conversation_id == place.conversation_id, remarks.c.message == place.message
-        return self._first(_read_remark, select(remarks).where(*here))
+        conditions = remarks.c.conversation_id == place.conversation_id, remarks.c.message == place.message
+        return self._first(_read_remark, select(remarks).where(*conditions))
 
     def get_reason(self, vote_id: int, unit: str, rank: Rank) -> Remark | None:
         ballot = remarks.c.vote_id == vote_id, remarks.c.unit == unit, remarks.c.rank == rank.value
         return self._first(_read_remark, select(remarks).where(*ballot))
 
-    def reword(self, remark_id: int, text: str) -> None:
+    def edit(self, remark_id: int, text: str) -> None:
         """Changes the text, and shows the remark again if it was withdrawn or hidden."""
         visible = {"withdrawn_at": None, "is_deleted": False, "hidden": ""}
         self._sql.update(remarks, remark_id, text=text, is_markdown=True, edited_at=self._sql.now, **visible)
@@ -85,27 +92,27 @@ class Remarks(Subject):
     def withdraw(self, remark_id: int, *, is_deleted: bool = False) -> None:
         self._sql.update(remarks, remark_id, withdrawn_at=self._sql.now, is_deleted=is_deleted)
 
-    def keep_withdrawn(self, remark_id: int) -> None:
-        """Makes the withdrawal of a deleted remark final."""
+    def make_withdrawal_final(self, remark_id: int) -> None:
+        """Keeps a remark withdrawn even if its deleted chat message is restored."""
         self._sql.update(remarks, remark_id, is_deleted=False)
 
     def restore(self, remark_id: int) -> None:
-        """Ends its withdrawal. A hidden remark stays hidden."""
+        """Undoes the withdrawal of a remark. A hidden remark stays hidden."""
         self._sql.update(remarks, remark_id, withdrawn_at=None, is_deleted=False)
 
     def hide(self, remark_id: int, reason: str) -> None:
         self._sql.update(remarks, remark_id, hidden=reason)
 
-    @remembered
+    @cached_read
     def of_vote(self, vote_id: int) -> Sequence[Remark]:
-        """All remarks about a vote, oldest first."""
+        """Returns all remarks about a vote, oldest first, including withdrawn and hidden ones."""
         return self._list_by(_read_remark, remarks.c.vote_id, vote_id)
 
     def of_update(self, update_id: int) -> Sequence[Remark]:
         return self.of_updates([update_id])[update_id]
 
     def of_updates(self, update_ids: Collection[int]) -> Mapping[int, Sequence[Remark]]:
-        """The replies to each update, oldest first. Hidden ones are listed, and withdrawn ones are not."""
+        """Returns the replies by update id, oldest first, with hidden ones but without withdrawn ones."""
         replies: dict[int, list[Remark]] = {update_id: [] for update_id in update_ids}
         query = select(remarks).where(remarks.c.update_id.in_(update_ids), _IS_LISTED).order_by(remarks.c.id)
         for row in self._sql.execute(query):
@@ -113,11 +120,11 @@ class Remarks(Subject):
         return replies
 
     def count_replies(self, update_ids: Collection[int]) -> Mapping[int, int]:
-        """How many replies to each update everybody can read."""
-        counted = dict(self._sql.rows(_reply_counts, ids=tuple(update_ids)))
-        return {update_id: counted.get(update_id, 0) for update_id in update_ids}
+        """Returns the number of replies by update id, without hidden and withdrawn ones."""
+        counts = dict(self._sql.rows(_select_reply_counts, ids=tuple(update_ids)))
+        return {update_id: counts.get(update_id, 0) for update_id in update_ids}
 
-    def _new(
+    def _build_row(
         self, kind: RemarkKind, member_id: int, organisation_id: int | None, text: str
     ) -> dict[str, Any]:
         return {
@@ -142,8 +149,8 @@ def _read_remark(row: Any) -> Remark:  # noqa: ANN401 - a row
     )
 
 
-def _reply_counts() -> Select[*tuple[Any, ...]]:
-    shown = among(remarks.c.update_id, "ids"), _IS_LISTED, remarks.c.hidden == ""
+def _select_reply_counts() -> Select[*tuple[Any, ...]]:
+    shown = is_in_parameter(remarks.c.update_id, "ids"), _IS_LISTED, remarks.c.hidden == ""
     return (
         select(remarks.c.update_id, func.count().label("replies")).where(*shown).group_by(remarks.c.update_id)
     )

@@ -1,6 +1,7 @@
-"""Decides which writes can change the reminders. Every table can, unless it is listed here.
+"""Decides whether a change in the database requires the reminders to be planned again.
 
-So a new table needs no entry. If a busy table is missing, Plenary only plans more often than it has to.
+A write to any table does, unless the table is listed here. So a new table needs no entry. If a busy table is
+missing, Plenary only plans more often than it has to.
 """
 
 from __future__ import annotations
@@ -13,13 +14,13 @@ from sqlalchemy import Select, select
 from store.schema.outgoing import writes
 from store.statements.sql import Sql
 
-_BALLOTS = frozenset({"ballots", "clicks", "superseded", "events"})
+_BALLOT_TABLES = frozenset({"ballots", "clicks", "superseded", "events"})
 """A ballot can only make a reminder unnecessary, and the outbox checks that before it sends one."""
 
-_SENDING = frozenset({"calendar_entries", "inbox", "senders", "timers"})
-"""Planning and sending write these themselves, so each planning would cause the next one."""
+_SENDING_TABLES = frozenset({"calendar_entries", "inbox", "senders", "timers"})
+"""Planning and sending write to these themselves, so each planning would cause the next one."""
 
-NEVER_READ = frozenset(
+UNREAD_TABLES = frozenset(
     {
         "archive",
         "codes",
@@ -40,17 +41,17 @@ NEVER_READ = frozenset(
 )
 """Busy tables that planning does not read."""
 
-_IGNORED = _BALLOTS | _SENDING | NEVER_READ
+_IGNORED_TABLES = _BALLOT_TABLES | _SENDING_TABLES | UNREAD_TABLES
 
 
 def affects_reminders(tables: Iterable[str]) -> bool:
-    return not _IGNORED.issuperset(tables)
+    return not _IGNORED_TABLES.issuperset(tables)
 
 
 def has_unplanned_writes(sql: Sql) -> bool:
     """Whether the write log has an entry that can change the reminders."""
-    return any(affects_reminders(row.sources.split()) for row in sql.rows(_written_tables))
+    return any(affects_reminders(row.sources.split()) for row in sql.rows(_select_written_tables))
 
 
-def _written_tables() -> Select[Any]:
+def _select_written_tables() -> Select[Any]:
     return select(writes.c.sources).distinct()

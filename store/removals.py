@@ -1,4 +1,4 @@
-"""Hidden and withdrawn texts, and removed files. Neither a restore nor an upgrade may leave them visible."""
+"""Finds hidden and withdrawn texts and removed files, which must not reappear after a restore or upgrade."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from sqlalchemy import Text, cast, exists, null, or_, select, update
 
 from bot.domain.high_water import Removal
 from bot.domain.keys import Key
-from store.schema.files import REMOVED_FILE, files
-from store.schema.groups import REMOVED_UPDATE, updates
-from store.schema.outgoing import SUSPECT, UNKNOWN, deliveries, drawings, slots
-from store.schema.votes import REMOVED_POLL, REMOVED_REMARK, quick_polls, remarks
+from store.schema.files import IS_REMOVED_FILE, files
+from store.schema.groups import IS_REMOVED_UPDATE, updates
+from store.schema.outgoing import SUSPECT_DIGEST, UNKNOWN_DIGEST, deliveries, drawings, slots
+from store.schema.votes import IS_REMOVED_POLL, IS_REMOVED_REMARK, quick_polls, remarks
 from store.statements.subject import Subject
 
-_REMOVED = {
-    Key.UPDATE: select(updates.c.id, updates.c.hidden).where(REMOVED_UPDATE),
-    Key.REMARK: select(remarks.c.id, remarks.c.hidden).where(REMOVED_REMARK),
-    Key.POLL: select(quick_polls.c.id, null().label("hidden")).where(REMOVED_POLL),
-    Key.FILE: select(files.c.id, files.c.removal_reason.label("hidden")).where(REMOVED_FILE),
+_SELECT_REMOVED = {
+    Key.UPDATE: select(updates.c.id, updates.c.hidden).where(IS_REMOVED_UPDATE),
+    Key.REMARK: select(remarks.c.id, remarks.c.hidden).where(IS_REMOVED_REMARK),
+    Key.POLL: select(quick_polls.c.id, null().label("hidden")).where(IS_REMOVED_POLL),
+    Key.FILE: select(files.c.id, files.c.removal_reason.label("hidden")).where(IS_REMOVED_FILE),
 }
 
 
@@ -26,27 +26,33 @@ class Removals(Subject):
     def list_all(self) -> frozenset[Removal]:
         return frozenset(
             Removal(kind, row.id, is_hidden=bool(row.hidden))
-            for kind, query in _REMOVED.items()
+            for kind, query in _SELECT_REMOVED.items()
             for row in self._sql.execute(query)
         )
 
-    def suspect_messages(self, about_update: Collection[str], about_group: Collection[str]) -> None:
-        """Has the messages of an earlier version edited that may still show a removed update or its replies.
+    def mark_old_messages_for_edit(self, update_kinds: Collection[str], group_kinds: Collection[str]) -> None:
+        """Marks the messages for an edit that may still show a removed update or its replies.
 
-        The arguments are the kinds of private messages that quote them, by their subject.
+        It only affects messages that an earlier release has sent, whose digest in `drawings` is therefore
+        `UNKNOWN_DIGEST`. The arguments are the kinds of private messages that quote updates: those whose
+        subject is the update, and those whose subject is its group.
         """
-        removed = select(updates.c.id).where(REMOVED_UPDATE)
-        replies = select(Key.REMARK.of("") + cast(remarks.c.id, Text)).where(remarks.c.update_id.in_(removed))
-        in_threads = select(slots.c.id).where(slots.c.key.in_(replies))
+        removed_ids = select(updates.c.id).where(IS_REMOVED_UPDATE)
+        reply_keys = select(Key.REMARK.of("") + cast(remarks.c.id, Text)).where(
+            remarks.c.update_id.in_(removed_ids)
+        )
+        slot_ids = select(slots.c.id).where(slots.c.key.in_(reply_keys))
         sent = deliveries.c
         was_readable = sent.sent_at.between(updates.c.posted_at, updates.c.withdrawn_at)
-        has_removed = exists().where(REMOVED_UPDATE, updates.c.group_id == sent.subject_id, was_readable)
-        in_private = select(sent.id).where(
+        group_had_removed_update = exists().where(
+            IS_REMOVED_UPDATE, updates.c.group_id == sent.subject_id, was_readable
+        )
+        delivery_ids = select(sent.id).where(
             or_(
-                sent.kind.in_(about_update) & sent.subject_id.in_(removed),
-                sent.kind.in_(about_group) & has_removed,
+                sent.kind.in_(update_kinds) & sent.subject_id.in_(removed_ids),
+                sent.kind.in_(group_kinds) & group_had_removed_update,
             )
         )
-        may_show = drawings.c.slot_id.in_(in_threads) | drawings.c.delivery_id.in_(in_private)
-        unknown = update(drawings).where(drawings.c.digest == UNKNOWN, may_show)
-        self._sql.execute(unknown.values(digest=SUSPECT, due_at=self._sql.now))
+        may_show = drawings.c.slot_id.in_(slot_ids) | drawings.c.delivery_id.in_(delivery_ids)
+        statement = update(drawings).where(drawings.c.digest == UNKNOWN_DIGEST, may_show)
+        self._sql.execute(statement.values(digest=SUSPECT_DIGEST, due_at=self._sql.now))

@@ -1,4 +1,8 @@
-"""Retention: finds inactive members and deletes expired rows."""
+"""Applies the retention periods: finds inactive members and deletes expired rows.
+
+`PersonalDataKind` is a kind of personal data, and `RetentionPeriods` says how long each kind is kept.
+`INVENTORY` has the kind of each table.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +16,9 @@ from bot.domain.expecting import expect
 from bot.domain.people.retention import PersonalDataKind, RetentionPeriods
 from bot.domain.tools.tokens import POSTING_WINDOW
 from store.people import has_office, has_seat
-from store.requests import KEEP_ANSWERS
+from store.requests import ANSWER_RETENTION
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
-from store.schema.inventory import HOLDINGS
+from store.schema.inventory import INVENTORY
 from store.schema.meetings import minute_versions
 from store.schema.outgoing import deliveries, enquiries, questions, slots, timers
 from store.schema.people import calendar_entries, identities, members, reads
@@ -28,55 +32,69 @@ from store.statements.subject import Subject
 
 class Retention(Subject):
     def list_inactive(self, since: datetime) -> Sequence[int]:
-        """Members who have written nothing since then and represent nobody."""
-        used = exists().where(identities.c.member_id == members.c.id, identities.c.last_used_at >= since)
+        """Returns the ids of the members who have not used Plenary from `since` on, and have no office or
+        seat.
+
+        Members who were added after that time are left out.
+        """
+        was_active = exists().where(
+            identities.c.member_id == members.c.id, identities.c.last_used_at >= since
+        )
         is_needed = has_office(counts_own_vote=False) | has_seat()
-        inactive = select(members.c.id).where(members.c.added_at < since, ~used, ~is_needed)
+        inactive = select(members.c.id).where(members.c.added_at < since, ~was_active, ~is_needed)
         return self._sql.execute(inactive.order_by(members.c.id)).scalars().all()
 
     def count_expired(self, periods: RetentionPeriods, at: datetime) -> Mapping[PersonalDataKind, int]:
-        """How many rows of each kind will have expired at an instant."""
-        counted: Counter[PersonalDataKind] = Counter()
-        for table, old in _expired_rows(periods, at):
-            if kept := HOLDINGS[table.name].kept:
-                number = select(func.count()).select_from(table).where(old)
-                counted[kept] += self._sql.execute(number).scalar_one()
-        return counted
+        """Returns how many rows of each kind of personal data will have expired by `at`."""
+        counts: Counter[PersonalDataKind] = Counter()
+        for table, is_expired in _list_expiry_conditions(periods, at):
+            if category := INVENTORY[table.name].data_kind:
+                query = select(func.count()).select_from(table).where(is_expired)
+                counts[category] += self._sql.execute(query).scalar_one()
+        return counts
 
     def prune(self, periods: RetentionPeriods, limit: int) -> bool:
-        """Deletes some expired rows; returns whether there may be more.
+        """Deletes up to `limit` expired rows of each table. Returns whether there may be more.
 
-        Answers to requests and the idempotency keys of tokens always expire after a day.
+        It stops at the first table that reaches the limit. Answers to requests and the idempotency keys of
+        tokens always expire after a day.
         """
         now = self._sql.now
-        old = [
-            *_expired_rows(periods, now),
-            (requests, requests.c.at < now - KEEP_ANSWERS),
+        expired = [
+            *_list_expiry_conditions(periods, now),
+            (requests, requests.c.at < now - ANSWER_RETENTION),
             (token_posts, token_posts.c.at < now - POSTING_WINDOW),
         ]
-        return any(_delete(self._sql, table, condition, limit) == limit for table, condition in old)
+        return any(_delete_batch(self._sql, table, condition, limit) == limit for table, condition in expired)
 
 
-def _delete(sql: Sql, table: Table, old: ColumnElement[bool], limit: int) -> int:
+def _delete_batch(sql: Sql, table: Table, is_expired: ColumnElement[bool], limit: int) -> int:
     keys = list(table.primary_key.columns)
-    some = select(*keys).where(old).limit(limit)
-    return sql.change(delete(table).where(tuple_(*keys).in_(some)))
+    batch = select(*keys).where(is_expired).limit(limit)
+    return sql.execute_write(delete(table).where(tuple_(*keys).in_(batch)))
 
 
-def _expired_rows(periods: RetentionPeriods, at: datetime) -> Iterator[tuple[Table, ColumnElement[bool]]]:
-    """Tables with the condition for their expired rows. Unsent messages and open votes never expire."""
-    since = {kept: at - period for kept, period in periods.items()}
-    sent = since[PersonalDataKind.MESSAGES]
+def _list_expiry_conditions(
+    periods: RetentionPeriods, at: datetime
+) -> Iterator[tuple[Table, ColumnElement[bool]]]:
+    """Yields (table, condition for its rows that have expired by `at`).
+
+    Unsent messages and open votes never expire.
+    """
+    cutoffs = {category: at - period for category, period in periods.items()}
+    message_cutoff = cutoffs[PersonalDataKind.MESSAGES]
     yield (
         deliveries,
-        (deliveries.c.state != "new") & (deliveries.c.due_at < sent) & (deliveries.c.deadline < sent),
+        (deliveries.c.state != "new")
+        & (deliveries.c.due_at < message_cutoff)
+        & (deliveries.c.deadline < message_cutoff),
     )
-    yield calendar_entries, calendar_entries.c.ends_at < sent
-    yield slots, IS_ANSWER & (slots.c.next_at < sent)
-    yield questions, questions.c.at < sent
-    yield enquiries, enquiries.c.at < sent
-    yield timers, timers.c.fired_at < sent
-    yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < sent))
-    dated = (remarks.c.at, update_versions.c.at, minute_versions.c.at, absences.c.until, reads.c.at)
-    for column in (*dated, update_drafts.c.at, report_drafts.c.at, call_absences.c.starts_at):
-        yield column.table, column < since[expect(HOLDINGS[column.table.name].kept)]
+    yield calendar_entries, calendar_entries.c.ends_at < message_cutoff
+    yield slots, IS_ANSWER & (slots.c.next_at < message_cutoff)
+    yield questions, questions.c.at < message_cutoff
+    yield enquiries, enquiries.c.at < message_cutoff
+    yield timers, timers.c.fired_at < message_cutoff
+    yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < message_cutoff))
+    time_columns = (remarks.c.at, update_versions.c.at, minute_versions.c.at, absences.c.until, reads.c.at)
+    for column in (*time_columns, update_drafts.c.at, report_drafts.c.at, call_absences.c.starts_at):
+        yield column.table, column < cutoffs[expect(INVENTORY[column.table.name].data_kind)]

@@ -1,4 +1,7 @@
-"""The rolls of votes: the units that may vote, frozen at the opening."""
+"""Reads the roll of a vote: the list of units that may vote, which is frozen when the vote opens.
+
+A unit is an organisation ("o12"), a seat ("s3") or a person ("m7").
+"""
 
 from __future__ import annotations
 
@@ -15,27 +18,27 @@ from store.statements.subject import Subject
 
 class Rolls(Subject):
     def of_vote(self, vote_id: int) -> Sequence[Unit]:
-        """The frozen roll, by name."""
+        """Returns the units on a vote's roll, sorted by name."""
         rows = self._sql.execute(select(rolls.c.unit, rolls.c.name).where(rolls.c.vote_id == vote_id))
-        # Sorted here, because the databases order letters differently.
+        # Sort in Python, because the databases' collations differ.
         return sorted(
             (Unit(row.unit, row.name) for row in rows), key=lambda unit: (fold_text(unit.name), unit.id)
         )
 
     def count(self, vote_id: int) -> int:
-        """The size of the frozen roll; 0 before the vote opens."""
-        size: int = self._sql.row(_size, vote=vote_id).size
+        """Returns the number of units on a vote's roll; 0 before the vote opens."""
+        size: int = self._sql.row(_select_size, vote=vote_id).size
         return size
 
     def get_unit(self, vote_id: int, unit: str) -> Unit | None:
-        """One unit of the frozen roll."""
-        row = self._sql.row(_unit, vote=vote_id, unit=unit)
+        """Returns the unit with this id, or None if it is not on the roll."""
+        row = self._sql.row(_select_unit, vote=vote_id, unit=unit)
         return None if row is None else Unit(unit, row.name)
 
 
-def _unit() -> Select[Any]:
+def _select_unit() -> Select[Any]:
     return select(rolls.c.name).where(rolls.c.vote_id == bindparam("vote"), rolls.c.unit == bindparam("unit"))
 
 
-def _size() -> Select[Any]:
+def _select_size() -> Select[Any]:
     return select(func.count().label("size")).select_from(rolls).where(rolls.c.vote_id == bindparam("vote"))

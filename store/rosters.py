@@ -1,4 +1,10 @@
-"""Rosters: who is in the channels that follow a group, and when to ask their platforms again."""
+"""Stores rosters, the lists of who is in each channel, and when to read them from the platform again.
+
+A channel has a roster if it follows a group or is watched. `channel_members` holds a hash of each account in
+it, and an `ChannelAccess` is the channel's name, link and visibility.
+
+To refresh a roster, a process leases it with `claim`, asks the platform, and calls `save` or `mark_failed`.
+"""
 
 from __future__ import annotations
 
@@ -33,68 +39,77 @@ from bot.ports.rosters import (
     RosterLease,
 )
 from bot.requests import ConversationKey
-from store.people import is_open
+from store.people import is_account_open
 from store.schema.people import channel_members, conversations, identities, rosters
-from store.statements.queries import among, insert_or, is_free, read_row, via_connection
-from store.statements.subject import Subject, remembered
+from store.statements.queries import insert_into, is_in_parameter, is_unleased, matches_connection, read_row
+from store.statements.subject import Subject, cached_read
 
-LEASE = timedelta(minutes=10)
-REST_PER_MEMBER = timedelta(milliseconds=60)
+LEASE_DURATION = timedelta(minutes=10)
+REFRESH_DELAY_PER_MEMBER = timedelta(milliseconds=60)
 """However many people come and go, a channel of 10,000 is read at most once in ten minutes."""
 
 
 class Rosters(Subject):
-    def list_known(self, group_id: int) -> Sequence[KnownChannel]:
-        """The channels that follow a group and whose members we know."""
+    def list_channels(self, group_id: int) -> Sequence[KnownChannel]:
+        """Returns the channels that follow a group, are reachable and have a stored roster."""
         return [
             KnownChannel(
                 row.conversation_id, (Platform(row.platform), row.tenant), read_row(ChannelAccess, row)
             )
-            for row in self._sql.rows(_known, group_id=group_id)
+            for row in self._sql.rows(_select_known_channels, group_id=group_id)
         ]
 
-    def list_inside(self, channels: Sequence[KnownChannel], member_ids: Collection[int]) -> set[int]:
-        """Those of these members who have an account in one of these channels."""
+    def list_members_in(self, channels: Sequence[KnownChannel], member_ids: Collection[int]) -> set[int]:
+        """Returns those of `member_ids` who have an account in one of these channels."""
         if not channels or not member_ids:
             return set()
-        accounts = self._sql.rows(_open_accounts, members=tuple(member_ids))
+        accounts = self._sql.rows(_select_open_accounts, members=tuple(member_ids))
         owners = [(hash_account(row.platform, row.external), row.member_id) for row in accounts]
-        places = tuple(channel.conversation_id for channel in channels)
-        rows = self._sql.rows(_listed, channels=places, hashes=tuple(digest for digest, _ in owners))
-        listed = {row.hash for row in rows}
-        return {member_id for digest, member_id in owners if digest in listed}
+        channel_ids = tuple(channel.conversation_id for channel in channels)
+        rows = self._sql.rows(
+            _select_listed_hashes, channels=channel_ids, hashes=tuple(digest for digest, _ in owners)
+        )
+        found_hashes = {row.hash for row in rows}
+        return {member_id for digest, member_id in owners if digest in found_hashes}
 
     def is_private(self, conversation_id: int) -> bool:
         """Whether a channel was private when its roster was last read."""
         return any(row.is_private for row in self._sql.rows_by(rosters.c.conversation_id, conversation_id))
 
-    @remembered
+    @cached_read
     def is_catching_up(self) -> bool:
-        """Whether somebody is making the first attempt to read a missing or outdated list."""
+        """Whether a process is making its first attempt to read a missing or outdated roster."""
         is_old = or_(rosters.c.read_at.is_(None), rosters.c.read_at < self._sql.now - MAX_ROSTER_AGE)
         query = select(rosters).where(rosters.c.lease_until > self._sql.now, rosters.c.failures == 0, is_old)
         return self._has(query)
 
-    def list_due(self) -> set[Connection]:
-        """The connections with a channel that we should ask about."""
-        return {(Platform(row.platform), row.tenant) for row in self._sql.rows(_due, **self._name_times())}
+    def list_due_connections(self) -> set[Connection]:
+        """Returns the connections that have a channel whose roster is due for a refresh."""
+        return {
+            (Platform(row.platform), row.tenant)
+            for row in self._sql.rows(_select_due, **self._build_time_parameters())
+        }
 
     def claim(self, connection: Connection) -> Sequence[RosterLease]:
-        """Leases the due channels of a connection to the caller, and plans their next regular reading."""
+        """Leases a connection's due rosters to the caller, and schedules their next regular refresh."""
         now = self._sql.now
-        times = self._name_times()
+        times = self._build_time_parameters()
         leases = []
-        for row in self._sql.execute(_due().where(via_connection(conversations, connection)), times).all():
+        for row in self._sql.execute(
+            _select_due().where(matches_connection(conversations, connection)), times
+        ).all():
             self.watch(row.id)
             still_due = update(rosters).where(rosters.c.conversation_id == row.id, _is_due(**times))
-            with self._sql.unnoticed():
-                is_ours = self._sql.change(
-                    still_due.values(lease_until=now + LEASE, due_at=now + ROSTER_REFRESH_INTERVAL)
+            with self._sql.without_write_log():
+                is_ours = self._sql.execute_write(
+                    still_due.values(lease_until=now + LEASE_DURATION, due_at=now + ROSTER_REFRESH_INTERVAL)
                 )
             if is_ours:
                 key = ConversationKey(*connection, row.external, personal=False)
                 address = Address(key, row.reference, row.zone)
-                leases.append(RosterLease(row.id, address, row.read_at, row.failures or 0, now + LEASE))
+                leases.append(
+                    RosterLease(row.id, address, row.read_at, row.failures or 0, now + LEASE_DURATION)
+                )
         return leases
 
     def watch(self, conversation_id: int) -> None:
@@ -107,95 +122,116 @@ class Rosters(Subject):
             **asdict(ChannelAccess()),
         )
 
-    def _name_times(self) -> dict[str, datetime]:
+    def _build_time_parameters(self) -> dict[str, datetime]:
+        """Returns the arguments of `_is_due`.
+
+        A refresh after "too_late" shows that the clock was set back.
+        """
         return {"now": self._sql.now, "too_late": self._sql.now + 2 * ROSTER_REFRESH_INTERVAL}
 
     def save(self, lease: RosterLease, entrance: ChannelAccess, users: Iterable[str]) -> None:
-        """Replaces a channel's members."""
-        ended = _end(lease).values(read_at=self._sql.now, failures=0)
-        with self._sql.unnoticed():  # most readings find nothing new
-            row = self._sql.execute(ended.returning(rosters)).first()
+        """Replaces a channel's roster and ends the lease. `users` are the platform's ids of its accounts.
+
+        It stores nothing if another process has taken over the lease.
+        """
+        statement = _end_lease(lease).values(read_at=self._sql.now, failures=0)
+        # Keep this out of the write log, because most refreshes find nothing new.
+        with self._sql.without_write_log():
+            row = self._sql.execute(statement.returning(rosters)).first()
         if row is None:
             return
-        place = {"conversation_id": lease.conversation_id}
+        key = {"conversation_id": lease.conversation_id}
         if lease.read_at is None or read_row(ChannelAccess, row) != entrance:
-            self._sql.execute(update(rosters).filter_by(**place).values(**asdict(entrance)))
-        before = {
+            self._sql.execute(update(rosters).filter_by(**key).values(**asdict(entrance)))
+        old_hashes = {
             row.hash for row in self._sql.rows_by(channel_members.c.conversation_id, lease.conversation_id)
         }
-        now = {hash_account(lease.address.conversation.platform, user) for user in users}
-        for change, hashes in ((_add_member, now - before), (_remove_member, before - now)):
-            self._sql.run_each(change, [{**place, "hash": digest} for digest in sorted(hashes)])
+        new_hashes = {hash_account(lease.address.conversation.platform, user) for user in users}
+        for change, hashes in (
+            (_add_member, new_hashes - old_hashes),
+            (_remove_member, old_hashes - new_hashes),
+        ):
+            self._sql.run_prepared_many(change, [{**key, "hash": digest} for digest in sorted(hashes)])
 
     def mark_failed(self, lease: RosterLease, wait: timedelta, *, keeps_list: bool) -> None:
-        """Plans another attempt."""
-        failed = _end(lease).values(failures=lease.failures + 1, due_at=self._sql.now + wait)
-        if self._sql.change(failed if keeps_list else failed.values(read_at=None)) and not keeps_list:
+        """Ends the lease after a failure, and schedules another attempt after `wait`.
+
+        Unless `keeps_list` is true, it also deletes the stored list of accounts.
+        """
+        failed = _end_lease(lease).values(failures=lease.failures + 1, due_at=self._sql.now + wait)
+        if self._sql.execute_write(failed if keeps_list else failed.values(read_at=None)) and not keeps_list:
             self._sql.execute(delete(channel_members).filter_by(conversation_id=lease.conversation_id))
 
     def release(self, leases: Iterable[RosterLease]) -> None:
-        """Leaves the unfinished ones to another process."""
+        """Ends unfinished leases and makes their rosters due now, so that another process takes them."""
         for lease in leases:
-            self._sql.execute(_end(lease).values(due_at=self._sql.now))
+            self._sql.execute(_end_lease(lease).values(due_at=self._sql.now))
 
     def list_affected(self, key: ConversationKey) -> Sequence[int]:
-        """The conversations whose roster may change with the members of this channel or team."""
-        is_same = or_(conversations.c.external == key.id, rosters.c.parent == key.id)
-        here = via_connection(conversations, (key.platform, key.tenant))
-        query = select(rosters.c.conversation_id).join(conversations).where(here, is_same)
+        """Returns the ids of the channels whose roster may change with the members of this channel
+        or team.
+        """
+        is_same_or_child = or_(conversations.c.external == key.id, rosters.c.parent == key.id)
+        on_connection = matches_connection(conversations, (key.platform, key.tenant))
+        query = select(rosters.c.conversation_id).join(conversations).where(on_connection, is_same_or_child)
         return self._sql.execute(query).scalars().all()
 
-    def hasten(self, conversation_id: int) -> None:
-        """Has a channel's members read again soon."""
+    def refresh_soon(self, conversation_id: int) -> None:
+        """Schedules an early refresh. The larger the channel, the longer the delay after the last one."""
         read_at = self._sql.execute(
             select(rosters.c.read_at).filter_by(conversation_id=conversation_id)
         ).scalar()
         size = select(func.count()).where(channel_members.c.conversation_id == conversation_id)
-        soon = (read_at or self._sql.now) + REST_PER_MEMBER * self._sql.execute(size).scalar_one()
-        self.plan_reading(conversation_id, soon)
+        due_at = (read_at or self._sql.now) + REFRESH_DELAY_PER_MEMBER * self._sql.execute(size).scalar_one()
+        self.schedule_refresh(conversation_id, due_at)
 
-    def plan_reading(self, conversation_id: int, soon: datetime) -> None:
-        """Has a channel's members read again at this time, unless they are due earlier."""
-        later = update(rosters).where(rosters.c.conversation_id == conversation_id, rosters.c.due_at > soon)
-        self._sql.execute(later.values(due_at=soon))
+    def schedule_refresh(self, conversation_id: int, due_at: datetime) -> None:
+        """Makes a roster due at `due_at`, unless it is already due earlier."""
+        statement = update(rosters).where(
+            rosters.c.conversation_id == conversation_id, rosters.c.due_at > due_at
+        )
+        self._sql.execute(statement.values(due_at=due_at))
 
-    def remove(self, conversation_id: int, platform: Platform, users: Iterable[str]) -> None:
-        """Removes people who have left a channel."""
-        gone = [{"conversation_id": conversation_id, "hash": hash_account(platform, user)} for user in users]
-        self._sql.run_each(_remove_member, gone)
+    def remove_users(self, conversation_id: int, platform: Platform, users: Iterable[str]) -> None:
+        """Removes the accounts that have left a channel. `users` are the platform's ids."""
+        rows = [{"conversation_id": conversation_id, "hash": hash_account(platform, user)} for user in users]
+        self._sql.run_prepared_many(_remove_member, rows)
 
-    def forget(self, conversation_id: int) -> None:
+    def delete(self, conversation_id: int) -> None:
         """Deletes a roster. It is read again when the channel follows a group and can be reached."""
         for table in (rosters, channel_members):
             self._sql.execute(delete(table).filter_by(conversation_id=conversation_id))
 
-    def forget_member(self, member_id: int) -> None:
+    def erase_member(self, member_id: int) -> None:
+        """Removes a member's accounts from all rosters."""
         accounts = self._sql.execute(select(identities).where(identities.c.member_id == member_id))
-        self._sql.execute(delete(channel_members).where(lists_accounts(channel_members, accounts)))
+        self._sql.execute(delete(channel_members).where(has_account_hash(channel_members, accounts)))
 
 
 def hash_account(platform: str, user: str) -> str:
     return hashlib.sha256(f"{platform}:{user}".encode()).hexdigest()[:24]
 
 
-def lists_accounts(table: Table, accounts: Iterable[Any]) -> ColumnElement[bool]:
-    """The rows in a table of hashes that are about these rows of `identities`."""
+def has_account_hash(table: Table, accounts: Iterable[Any]) -> ColumnElement[bool]:
+    """SQL condition: the table's `hash` belongs to one of these accounts, which are rows of `identities`."""
     return table.c.hash.in_([hash_account(row.platform, row.external) for row in accounts])
 
 
-def _end(lease: RosterLease) -> Update:
-    """Ends a lease. It has no effect if somebody else holds the lease by now."""
-    held = update(rosters).filter_by(conversation_id=lease.conversation_id, lease_until=lease.until)
-    return held.values(lease_until=None)
+def _end_lease(lease: RosterLease) -> Update:
+    """Builds the update that ends a lease. It has no effect if another process holds the lease by now."""
+    statement = update(rosters).filter_by(conversation_id=lease.conversation_id, lease_until=lease.until)
+    return statement.values(lease_until=None)
 
 
 def _is_due(now: Any, too_late: Any) -> ColumnElement[bool]:  # noqa: ANN401 - instants, or SQL
-    """A roster is also due if its reader has crashed, or if the clock was set back."""
-    is_waiting = is_free(now, rosters) & (rosters.c.due_at <= now)
-    return or_(is_waiting, rosters.c.lease_until <= now, rosters.c.due_at > too_late)
+    """SQL condition: the roster's time has come, its lease has expired after a crash, or the clock was set
+    back.
+    """
+    is_time = is_unleased(now, rosters) & (rosters.c.due_at <= now)
+    return or_(is_time, rosters.c.lease_until <= now, rosters.c.due_at > too_late)
 
 
-def _due() -> Select[Any]:
+def _select_due() -> Select[Any]:
     is_due = or_(rosters.c.due_at.is_(None), _is_due(bindparam("now"), bindparam("too_late")))
     channels = select(conversations, rosters.c.read_at, rosters.c.failures).outerjoin(rosters)
     # `IS NOT NULL` would read every private conversation instead of the index.
@@ -206,7 +242,7 @@ def _due() -> Select[Any]:
     )
 
 
-def _known() -> Select[Any]:
+def _select_known_channels() -> Select[Any]:
     channels = select(rosters, conversations.c.platform, conversations.c.tenant).join(conversations)
     is_known = conversations.c.parked == "", rosters.c.read_at.is_not(None)
     return channels.where(conversations.c.follows == bindparam("group_id"), *is_known).order_by(
@@ -214,19 +250,24 @@ def _known() -> Select[Any]:
     )
 
 
-def _open_accounts() -> Select[Any]:
-    """Slack may still list an account that was deactivated."""
+def _select_open_accounts() -> Select[Any]:
+    """Leaves out closed accounts, because Slack may still list an account that was deactivated."""
     accounts = select(identities.c.platform, identities.c.external, identities.c.member_id)
-    return accounts.where(among(identities.c.member_id, "members"), is_open())
+    return accounts.where(is_in_parameter(identities.c.member_id, "members"), is_account_open())
 
 
-def _listed() -> Select[Any]:
-    wanted = among(channel_members.c.conversation_id, "channels"), among(channel_members.c.hash, "hashes")
+def _select_listed_hashes() -> Select[Any]:
+    wanted = (
+        is_in_parameter(channel_members.c.conversation_id, "channels"),
+        is_in_parameter(channel_members.c.hash, "hashes"),
+    )
     return select(channel_members.c.hash).where(*wanted)
 
 
 def _add_member() -> Insert:
-    return insert_or(channel_members).values({c.name: bindparam(c.name) for c in channel_members.primary_key})
+    return insert_into(channel_members).values(
+        {c.name: bindparam(c.name) for c in channel_members.primary_key}
+    )
 
 
 def _remove_member() -> Delete:

@@ -1,4 +1,9 @@
-"""Sign-ups for meetings: each person's answer, and the registration of their organisation."""
+"""Stores who is coming to a meeting: each person's answer, and each organisation's registration.
+
+Both are `Registration` values. The table `registrations` has one row per organisation. `sign_ups` has the
+personal answers, of which the latest counts. There, `is_from_mark` means that the person did not give the
+answer: it was derived when their attendance was marked.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +28,7 @@ from bot.domain.meetings.meetings import Attendance, Meeting, Registration
 from store.schema.meetings import registrations, sign_ups
 from store.schema.people import members
 from store.statements.queries import read_row
-from store.statements.subject import Subject, remembered
+from store.statements.subject import Subject, cached_read
 
 
 class SignUps(Subject):
@@ -32,32 +37,34 @@ class SignUps(Subject):
         registration = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.upsert(registrations, ["meeting_id", "organisation_id"], **asdict(registration))
 
-    def drop(self, meeting_id: int, organisation_id: int) -> None:
+    def delete_registration(self, meeting_id: int, organisation_id: int) -> None:
         """Deletes a registration, and the answers that belong to it."""
         for table in (registrations, sign_ups):
             self._sql.execute(delete(table).filter_by(meeting_id=meeting_id, organisation_id=organisation_id))
 
-    @remembered
+    @cached_read
     def registrations(self, meeting_id: int) -> Sequence[Registration]:
-        """The latest registration of each organisation."""
+        """Returns the latest registration of each organisation."""
         query = select(registrations).where(registrations.c.meeting_id == meeting_id)
         return self._list(_read_registration, query.order_by(registrations.c.organisation_id))
 
     def registration(self, meeting_id: int, organisation_id: int) -> Registration | None:
-        """The latest registration of an organisation."""
-        row = self._sql.row(_registered, meeting=meeting_id, organisation_id=organisation_id)
+        """Returns an organisation's latest registration, or None if it has none."""
+        row = self._sql.row(_select_registration, meeting=meeting_id, organisation_id=organisation_id)
         return None if row is None else _read_registration(row)
 
-    def answer(self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int) -> None:
-        """Stores whether one person comes, and replaces their earlier answer."""
-        self._sql.run(_delete_answer, meeting=meeting_id, member=member_id)
+    def set_answer(
+        self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int
+    ) -> None:
+        """Stores whether one person is coming, and replaces their earlier answers."""
+        self._sql.run_prepared(_delete_answer, meeting=meeting_id, member=member_id)
         answer = Registration(meeting_id, organisation_id, attendance, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(answer))
 
-    def follow_mark(
+    def set_answer_from_attendance(
         self, meeting_id: int, organisation_id: int, attendance: Attendance, member_id: int
     ) -> None:
-        """Stores the answer that follows from a mark of attendance. The person's own answer is kept."""
+        """Stores the answer that follows from a person's marked attendance. Their own answer stays stored."""
         self._sql.execute(
             delete(sign_ups).filter_by(meeting_id=meeting_id, member_id=member_id, is_from_mark=True)
         )
@@ -70,46 +77,57 @@ class SignUps(Subject):
         self._sql.insert(sign_ups, **asdict(apology))
 
     def list_late_apologies(self, meeting: Meeting) -> Mapping[int, Registration]:
-        """The apologies that were entered after the meeting's end, by their id."""
-        own = select(sign_ups).filter_by(meeting_id=meeting.id, attendance=Attendance.NO, is_from_mark=False)
-        rows = self._sql.execute(own.where(sign_ups.c.at >= meeting.ends_at))
+        """Returns the apologies that were entered after the meeting's end, by their row id."""
+        apologies = select(sign_ups).filter_by(
+            meeting_id=meeting.id, attendance=Attendance.NO, is_from_mark=False
+        )
+        rows = self._sql.execute(apologies.where(sign_ups.c.at >= meeting.ends_at))
         return {row.id: _read_registration(row) for row in rows}
 
-    def drop_late_apology(self, apology_id: int) -> None:
+    def delete_late_apology(self, apology_id: int) -> None:
         self._sql.execute(delete(sign_ups).filter_by(id=apology_id))
 
-    @remembered
-    def list_stated(self, meeting_id: int) -> Sequence[Registration]:
-        """Each person's latest sign-up or apology, without the answers that follow from marks.
+    @cached_read
+    def list_explicit_answers(self, meeting_id: int) -> Sequence[Registration]:
+        """Returns each person's latest sign-up or apology, without the answers derived from attendance.
 
         Unlike `answers`, it includes those for an organisation that the person does not work for today.
         """
-        stated = {(one.member_id, one.organisation_id): one for one in self.registrations(meeting_id)}
-        own = select(sign_ups).filter_by(meeting_id=meeting_id)
+        latest = {
+            (registration.member_id, registration.organisation_id): registration
+            for registration in self.registrations(meeting_id)
+        }
+        # Derived answers come first and remove the registration. The person's own answers then follow in
+        # order.
+        query = select(sign_ups).filter_by(meeting_id=meeting_id)
         for row in self._sql.execute(
-            own.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at, sign_ups.c.id)
+            query.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at, sign_ups.c.id)
         ):
             if row.is_from_mark:
-                stated.pop((row.member_id, row.organisation_id), None)
+                latest.pop((row.member_id, row.organisation_id), None)
             else:
-                stated[row.member_id, row.organisation_id] = _read_registration(row)
-        return list(stated.values())
+                latest[row.member_id, row.organisation_id] = _read_registration(row)
+        return list(latest.values())
 
-    @remembered
+    @cached_read
     def answers(self, meeting_id: int, organisation_id: int | None = None) -> Mapping[int, Attendance]:
-        """Each person's own answer, by member, as long as they work for the same organisation.
+        """Returns each person's latest answer by member id, if they still work for the same organisation.
 
-        Earlier versions stored only registrations. Such a registration is also the answer of who made it.
+        Earlier releases stored only registrations, so a registration also counts as the answer of the member
+        who made it.
         """
         if organisation_id is None:
             rows = self._sql.rows(_select_answers, meeting=meeting_id)
         else:
-            rows = self._sql.rows(_answers_of, meeting=meeting_id, organisation=organisation_id)
+            rows = self._sql.rows(
+                _select_answers_of_organisation, meeting=meeting_id, organisation=organisation_id
+            )
+        # A member's last row wins: a personal answer beats a registration, and a later answer an earlier one.
         rows = sorted(rows, key=lambda row: (row.is_own, row.at, row.is_from_mark))
         return {row.member_id: row.attendance for row in rows}
 
 
-def _registered() -> Select[Any]:
+def _select_registration() -> Select[Any]:
     return select(registrations).where(
         registrations.c.meeting_id == bindparam("meeting"),
         registrations.c.organisation_id == bindparam("organisation_id"),
@@ -121,6 +139,7 @@ def _delete_answer() -> Delete:
 
 
 def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
+    """Selects registrations and personal answers together. `is_own` is true for the personal ones."""
     return union_all(
         *(
             select(
@@ -138,7 +157,7 @@ def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
     )
 
 
-def _answers_of() -> CompoundSelect[Any]:
+def _select_answers_of_organisation() -> CompoundSelect[Any]:
     return _select_answers(members.c.organisation_id == bindparam("organisation"))
 
 

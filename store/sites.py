@@ -1,4 +1,4 @@
-"""Sites: the places from which people take part in a meeting."""
+"""Stores sites: the venues from which people take part in a meeting."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ from bot.domain.meetings.sessions import Site
 from store.schema.meetings import meeting_sites
 from store.sessions import Sessions
 from store.statements.queries import read_row, upsert
-from store.statements.subject import Subject, remembered
+from store.statements.subject import Subject, cached_read
 
 
 class Sites(Subject):
-    @remembered
+    @cached_read
     def of_meeting(self, meeting_id: int) -> Sequence[Site]:
-        """The sites of a meeting, in the order of their creation."""
+        """Returns the sites of a meeting, oldest first."""
         return self._list_by(partial(read_row, Site), meeting_sites.c.meeting_id, meeting_id)
 
     def has_any(self) -> bool:
@@ -33,11 +33,11 @@ class Sites(Subject):
         Sessions(self._sql).revise_all(meeting_id)
         return site
 
-    def drop(self, site: Site) -> None:
+    def delete(self, site: Site) -> None:
         """Removes a site from its meeting and sessions."""
         sessions = Sessions(self._sql)
         for session in sessions.of_meeting(site.meeting_id):
             if site.id in session.sitting.sites:
-                left = tuple(other for other in session.sitting.sites if other != site.id)
-                sessions.change(session, replace(session.sitting, sites=left))
+                remaining = tuple(other for other in session.sitting.sites if other != site.id)
+                sessions.change(session, replace(session.sitting, sites=remaining))
         self._sql.execute(delete(meeting_sites).where(meeting_sites.c.id == site.id))

@@ -1,4 +1,8 @@
-"""The standing of organisations in groups, and the acts that keep it."""
+"""Stores changes in the standing of organisations, and reads the acts that it is calculated from.
+
+An organisation's standing says whether it takes part enough to keep its vote in a group. An act is something
+that counts as taking part: an update, a ballot or being present in a call.
+"""
 
 from __future__ import annotations
 
@@ -16,25 +20,32 @@ from bot.domain.groups.updates import UpdateKind
 from bot.domain.people.delegations import organisation_unit
 from store.schema.groups import IS_ACTIVITY, call_presences, calls, memberships, standing_steps, updates
 from store.schema.votes import ballots, votes
-from store.statements.queries import among, read_row
+from store.statements.queries import is_in_parameter, read_row
 from store.statements.subject import Subject
 
 
 class Standings(Subject):
     def list_acts(self, group_id: int, since: datetime, units: Collection[str] = ()) -> Sequence[Act]:
-        """Ballots, updates and calls in a group from `since` on, oldest first, without withdrawn ones.
+        """Returns the acts in a group from `since` on, oldest first.
 
-        With `units`, it returns only theirs.
+        Withdrawn updates and cancelled calls do not count. With `units`, such as "o12" for organisation 12,
+        it returns only their acts.
         """
-        numbers = tuple(int(unit[1:]) for unit in units if unit.startswith("o"))
+        organisation_ids = tuple(int(unit[1:]) for unit in units if unit.startswith("o"))
         read = partial(self._sql.rows_since, column="at", since=since, group=group_id)
-        posted = read(_updates_of, numbers=numbers) if units else read(_updates)
-        cast = read(_ballots_of, units=tuple(units)) if units else read(_ballots)
-        called = (Act(organisation_unit(row.organisation_id), ActKind.CALL, row.at) for row in read(_calls))
+        update_rows = (
+            read(_select_updates_of_organisations, numbers=organisation_ids)
+            if units
+            else read(_select_updates)
+        )
+        ballot_rows = read(_select_ballots_of_units, units=tuple(units)) if units else read(_select_ballots)
+        call_acts = (
+            Act(organisation_unit(row.organisation_id), ActKind.CALL, row.at) for row in read(_select_calls)
+        )
         acts = (
-            *(Act(organisation_unit(row.organisation_id), ActKind.UPDATE, row.at) for row in posted),
-            *(Act(row.unit, ActKind.BALLOT, row.at, row.vote_id) for row in cast),
-            *(act for act in called if not units or act.unit in units),
+            *(Act(organisation_unit(row.organisation_id), ActKind.UPDATE, row.at) for row in update_rows),
+            *(Act(row.unit, ActKind.BALLOT, row.at, row.vote_id) for row in ballot_rows),
+            *(act for act in call_acts if not units or act.unit in units),
         )
         return sorted(acts, key=lambda act: act.at)
 
@@ -42,15 +53,21 @@ class Standings(Subject):
         self._sql.insert(standing_steps, group_id=group_id, **asdict(step))
 
     def steps(self, group_id: int, organisation_id: int | None = None) -> Sequence[StandingStep]:
-        """The changes of standing in a group, oldest first; only of one organisation, if given."""
+        """Returns the changes of standing in a group, oldest first; only those of one organisation,
+        if given.
+        """
         query = select(standing_steps).where(standing_steps.c.group_id == group_id)
         if organisation_id:
             query = query.where(standing_steps.c.organisation_id == organisation_id)
         return self._list(partial(read_row, StandingStep), query.order_by(standing_steps.c.id))
 
 
-def _updates() -> Select[Any]:
-    """A report that a secretary has entered counts only for the organisation of a lead."""
+def _select_updates() -> Select[Any]:
+    """Selects the updates that count as acts.
+
+    A report that a secretary has entered counts only if its organisation had a lead in the group at that
+    time.
+    """
     row = updates.c
     is_leading = exists().where(
         memberships.c.group_id == row.group_id,
@@ -68,25 +85,27 @@ def _updates() -> Select[Any]:
     )
 
 
-def _updates_of() -> Select[Any]:
-    return _updates().where(among(updates.c.organisation_id, "numbers"))
+def _select_updates_of_organisations() -> Select[Any]:
+    return _select_updates().where(is_in_parameter(updates.c.organisation_id, "numbers"))
 
 
-def _calls() -> Select[Any]:
-    """One act for each call of an organisation, however many of its people were there."""
+def _select_calls() -> Select[Any]:
+    """Selects one row for each call and organisation, however many of its people were present."""
     present = call_presences.c
-    held = calls.c.group_id == bindparam("group"), calls.c.cancelled_at.is_(None)
-    first = select(present.organisation_id, func.min(present.at).label("at")).join(calls)
-    return first.where(*held, present.at >= bindparam("since")).group_by(
+    conditions = calls.c.group_id == bindparam("group"), calls.c.cancelled_at.is_(None)
+    query = select(present.organisation_id, func.min(present.at).label("at")).join(calls)
+    return query.where(*conditions, present.at >= bindparam("since")).group_by(
         present.call_id, present.organisation_id
     )
 
 
-def _ballots() -> Select[Any]:
-    cast = select(ballots.c.unit, ballots.c.cast_at.label("at"), ballots.c.vote_id)
-    own = cast.join(votes, votes.c.id == ballots.c.vote_id).where(votes.c.group_id == bindparam("group"))
-    return own.where(ballots.c.cast_at >= bindparam("since"))
+def _select_ballots() -> Select[Any]:
+    query = select(ballots.c.unit, ballots.c.cast_at.label("at"), ballots.c.vote_id)
+    in_group = query.join(votes, votes.c.id == ballots.c.vote_id).where(
+        votes.c.group_id == bindparam("group")
+    )
+    return in_group.where(ballots.c.cast_at >= bindparam("since"))
 
 
-def _ballots_of() -> Select[Any]:
-    return _ballots().where(among(ballots.c.unit, "units"))
+def _select_ballots_of_units() -> Select[Any]:
+    return _select_ballots().where(is_in_parameter(ballots.c.unit, "units"))

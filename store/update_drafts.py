@@ -1,4 +1,7 @@
-"""Updates that wait for their author."""
+"""Stores the drafts of updates, which their authors see as a preview and have not posted yet.
+
+A draft's `origin` is the chat message in which it was typed.
+"""
 
 from __future__ import annotations
 
@@ -16,28 +19,32 @@ from store.statements.subject import Subject
 class UpdateDrafts(Subject):
     def add(self, member_id: int, content: UpdateContent, origin: str | None) -> UpdateDraft:
         author = {"member_id": member_id, "origin": origin, "at": self._sql.now}
-        return _read_draft(self._sql.add(update_drafts, **author, **_write_content(content)))
+        return _read_draft(
+            self._sql.insert_returning(update_drafts, **author, **_build_content_columns(content))
+        )
 
     def get(self, draft_id: int) -> UpdateDraft | None:
         return self._sql.find(update_drafts, draft_id, _read_draft)
 
     def find_by_origin(self, member_id: int, origin: str) -> UpdateDraft | None:
-        typed = update_drafts.c.origin == origin, update_drafts.c.member_id == member_id
-        return self._first(_read_draft, select(update_drafts).where(*typed))
+        conditions = update_drafts.c.origin == origin, update_drafts.c.member_id == member_id
+        return self._first(_read_draft, select(update_drafts).where(*conditions))
 
     def find_latest(self, member_id: int) -> UpdateDraft | None:
-        own = select(update_drafts).where(update_drafts.c.member_id == member_id)
-        return self._first(_read_draft, own.order_by(update_drafts.c.id.desc()).limit(1))
+        query = select(update_drafts).where(update_drafts.c.member_id == member_id)
+        return self._first(_read_draft, query.order_by(update_drafts.c.id.desc()).limit(1))
 
     def change(self, draft_id: int, content: UpdateContent) -> None:
-        self._sql.update(update_drafts, draft_id, **_write_content(content))
+        self._sql.update(update_drafts, draft_id, **_build_content_columns(content))
 
     def mark_posted(self, draft_id: int, update_id: int) -> None:
-        """Keeps only the number of the update, so that a second press finds it."""
-        self._sql.update(update_drafts, draft_id, update_id=update_id, **_write_content(UpdateContent()))
+        """Empties the draft and stores the id of its update, so that a second press of *Post* finds that."""
+        self._sql.update(
+            update_drafts, draft_id, update_id=update_id, **_build_content_columns(UpdateContent())
+        )
 
 
-def _write_content(content: UpdateContent) -> dict[str, Any]:
+def _build_content_columns(content: UpdateContent) -> dict[str, Any]:
     return {
         "text": content.text,
         "objective": content.objective,

@@ -1,4 +1,4 @@
-"""Who exported votes, so that the voters can see it."""
+"""Records who has exported votes, so that the voters can see it. The table is called `reads`."""
 
 from __future__ import annotations
 
@@ -18,13 +18,19 @@ from store.statements.subject import Subject
 
 class VoteExports(Subject):
     def add(self, subject: str, member_id: int) -> None:
-        """Stores who exported votes, so that the voters can see it."""
+        """Records an export by a member.
+
+        `subject` is a key such as "vote:12" or "meeting:3", or `FULL_EXPORT_SUBJECT`.
+        """
         self._sql.insert(reads, at=self._sql.now, subject=subject, member_id=member_id)
 
     def of_member(self, member_id: int) -> Sequence[VoteExport]:
-        """Who exported votes of a member, newest first."""
-        cast = select(votes.c.id, votes.c.meeting_id).join(ballots, ballots.c.vote_id == votes.c.id)
-        rows = self._sql.execute(cast.where(ballots.c.member_id == member_id)).all()
+        """Returns the exports that cover votes in which this member cast a ballot, newest first.
+
+        Exports of everything are always included.
+        """
+        query = select(votes.c.id, votes.c.meeting_id).join(ballots, ballots.c.vote_id == votes.c.id)
+        rows = self._sql.execute(query.where(ballots.c.member_id == member_id)).all()
         subjects = {Key.VOTE.of(row.id) for row in rows} | {Key.MEETING.of(row.meeting_id) for row in rows}
         exports = (
             select(reads)

@@ -1,4 +1,9 @@
-"""The history of a vote apart from its ballots: steps, reruns and lots."""
+"""Stores the history of a vote apart from its ballots: its steps, reruns and random draw.
+
+A step is an event such as its opening, an objection or a challenge. A rerun is a new vote that repeats it. A
+random draw ("lot") uses a number that is committed to when the vote opens, and can use a second one that is
+entered later.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +15,7 @@ from sqlalchemy import Select, bindparam, select, update
 from bot.domain.votes.history import Step, StepKind
 from bot.ports.votes import RandomDrawSeed
 from store.schema.votes import lots, reruns, steps
-from store.statements.subject import Subject, remembered
+from store.statements.subject import Subject, cached_read
 
 
 class VoteHistory(Subject):
@@ -29,46 +34,46 @@ class VoteHistory(Subject):
         )
 
     def steps(self, vote_id: int) -> Sequence[Step]:
-        """The steps of a vote, oldest first."""
-        rows = self._sql.rows(_steps, vote=vote_id)
+        """Returns the steps of a vote, oldest first."""
+        rows = self._sql.rows(_select_steps, vote=vote_id)
         return [Step(StepKind(row.kind), row.at, row.member_id, row.unit, row.reason) for row in rows]
 
-    def run_again(self, vote_id: int, rerun_id: int) -> None:
-        """Links a vote with its rerun. The key of the table allows only one."""
+    def add_rerun(self, vote_id: int, rerun_id: int) -> None:
+        """Links a vote to its rerun. The table's primary key allows only one."""
         self._sql.insert(reruns, vote_id=vote_id, rerun_id=rerun_id)
 
-    def rerun_of(self, vote_id: int) -> int | None:
-        """The vote that this one repeats."""
-        row = self._sql.row(_rerun_original, vote=vote_id)
+    def find_original_id(self, vote_id: int) -> int | None:
+        """Returns the id of the vote that this one repeats, or None."""
+        row = self._sql.row(_select_original, vote=vote_id)
         return None if row is None else row.vote_id
 
-    @remembered
-    def rerun_as(self, vote_id: int) -> int | None:
-        """The vote that repeats this one."""
+    @cached_read
+    def find_rerun_id(self, vote_id: int) -> int | None:
+        """Returns the id of the vote that repeats this one, or None."""
         return self._sql.execute(select(reruns.c.rerun_id).filter_by(vote_id=vote_id)).scalar()
 
-    def commit_lot(self, vote_id: int, number: int) -> None:
-        """Stores the committed number for a lot; it stays secret until the close."""
+    def commit_draw_number(self, vote_id: int, number: int) -> None:
+        """Stores the first number for a random draw. It stays secret until the vote closes."""
         self._sql.insert(lots, vote_id=vote_id, committed=number)
 
-    def enter_lot(self, vote_id: int, number: int) -> None:
-        """Stores the second number for a lot; raises LookupError if the vote expects none."""
-        entered = update(lots).where(lots.c.vote_id == vote_id, lots.c.entered.is_(None))
-        if not self._sql.change(entered.values(entered=number)):
+    def enter_draw_number(self, vote_id: int, number: int) -> None:
+        """Stores the second number for a random draw. Raises LookupError if the vote expects none."""
+        statement = update(lots).where(lots.c.vote_id == vote_id, lots.c.entered.is_(None))
+        if not self._sql.execute_write(statement.values(entered=number)):
             raise LookupError(f"no lot of vote {vote_id} waits for a number")
 
-    def lot(self, vote_id: int) -> RandomDrawSeed | None:
-        row = self._sql.row(_lot, vote=vote_id)
+    def find_draw_numbers(self, vote_id: int) -> RandomDrawSeed | None:
+        row = self._sql.row(_select_draw_numbers, vote=vote_id)
         return None if row is None else RandomDrawSeed(row.committed, row.entered)
 
 
-def _rerun_original() -> Select[Any]:
+def _select_original() -> Select[Any]:
     return select(reruns.c.vote_id).where(reruns.c.rerun_id == bindparam("vote"))
 
 
-def _steps() -> Select[Any]:
+def _select_steps() -> Select[Any]:
     return select(steps).where(steps.c.vote_id == bindparam("vote")).order_by(steps.c.id)
 
 
-def _lot() -> Select[Any]:
+def _select_draw_numbers() -> Select[Any]:
     return select(lots).where(lots.c.vote_id == bindparam("vote"))

@@ -1,4 +1,9 @@
-"""Reads votes. Their rules are cached, because every ballot needs one and a rule names the whole roll."""
+"""Builds a `Vote` from its row, and caches its rule and stamp.
+
+Every ballot needs the vote's rule, which is large because it lists all voting units. So queries select only
+`SMALL_COLUMNS`, and `RuleCache` adds the rest. The stamp is a random code on a vote's buttons, which
+distinguishes it from an earlier vote with the same number.
+"""
 
 from __future__ import annotations
 
@@ -14,68 +19,81 @@ from bot.domain.votes.votes import UNOPENED_STATES, Result, Vote, VoteState
 from store.schema.votes import votes
 from store.statements.sql import Sql
 
-KEPT = 64
+MAX_CACHED_RULES = 64
 
-FROZEN = (votes.c.rule, votes.c.stamp)
-"""Large or behind a large column, so they are read only once."""
-LIGHT = tuple(column for column in votes.columns if column.name not in ("rule", "stamp"))
+CACHED_COLUMNS = (votes.c.rule, votes.c.stamp)
+"""These are large, or stored behind a large column, so they are read only once."""
+SMALL_COLUMNS = tuple(column for column in votes.columns if column.name not in ("rule", "stamp"))
 """A vote's other columns."""
 
-Key = tuple[int, str, datetime, datetime | None, int | None]
+CacheKey = tuple[int, str, datetime, datetime | None, int | None]
+"""A vote's (id, code, drafted_at, opened_at, edition).
+
+`code` is the verification code of its rule, and `edition` counts how often a name was erased from the rule.
+"""
 
 
-class Rules:
+class RuleCache:
     """Caches the rules and stamps of the latest votes.
 
-    They only change if somebody's name is erased; then `replace_rule` makes every process read them again.
+    After the opening, they only change if somebody's name is erased. `replace_rule` then makes every process
+    read them again.
     """
 
     def __init__(self) -> None:
-        self._known: dict[Key, tuple[Rule, str]] = {}
+        self._known: dict[CacheKey, tuple[Rule, str]] = {}
         self._latest: tuple[Any, Vote] | None = None
-        """the row that was read last, because many ballots are for the same vote"""
+        """The row that was read last, with its vote, because many ballots are for the same vote."""
 
-    def vote(self, sql: Sql, row: Any) -> Vote:  # noqa: ANN401 - a row
-        """The vote for a row of its light columns."""
+    def build_vote(self, sql: Sql, row: Any) -> Vote:  # noqa: ANN401 - a row
+        """Returns the vote for a row of `SMALL_COLUMNS`."""
         latest = self._latest
         if latest and latest[0] == row:
             return latest[1]
         key = (row.id, row.code, row.drafted_at, row.opened_at, row.edition)
-        known = self._known.get(key)
-        if known is None:
-            frozen = sql.execute(select(*FROZEN).where(votes.c.id == row.id)).one()
-            known = (read_rule(frozen.rule), frozen.stamp or "")
-            self._keep(key, known)
-        vote = read_vote(row, *known)
+        cached = self._known.get(key)
+        if cached is None:
+            rule_row = sql.execute(select(*CACHED_COLUMNS).where(votes.c.id == row.id)).one()
+            cached = (read_rule(rule_row.rule), rule_row.stamp or "")
+            self._add(key, cached)
+        vote = read_vote(row, *cached)
         self._latest = row, vote
         return vote
 
-    def forget(self, vote_id: int) -> None:
-        """Drops a vote that is being opened, because an opening that was rolled back had another stamp."""
-        self._known = {key: known for key, known in self._known.items() if key[0] != vote_id}
+    def evict(self, vote_id: int) -> None:
+        """Removes a vote that is being opened, because an opening that was rolled back had another stamp."""
+        self._known = {key: cached for key, cached in self._known.items() if key[0] != vote_id}
         self._latest = None
 
-    def _keep(self, key: Key, known: tuple[Rule, str]) -> None:
+    def _add(self, key: CacheKey, cached: tuple[Rule, str]) -> None:
         # A new dictionary each time, because other threads may be reading the old one.
-        latest = list(self._known.items())[1 - KEPT :]
-        self._known = dict([*latest, (key, known)])
+        latest = list(self._known.items())[1 - MAX_CACHED_RULES :]
+        self._known = dict([*latest, (key, cached)])
 
 
 def replace_rule(sql: Sql, vote_id: int, rule: Rule) -> None:
-    """Replaces a vote's rule by one without somebody's name."""
+    """Replaces a vote's rule by one from which a name was erased.
+
+    The new `edition` invalidates the caches.
+    """
     edition = func.coalesce(votes.c.edition, 0) + 1
     changed = {"rule": rule.to_json(), "code": rule.code(), "edition": edition}
     sql.update(votes, vote_id, **changed)
 
 
-def store_chosen_closes(sql: Sql, before: Community) -> None:
-    """Stores which drafts of 0.1.0 have a chosen close, before a new file replaces the one that shows it."""
-    waiting = votes.c.state.in_([state.value for state in UNOPENED_STATES])
-    for row in sql.execute(select(*LIGHT, *FROZEN).where(waiting, votes.c.chose_close.is_(None))).all():
+def backfill_chosen_deadlines(sql: Sql, community: Community) -> None:
+    """Stores whether the deadline was chosen by hand, for drafts of release 0.1.0, which lack `chose_close`.
+
+    That can only be derived from the current community file, so call this before a new file replaces it.
+    """
+    is_unopened = votes.c.state.in_([state.value for state in UNOPENED_STATES])
+    for row in sql.execute(
+        select(*SMALL_COLUMNS, *CACHED_COLUMNS).where(is_unopened, votes.c.chose_close.is_(None))
+    ).all():
         vote = read_vote(row, read_rule(row.rule))
-        if profile := before.find_profile(vote.rule.profile):
-            chosen = {"chose_close": has_chosen_deadline(vote, profile)}
-            sql.update(votes, vote.id, **chosen)
+        if profile := community.find_profile(vote.rule.profile):
+            values = {"chose_close": has_chosen_deadline(vote, profile)}
+            sql.update(votes, vote.id, **values)
 
 
 def read_vote(row: Any, rule: Rule, stamp: str = "") -> Vote:  # noqa: ANN401 - a row

@@ -1,6 +1,8 @@
-"""The write log: which tables each transaction has changed. Reminders and sent messages follow it.
+"""The write log, which records the tables that each transaction has changed.
 
-A transaction only appends a row, so it waits for no other. The background work processes the rows later.
+A transaction only appends a row, so it waits for no other. Background work later processes the rows, to plan
+the reminders again and to redraw sent messages. In a row, `sources` has the names of the tables, and
+`subjects` has the keys of the things and people that the changes are about.
 """
 
 from __future__ import annotations
@@ -15,14 +17,13 @@ from store.statements.sql import Sql
 from store.statements.subject import Subject
 from store.timers import Timers
 
-_BOOKKEEPING = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "writes"})
-"""Changes of these tables are not logged."""
+_UNLOGGED_TABLES = frozenset({"deliveries", "drawings", "questions", "requests", "slots", "writes"})
 _TAKE_WRITES = delete(writes).returning(writes)
 
 
-def note_writes(sql: Sql) -> None:
-    """Stores in one row what a transaction has changed."""
-    if sql.written and (sources := sql.written - _BOOKKEEPING):
+def append_to_write_log(sql: Sql) -> None:
+    """Stores in one row what the transaction has changed, if anything."""
+    if sql.written_tables and (sources := sql.written_tables - _UNLOGGED_TABLES):
         sql.insert_prepared(writes, sources=join_names(sources), subjects=join_names(sql.subjects))
 
 
@@ -37,7 +38,7 @@ class Writes(Subject):
         tables = {name for entry in entries for name in entry.sources.split()}
         subjects = {key for entry in entries for key in entry.subjects.split()}
         if affects_reminders(tables):
-            with self._sql.unnoticed():  # otherwise emptying the log would add an entry to it
-                Timers(self._sql).hasten(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, self._sql.now)
+            with self._sql.without_write_log():  # otherwise emptying the log would add an entry to it
+                Timers(self._sql).ensure_due_by(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, self._sql.now)
         if tables:
             Renderings(self._sql).mark_outdated(tables, subjects)

@@ -94,7 +94,7 @@ def elect_treasurer(office: Office) -> None:
 
 
 def hold_meeting(office: Office, *, is_over: bool) -> None:
-    office.now = office.do(lambda tx: tx.meetings.next().starts_at)
+    office.now = office.do(lambda tx: tx.meetings.current_or_next().starts_at)
     office.chats(
         "Sam", next(one for one in office.chats("Sam", "agenda").buttons if one.label == "Next item")
     )

@@ -24,7 +24,7 @@ class Changes:
 
     async def move_channel(self, tenant: str, before: str, now: str) -> None:
         key = ConversationKey(self.platform, tenant, before, personal=False)
-        await self.store.run(lambda tx: tx.conversations.move(key, now))
+        await self.store.run(lambda tx: tx.conversations.change_external_id(key, now))
 
     async def note_members(self, channel: ConversationKey, left: Sequence[str] = ()) -> None:
         """Records that the members of a channel or team have changed. Most channels follow no group."""
@@ -37,14 +37,14 @@ class Changes:
 
     async def is_news(self, account: IdentityKey, *, is_closed: bool) -> bool:
         """Whether we know an account, and believe the opposite about it."""
-        known = await self.store.read(lambda tx: tx.accounts.get_marked(account))
+        known = await self.store.read(lambda tx: tx.accounts.get_with_status(account))
         return known is not None and known.is_closed != is_closed
 
     async def note_account(self, account: IdentityKey, *, is_closed: bool) -> None:
         await self.store.run(lambda tx: closed_accounts.note_account(tx, account, is_closed=is_closed))
 
     async def list_people(self, tenant: str) -> Sequence[str]:
-        return await self.store.run(lambda tx: tx.accounts.list_ids(self.platform, tenant))
+        return await self.store.run(lambda tx: tx.accounts.list_user_ids(self.platform, tenant))
 
     async def add_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
         """Stores additional ids of people, given by their known ids."""
@@ -54,10 +54,10 @@ class Changes:
         """Records what a message in a private conversation shows from now on. It raises nothing."""
 
         def store_slot(tx: Transaction) -> None:
-            tx.slots.forget_answer(reference)
+            tx.slots.delete_answer(reference)
             account = tx.accounts.get(reader)
             if reply.slot and account and (private := tx.conversations.get_private(account)):
-                is_redrawn = tx.slots.find_key(private.key, reference) or tx.messages.find(
+                is_redrawn = tx.slots.find_key(private.key, reference) or tx.messages.find_by_reference(
                     reference, account.member_id
                 )
                 if not is_redrawn:  # such as a poll that the outbox has sent
@@ -73,7 +73,7 @@ class Changes:
 
     async def claim(self, key: str, claimant: str) -> str:
         """Returns the first `claimant` of a key, in any process. It is remembered for a day."""
-        return await self.store.run(lambda tx: tx.requests.claim(key, claimant))
+        return await self.store.run(lambda tx: tx.requests.store_answer_if_new(key, claimant))
 
     async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
         """Records that somebody has removed our app from a conversation."""

@@ -74,16 +74,14 @@ def register(tx: Transaction, organisations: Mapping[str, str], cast: Iterable[P
         member, home = tx.people.add(persona.name, persona.language, persona.zone), ids[persona.organisation]
         account = persona.session
         tx.people.set(member.id, organisation_id=home)
-        tx.accounts.introduce(
-            account.identity, member.id, Hints(persona.name, persona.language, persona.zone)
-        )
-        tx.accounts.meet(account.identity, account.conversation, Hints())
+        tx.accounts.add(account.identity, member.id, Hints(persona.name, persona.language, persona.zone))
+        tx.accounts.record_use(account.identity, account.conversation, Hints())
         if persona.platform is not Platform.WEB:
             tx.tenants.admit(persona.platform, persona.tenant, home, persona.organisation)
         if persona.rank:
             tx.delegations.appoint(home, member.id, persona.rank, None)
         if persona.office:
-            tx.people.grant(member.id, persona.office)
+            tx.people.grant_role(member.id, persona.office)
         tx.log.append("demonstration", Key.MEMBER.of(member.id), {"member": member.id})
 
 

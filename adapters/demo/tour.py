@@ -54,7 +54,7 @@ def _find_group_id(tx: Transaction) -> int:
 
 
 def _has_voted(tx: Transaction, member: Member) -> bool:
-    return any(ballot.member_id == member.id for ballot in tx.ballots.current_ballots(VOTE))
+    return any(ballot.member_id == member.id for ballot in tx.ballots.list_current(VOTE))
 
 
 def _has_replied(tx: Transaction, member: Member) -> bool:

@@ -41,7 +41,7 @@ async def open_checked_store(
     settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
     store = open_store(settings.database, parse=community.read_stored, clock=clock.shift, inline=staged)
     try:
-        if await store.read(lambda tx: tx.epochs.waiting_backup_time()) and not restoring:
+        if await store.read(lambda tx: tx.epochs.find_pending_backup_time()) and not restoring:
             raise NotRestored
         if restoring or staged:
             yield store

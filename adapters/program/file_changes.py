@@ -45,7 +45,7 @@ def describe_loading(tx: Transaction, file: Community, source: str) -> list[str]
 
 def describe_changes(tx: Transaction, file: Community) -> list[str]:
     """One line per change. Raises FileRefused if the file cannot be loaded."""
-    groups, seats = tx.successions(file)
+    groups, seats = tx.preview_community_changes(file)
     before = build_tree(tx.community)
     after = build_tree(file)
     for section, succession in (("groups", groups), ("seats", seats)):
@@ -146,7 +146,7 @@ def _describe_meetings(tx: Transaction, file: Community) -> Iterator[str]:
     for occurrence in plan.missing:
         yield f"A new meeting will be scheduled for {_write_sittings(occurrence.sittings)}."
     if file.calendar != tx.community.calendar:
-        moved = tx.meetings.list_moved_by_hand()
+        moved = tx.meetings.list_ids_moved_by_hand()
         for meeting in tx.meetings.upcoming():
             if meeting.id in moved:
                 yield f"{_name_meeting(meeting)} will not change, because someone has rescheduled it."

@@ -17,7 +17,7 @@ log = logging.getLogger("plenary")
 
 async def greet(store: Store, settings: Settings, listening: str) -> None:
     """`listening` is the address on which the server takes requests."""
-    name, meeting = await store.read(lambda tx: (tx.community.names[0][1], tx.meetings.next()))
+    name, meeting = await store.read(lambda tx: (tx.community.names[0][1], tx.meetings.current_or_next()))
     log.info("Plenary is running for %s, at %s", name, listening)
     if meeting:
         begins = to_local(meeting.starts_at, meeting.zone)

@@ -32,7 +32,7 @@ from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.problems import Diagnosis
 from bot.votes.restoring import Restored, begin_epoch
 from store import BackupRefused, DatabaseIsOlder, DatabaseUnusable, back_up
-from store.engine.copying import Progress
+from store.engine.copying import ProgressCallback
 
 SECRETARY_CODE = timedelta(hours=24)
 
@@ -117,7 +117,7 @@ class Maintenance:
     def doctor(self) -> Diagnosis:
         return run(diagnose(read_settings()))
 
-    def backup(self, file: Path, progress: Progress) -> str:
+    def backup(self, file: Path, progress: ProgressCallback) -> str:
         """Writes a backup while the bot may be running."""
         backup = back_up(read_settings().database, file, progress)
         return (
@@ -126,7 +126,7 @@ class Maintenance:
             "The backup does not include the keys of encrypted votes."
         )
 
-    def rotate_backups(self, folder: Path, progress: Progress) -> str:
+    def rotate_backups(self, folder: Path, progress: ProgressCallback) -> str:
         """Writes a backup into a folder. Only if that works, it deletes old ones there."""
         now = Clock().now()
         try:
@@ -137,7 +137,7 @@ class Maintenance:
             raise BackupRefused(f"{folder} cannot be used as a backup folder: {error.strerror}.") from None
         return f"{written}\nOld backups deleted: {deleted}."
 
-    def restore(self, file: Path, replace: bool, progress: Progress) -> str:
+    def restore(self, file: Path, replace: bool, progress: ProgressCallback) -> str:
         from store.engine.restoring import restore_into  # noqa: PLC0415 - it knows both engines; a start needs one
 
         settings = read_settings()

@@ -176,7 +176,7 @@ def _add_chunk(file_id: int, attempt: str, number: int, chunk: bytes, tx: Transa
 
 def _keep(tx: Transaction, file: StoredFile, attempt: str) -> None:
     _renew(tx, file.id, attempt)
-    tx.file_contents.keep(file)
+    tx.file_contents.mark_kept(file)
 
 
 def _discard(tx: Transaction, file_id: int, attempt: str) -> None:

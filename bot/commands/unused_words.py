@@ -102,7 +102,7 @@ _DISPLAY_NAME = re.compile(r"^[^<(\[@]*[<(\[](?=[^\s@]+@)")
 def _split_person(ctx: Context, words: str) -> ValueAndRest:
     """Separates a member's email address from any words next to it other than their name."""
     rest, address = split_name_and_email(_DISPLAY_NAME.sub("", words))
-    people = ctx.tx.people.find_by_address(address) if address and rest else ()
+    people = ctx.tx.people.find_by_email(address) if address and rest else ()
     names = {word for person in people for word in split_normalised(person.name)}
     others = [word for word in rest.split() if not names.issuperset(split_normalised(word))]
     return (address, " ".join(others)) if people and others else (words, "")

@@ -106,7 +106,7 @@ def start_election(
             seats=names,
         )
 
-    election = ctx.tx.elections.call(
+    election = ctx.tx.elections.add(
         group.id,
         seats,
         profile.slug,
@@ -143,7 +143,9 @@ def start_election(
 def _announce(ctx: Context, election: Election) -> None:
     key = Key.ELECTION.of(election.id)
     group_ids = (election.group_id, find_voting_group(ctx.tx, election).id)
-    for conversation in {c.id for group_id in group_ids for c in ctx.tx.conversations.followers(group_id)}:
+    for conversation in {
+        c.id for group_id in group_ids for c in ctx.tx.conversations.list_followers(group_id)
+    }:
         ctx.tx.slots.show(key, conversation)
     people = {one for group_id in group_ids for one in list_people_in(ctx.tx, group_id)} - {ctx.member.id}
     ElectionCalled(election.id).send(ctx.tx, people, key=join_key(key, "called"), deadline=election.closes_at)

@@ -38,7 +38,7 @@ def _list_promised_seats(tx: Transaction, seats: Sequence[Seat]) -> set[str]:
     promised: set[str] = set()
     for election in elections.values():
         is_waiting = awaits_terms(tx, election)
-        candidates = tx.elections.candidates(election.id)
+        candidates = tx.elections.list_candidates(election.id)
         promised.update(one.seat for one in candidates if is_waiting or one.consent is Consent.ASKED)
     return promised
 

@@ -49,7 +49,7 @@ def provide_seats(tx: Transaction, words: str, people: int) -> list[SeatEntry]:
     if not all(entry.office for entry in entries):
         return _choose_from_file(tx, name, entries, people)
     for _ in range(len(entries), people):
-        tx.seats.add_office(
+        tx.seats.add_office_seat(
             _make_slug(tx, name), entries[0].office if entries else name, tx.groups.plenary.id
         )
     return _choose_seats(tx, name, find_office(tx, name), people)

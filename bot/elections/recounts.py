@@ -50,7 +50,7 @@ def follow_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None
     elif strike_withdrawn(tx, vote):
         figures = facts.calculate_figures(tx, vote)
         if isinstance(figures, Contest) and not figures.needs_draw:
-            tx.timers.hasten(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
+            tx.timers.ensure_due_by(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
 
 
 def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
@@ -71,7 +71,7 @@ def _affects_seat(tx: Transaction, election: Election, vote: Vote, keys: Sequenc
     figures = facts.calculate_figures(tx, vote)
     if not isinstance(figures, Contest):
         return False
-    candidates = tx.elections.candidates(election.id)
+    candidates = tx.elections.list_candidates(election.id)
     seated = {candidate.key for candidate in candidates if candidate.seat}
     places = [[key for key in place if key not in seated] for place in list_places(figures.count)]
     left = len(list_unfilled_seats(election, candidates))

@@ -56,7 +56,7 @@ def keep_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
     winners = contest.count.winners
     losers = [key for key in (earlier if were_ranked else options) if key not in winners]
     known = [*winners, *losers] if were_ranked or len(losers) == 1 else winners
-    candidates = [c for c in tx.elections.candidates(election.id) if c.key in options]
+    candidates = [c for c in tx.elections.list_candidates(election.id) if c.key in options]
     _store_places(tx, election, candidates, [(key,) for key in known])
 
 
@@ -65,7 +65,7 @@ def handle_no_result(tx: Transaction, vote: Vote, seals: Seals) -> bool:
     election = tx.elections.of_vote(vote.id)
     if election is None:
         return False
-    if tx.vote_history.rerun_of(vote.id) is None:
+    if tx.vote_history.find_original_id(vote.id) is None:
         _reopen(tx, vote, seals)
     else:
         _settle_if_over(tx, election, seals)
@@ -76,7 +76,7 @@ def _reopen(tx: Transaction, vote: Vote, seals: Seals) -> None:
     again = _draft_again(
         tx, vote, vote.rule.for_new_draft(), max(REPEAT_VOTING_PERIOD, read_profile(tx, vote).shortest)
     )
-    tx.vote_history.run_again(vote.id, again.id)
+    tx.vote_history.add_rerun(vote.id, again.id)
     tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN)
     _try_to_open(tx, again, seals)
 
@@ -93,7 +93,7 @@ def _draft_again(tx: Transaction, before: Vote, rule: Rule, window: timedelta) -
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     if before.item_id:
-        tx.votes.put_under(vote.id, before.item_id)
+        tx.votes.set_agenda_item(vote.id, before.item_id)
     return read_vote(tx, vote.id)
 
 
@@ -157,14 +157,14 @@ def seat_winners(tx: Transaction, election_id: int, seals: Seals) -> None:
 
 
 def _confirm_candidate(tx: Transaction, election: Election, vote: Vote) -> None:
-    candidate = tx.elections.confirmed_candidate(vote.id)
+    candidate = tx.elections.find_candidate_to_confirm(vote.id)
     if candidate and not candidate.seat and vote.result is Result.PASSED and not has_withdrawn(tx, candidate):
         give_seats(tx, election, [candidate])
 
 
 def _fill_by_ranking(tx: Transaction, election: Election, vote: Vote, seals: Seals) -> None:
     """Fills the free seats by ranking and cap. Opens a run-off between candidates who are tied for one."""
-    all_candidates = tx.elections.candidates(election.id)
+    all_candidates = tx.elections.list_candidates(election.id)
     left = len(list_unfilled_seats(election, all_candidates))
     if not left:
         return
@@ -220,18 +220,18 @@ def _store_places(
     """Replaces the places of a vote's candidates. They begin after the seated, or at a run-off's tie."""
     best = min((c.place for c in candidates if c.place), default=1)
     last_seated = max(
-        (c.place for c in tx.elections.candidates(election.id) if c.seat and c.place), default=0
+        (c.place for c in tx.elections.list_candidates(election.id) if c.seat and c.place), default=0
     )
     first = max(best, last_seated + 1)
     keys = (key for place in places for key in place)
     numbers = {key: number for number, key in enumerate(keys, first)}
     for candidate in candidates:
-        tx.elections.change(candidate.id, place=numbers.get(candidate.key))
+        tx.elections.change_candidate(candidate.id, place=numbers.get(candidate.key))
 
 
 def _open_run_off(tx: Transaction, election: Election, vote: Vote, tied: Sequence[str], seals: Seals) -> None:
     """Opens a run-off between tied candidates. Its method settles ties by lot."""
-    all_candidates = tx.elections.candidates(election.id)
+    all_candidates = tx.elections.list_candidates(election.id)
     left = len(list_unfilled_seats(election, all_candidates))
     seated = fill_seats([(key,) for key in tied], left, find_cap(tx, election, all_candidates)).elected
     options = tuple(option for option in vote.rule.options if option.key in tied)

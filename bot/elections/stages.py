@@ -61,7 +61,7 @@ def hold_at_item(tx: Transaction, item: Item, localizers: Localizers, seals: Sea
     """Ends the nominations of the election whose item the room has just reached."""
     for election in list_elections_at_items(tx, item.meeting_id):
         if election.item_id == item.id:
-            tx.elections.set_close(election.id, tx.now)
+            tx.elections.set_deadline(election.id, tx.now)
             close_nominations(tx, election.id, localizers, seals)
 
 
@@ -69,11 +69,11 @@ def end_nominations(
     tx: Transaction, election: Election, localizers: Localizers, seals: Seals, *, opens: bool
 ) -> None:
     """Drafts the vote, perhaps `opens` it, and tells candidates with too few seconders."""
-    tx.elections.set_close(election.id, min(election.closes_at, tx.now))
+    tx.elections.set_deadline(election.id, min(election.closes_at, tx.now))
     tx.elections.set_state(election.id, ElectionState.VOTING)
     key = Key.ELECTION.of(election.id)
     standing_ids = continue_election(tx, election, localizers, scheduled=False)
-    for candidate in tx.elections.candidates(election.id):
+    for candidate in tx.elections.list_candidates(election.id):
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             CandidateNotSeconded(candidate.id).send(
                 tx, [candidate.member_id], key=join_key(key, "not-standing")
@@ -90,7 +90,7 @@ def continue_election(
 ) -> frozenset[int]:
     """Declares the candidates elected or drafts their vote, and returns the ids of those who stand."""
     standing = _assign_keys(tx, election)
-    candidates = tx.elections.candidates(election.id)
+    candidates = tx.elections.list_candidates(election.id)
     cap = facts.find_cap(tx, election, candidates)
     seated = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
     match choose_seating_method(len(standing), len(seated), election.rules):
@@ -115,7 +115,7 @@ def continue_election(
 
 def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     """The candidates who stand, sorted by name, each with an option key."""
-    candidates = tx.elections.candidates(election.id)
+    candidates = tx.elections.list_candidates(election.id)
     standing = list_qualified_candidates(candidates, election.rules.seconders, facts.find_voting_units(tx))
     names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in standing}
     keyed = [
@@ -124,7 +124,7 @@ def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     ]
     keys = {candidate.id: candidate.key for candidate in keyed}
     for candidate in candidates:
-        tx.elections.change(candidate.id, key=keys.get(candidate.id, ""))
+        tx.elections.change_candidate(candidate.id, key=keys.get(candidate.id, ""))
     return keyed
 
 
@@ -192,7 +192,7 @@ def _draft_vote(
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     tx.elections.add_vote(election.id, vote.id, candidate_id)
     if election.item_id:
-        tx.votes.put_under(vote.id, election.item_id)
+        tx.votes.set_agenda_item(vote.id, election.item_id)
     if election.meeting_id is not None:
         suggest_items(tx, election.meeting_id)
     tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
@@ -212,7 +212,7 @@ def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> 
     tx.files.delete_attached(Key.VOTE.of(vote.id))
     tx.timers.cancel(Key.VOTE.of(vote.id, "open"))
     tx.vote_history.add_step(vote.id, StepKind.VOIDED, actor_id, reason=reason)
-    details = {"reason": tx.log.quote(reason, actor_id)}
+    details = {"reason": tx.log.store_quote(reason, actor_id)}
     tx.log.append("vote-voided", Key.VOTE.of(vote.id), details, actor_id)
 
 
@@ -222,7 +222,7 @@ def withdraw_candidate(
     """Withdraws a candidate. Returns whether they leave the ballot, which is fixed once the vote opens."""
     early = facts.may_still_change(tx, election)
     key = {"key": ""} if early else {}
-    tx.elections.change(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key)
+    tx.elections.change_candidate(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key)
     if election.state is ElectionState.VOTING:
         _redraft_without(tx, election, candidate, localizers)
         for vote in facts.list_current_votes(tx, election):
@@ -246,7 +246,7 @@ def report_answer(tx: Transaction, election: Election, candidate: Candidate, con
 
 
 def leave_elections(tx: Transaction, member_id: int, localizers: Localizers) -> None:
-    for candidate in tx.elections.of_member(member_id):
+    for candidate in tx.elections.list_candidacies(member_id):
         election = tx.elections.lock(candidate.election_id)
         if election is None or candidate.consent not in ACTIVE_CONSENTS:
             continue
@@ -263,7 +263,7 @@ def _redraft_without(
     own = [
         v
         for v in votes
-        if (confirmed := tx.elections.confirmed_candidate(v.id)) and confirmed.id == candidate.id
+        if (confirmed := tx.elections.find_candidate_to_confirm(v.id)) and confirmed.id == candidate.id
     ]
     drafts = [v for v in own or votes if v.state in UNOPENED_STATES]
     for vote in drafts:

@@ -40,7 +40,7 @@ def list_elections_at_items(tx: Transaction, meeting_id: int) -> list[Election]:
 def move_nominations(tx: Transaction, meeting: Meeting) -> None:
     """Lets the elections on an agenda follow the times of their meeting."""
     for election in list_elections_at_items(tx, meeting.id):
-        plan_close(tx, tx.elections.set_close(election.id, find_latest_end(meeting)))
+        plan_close(tx, tx.elections.set_deadline(election.id, find_latest_end(meeting)))
 
 
 def close_with_meeting(tx: Transaction, election: Election, vote: Vote) -> Vote:

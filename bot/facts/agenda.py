@@ -64,7 +64,7 @@ def read_as_listed(tx: Transaction, item: Item) -> Item:
 
 
 def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
-    return tx.sessions.of_meeting(meeting.id, dropped=meeting.dropped_at is not None)
+    return tx.sessions.of_meeting(meeting.id, with_cancelled=meeting.dropped_at is not None)
 
 
 def settle_item(tx: Transaction, item: Item) -> Item:
@@ -123,7 +123,7 @@ def _is_expected(tx: Transaction, group: Group, meeting: Meeting) -> bool:
     if group.kind is not GroupKind.WORKING or group.state is GroupState.PROPOSED:
         return False
     silent = ENDED_STATES | {GroupState.DORMANT}
-    steps = tx.groups.steps(group.id) if group.state in silent else ()
+    steps = tx.groups.list_steps(group.id) if group.state in silent else ()
     earlier = [step for step in steps if step.at < meeting.starts_at]
     return not earlier or earlier[-1].state not in silent
 
@@ -158,7 +158,7 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
             is_group = source.kind is SourceKind.GROUP
             kind = ItemKind.INFORMATION if is_group else ItemKind.DISCUSSION
             minutes = DEFAULT_ITEM_MINUTES[source.kind] if is_usual else None
-            tx.agenda.suggest(meeting_id, source, kind, source.id or None, minutes=minutes)
+            tx.agenda.add_automatic(meeting_id, source, kind, source.id or None, minutes=minutes)
     for vote in tx.votes.of_meeting(meeting_id):
         is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
         if not is_draft and not was_discarded_unseen(tx, vote):
@@ -183,7 +183,7 @@ def _add_repeating_items(tx: Transaction, meeting_id: int) -> None:
         if twin := typed.get(fold_text(series.title)):
             tx.agenda.change(twin.id, series_id=series.id, state=ItemState.ACCEPTED)
         else:
-            tx.agenda.repeat(meeting_id, series)
+            tx.agenda.add_from_series(meeting_id, series)
 
 
 def find_series(tx: Transaction, item: Item) -> ItemSeries | None:
@@ -235,7 +235,7 @@ def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
 
 def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> None:
     """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
-    minutes = tx.minutes.find_by_call(tx.vote_history.rerun_of(vote.id) or vote.id)
+    minutes = tx.minutes.find_by_consensus_call(tx.vote_history.find_original_id(vote.id) or vote.id)
     is_about_own_minutes = minutes is not None and minutes.meeting_id == vote.meeting_id
     is_motion = vote.rule.body == Body.PLENARY and not is_about_own_minutes
     if vote.meeting_id is None or not is_motion or vote.item_id is not None:
@@ -244,7 +244,7 @@ def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> 
     stored = tx.agenda.of_meeting(vote.meeting_id)
     if any(item.source == source for item in stored):
         return
-    tx.agenda.suggest(
+    tx.agenda.add_automatic(
         vote.meeting_id,
         source,
         ItemKind.DECISION,

@@ -34,7 +34,7 @@ def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
     return [
         vote
         for vote in tx.votes.of_meeting(meeting.id)
-        if vote.state is not VoteState.VOID and tx.minutes.find_by_call(vote.id) is None
+        if vote.state is not VoteState.VOID and tx.minutes.find_by_consensus_call(vote.id) is None
         if vote.state is not VoteState.DRAFT or Source(SourceKind.VOTE, vote.id) in on_agenda
     ]
 

@@ -46,8 +46,8 @@ def compare_calendar(tx: Transaction, community: Community, occurrences: ListOcc
     It keeps its day if that is one of the next dates. The others get the remaining dates, in their order.
     """
     dates = list(islice(occurrences(community, tx.now - _TODAY), FURTHEST))
-    stored = tx.meetings.read_by_key()
-    moved = tx.meetings.list_moved_by_hand()
+    stored = tx.meetings.map_by_key()
+    moved = tx.meetings.list_ids_moved_by_hand()
     begun = {one.key for one in dates if one.starts_at <= tx.now}
     movable = {
         key: meeting

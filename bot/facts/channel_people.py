@@ -61,14 +61,14 @@ def is_decided(tx: Transaction, key: IdentityKey) -> bool:
 
 def _has_decided_address(tx: Transaction, person: ChannelPerson) -> bool:
     """Somebody who is on a loaded list, or uses another platform, must not get a second vote."""
-    others = tx.people.find_by_address(person.hints.mail) if person.hints.mail else ()
+    others = tx.people.find_by_email(person.hints.mail) if person.hints.mail else ()
     return any(_is_or_was_member(tx, other) for other in others)
 
 
 def _is_or_was_member(tx: Transaction, member: Member) -> bool:
     if member.organisation_id is not None or tx.erasures.get(member.id):
         return True
-    own = tx.organisations.find_own(member.id)
+    own = tx.organisations.find_personal(member.id)
     return own is not None and own.unlisted is UnlistedReason.ENDED
 
 

@@ -11,7 +11,7 @@ from bot.ports.rosters import KnownChannel
 
 def show_in_channels(tx: Transaction, key: str, group_id: int) -> None:
     """Shows the message `key` in every conversation that follows a group, or updates it there."""
-    for conversation in tx.conversations.followers(group_id):
+    for conversation in tx.conversations.list_followers(group_id):
         tx.slots.show(key, conversation.id)
 
 
@@ -28,7 +28,7 @@ def warn_if_private(tx: Transaction, conversation_id: int, group_id: int) -> Non
 
 def list_outside_channels(tx: Transaction, group_id: int, members: Collection[int]) -> set[int]:
     """Those of these members whom no channel of the group reaches, as far as we know."""
-    return {*members} - tx.rosters.list_inside(_list_working(tx, group_id), members)
+    return {*members} - tx.rosters.list_members_in(_list_working(tx, group_id), members)
 
 
 def find_channel_link(tx: Transaction, group_id: int, member_id: int) -> str:
@@ -40,11 +40,11 @@ def find_channel_link(tx: Transaction, group_id: int, member_id: int) -> str:
     linked = (channel for channel in _list_working(tx, group_id) if channel.entrance.link)
     for channel in sorted(linked, key=lambda channel: channel.connection not in homes[:1]):
         can_enter = channel.entrance.is_open and channel.connection in homes
-        if can_enter or tx.rosters.list_inside([channel], [member_id]):
+        if can_enter or tx.rosters.list_members_in([channel], [member_id]):
             return channel.entrance.link
     return ""
 
 
 def _list_working(tx: Transaction, group_id: int) -> list[KnownChannel]:
-    known = tx.rosters.list_known(group_id)
+    known = tx.rosters.list_channels(group_id)
     return [channel for channel in known if channel.connection not in tx.senders.list_broken()]

@@ -36,7 +36,7 @@ class ClientSecret:
 def plan_secret_warnings(tx: Transaction, secrets: Iterable[ClientSecret]) -> None:
     """Replaces the stored secrets. The secretariat gets one warning for each date."""
     timers = {secret.key: max(secret.warning_at, tx.now) for secret in secrets}
-    tx.timers.delete_others(TimerKind.SECRET_EXPIRES, timers)
+    tx.timers.delete_all_except(TimerKind.SECRET_EXPIRES, timers)
     for key, due_at in timers.items():
         tx.timers.set(key, TimerKind.SECRET_EXPIRES, 0, due_at)
 

@@ -25,7 +25,7 @@ def is_in_question(tx: Transaction, member: Member) -> bool:
 
 
 def list_in_question(tx: Transaction) -> list[Member]:
-    members = tx.people.list_by_ids(tx.accounts.list_unanswered())
+    members = tx.people.list_by_ids(tx.accounts.list_members_with_closed_account())
     return [member for member in members if member.organisation_id is not None]
 
 

@@ -84,7 +84,7 @@ def _has_changed_apology(tx: Transaction, minutes: Minutes, difference: Differen
     """An erasure is no correction. Nor is an answer that an earlier release has stored before the version."""
     fact = difference.fact
     if difference.after is None:
-        return tx.erasures.is_known(expect(fact.member_id))
+        return tx.erasures.is_existing_member(expect(fact.member_id))
     apologies = tx.sign_ups.list_late_apologies(read_meeting(tx, minutes.meeting_id))
     return apologies[int(fact.key)].at >= minutes.latest.at
 

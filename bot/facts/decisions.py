@@ -38,14 +38,14 @@ def list_unused_motions(tx: Transaction, item: Item) -> list[Vote]:
         and vote.rule.kind is Kind.MOTION
         and not vote.rule.endorses
         and tx.elections.of_vote(vote.id) is None
-        and not tx.ballots.turnout(vote.id).cast
+        and not tx.ballots.count_turnout(vote.id).cast
     ]
 
 
 def list_unopposed(tx: Transaction, meeting: Meeting) -> list[Candidate]:
     """Those whom the meeting has elected without a vote."""
-    declared = (one for one in list_minuted_elections(tx, meeting) if not tx.elections.votes(one.id))
-    return [winner for one in declared for winner in tx.elections.candidates(one.id) if winner.seat]
+    declared = (one for one in list_minuted_elections(tx, meeting) if not tx.elections.list_votes(one.id))
+    return [winner for one in declared for winner in tx.elections.list_candidates(one.id) if winner.seat]
 
 
 def list_group_decisions(tx: Transaction, limit: int) -> list[Vote]:

@@ -75,7 +75,7 @@ def _read_entries(tx: Transaction, organisations: Sequence[Organisation]) -> lis
     people = defaultdict(list)
     for member in sorted(tx.directory.list_people(ids), key=lambda member: fold_text(member.name)):
         people[member.organisation_id].append(member)
-    joined = tx.directory.find_groups(ids)
+    joined = tx.directory.list_group_memberships(ids)
     groups = tx.groups.all()
     return [
         Entry(listed, people[listed.id], [group for group in groups if (listed.id, group.id) in joined])

@@ -24,7 +24,7 @@ def is_answered(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote is an open show of hands that waits for nobody."""
     if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote) or count_entered(tx, vote):
         return False
-    return tx.ballots.turnout(vote.id).cast > 0 and count_awaited(tx, vote) == 0
+    return tx.ballots.count_turnout(vote.id).cast > 0 and count_awaited(tx, vote) == 0
 
 
 def can_give_notice(tx: Transaction, vote: Vote) -> bool:
@@ -59,7 +59,7 @@ def is_complete(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote closes by itself now. An alternate's ballot does not cut the delegate's time short."""
     if vote.state is not VoteState.OPEN or not closes_when_all_voted(tx, vote):
         return False
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     if not (turnout.cast or turnout.recused) or any(_list_awaited(tx, vote)):
         return False
     delegated, voted = list_delegated_units(tx, vote)
@@ -77,12 +77,10 @@ def _list_awaited(tx: Transaction, vote: Vote) -> Iterator[str]:
 
 def list_delegated_units(tx: Transaction, vote: Vote) -> tuple[set[str], set[str]]:
     """The units with a delegate, and the units whose delegate has voted."""
-    recused = tx.ballots.recused_units(vote.id)
+    recused = tx.ballots.list_recused_units(vote.id)
     units = {
         unit.id
         for unit in tx.rolls.of_vote(vote.id)
         if unit.id not in recused and any(r is Rank.DELEGATE for _, r in tx.voters.of_unit(vote, unit.id))
     }
-    return units, {
-        ballot.unit for ballot in tx.ballots.current_ballots(vote.id) if ballot.rank is Rank.DELEGATE
-    }
+    return units, {ballot.unit for ballot in tx.ballots.list_current(vote.id) if ballot.rank is Rank.DELEGATE}

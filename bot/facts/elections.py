@@ -68,21 +68,21 @@ def find_voting_units(tx: Transaction) -> dict[int, int]:
 
 def list_current_votes(tx: Transaction, election: Election) -> list[Vote]:
     """The latest votes of an election: one, or one for each candidate to confirm."""
-    held = tx.elections.votes(election.id)
+    held = tx.elections.list_votes(election.id)
     latest = [round_ for round_ in held if round_.candidate_id is not None] or held[-1:]
     return [vote for round_ in latest if (vote := _find_latest(tx, round_.vote_id))]
 
 
 def _find_latest(tx: Transaction, vote_id: int) -> Vote | None:
     """The vote, or the last one that repeated it."""
-    while again := tx.vote_history.rerun_as(vote_id):
+    while again := tx.vote_history.find_rerun_id(vote_id):
         vote_id = again
     return tx.votes.get(vote_id)
 
 
 def list_counted_votes(tx: Transaction, election: Election) -> list[Vote]:
     """The votes that have ranked candidates, oldest first. The later ones are run-offs."""
-    votes = (_find_latest(tx, round_.vote_id) for round_ in tx.elections.votes(election.id))
+    votes = (_find_latest(tx, round_.vote_id) for round_ in tx.elections.list_votes(election.id))
     return [vote for vote in votes if vote and has_ranked(vote)]
 
 
@@ -113,27 +113,27 @@ def list_withdrawn(tx: Transaction, vote: Vote) -> list[str]:
     election = None if vote.rule.kind is Kind.MOTION else tx.elections.of_vote(vote.id)
     if election is None:
         return []
-    gone = {c.key for c in tx.elections.candidates(election.id) if c.key and has_withdrawn(tx, c)}
+    gone = {c.key for c in tx.elections.list_candidates(election.id) if c.key and has_withdrawn(tx, c)}
     return [option.key for option in vote.rule.options if option.key in gone]
 
 
 def list_ranked(tx: Transaction, election: Election, vote: Vote) -> list[candidates.Candidate]:
     """The candidates of a vote whose place is stored, best first."""
     keys = {option.key for option in vote.rule.options}
-    return candidates.sort_ranked(tx.elections.candidates(election.id), keys)
+    return candidates.sort_ranked(tx.elections.list_candidates(election.id), keys)
 
 
 def list_winners(tx: Transaction, vote: Vote) -> list[candidates.Candidate]:
     """The candidates who have won a vote, whether or not they get a seat. Empty outside elections."""
     if vote.result is Result.PASSED:
-        confirmed = tx.elections.confirmed_candidate(vote.id)
+        confirmed = tx.elections.find_candidate_to_confirm(vote.id)
         return [confirmed] if confirmed else []
     election = tx.elections.of_vote(vote.id) if vote.result in (Result.DECIDED, Result.TIED) else None
     if election is None:
         return []
     figures = find_shown_figures(tx, replace(vote, meeting_id=None))  # attendance takes long to read
     if isinstance(figures, Contest):
-        return [c for c in tx.elections.candidates(election.id) if c.key in figures.count.winners]
+        return [c for c in tx.elections.list_candidates(election.id) if c.key in figures.count.winners]
     return list_ranked(tx, election, vote)[: vote.rule.seats] if vote.result is Result.DECIDED else []
 
 
@@ -187,7 +187,7 @@ def find_last_election(tx: Transaction, seat: Seat) -> Election | None:
 def find_asked_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
     """The runner-up who was offered a seat and has not answered."""
     election = find_last_election(tx, seat)
-    candidates = tx.elections.candidates(election.id) if election else ()
+    candidates = tx.elections.list_candidates(election.id) if election else ()
     return next((c for c in candidates if c.seat == seat.slug and c.consent is Consent.ASKED), None)
 
 
@@ -200,7 +200,7 @@ def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | N
     units = find_voting_units(tx)
     holders = {other.holder_id for other in tx.seats.all() if other.group_id == seat.group_id}
     seats_held = Counter(units[o] for o in _list_seated(tx, seat.group_id, (seat.slug,)))
-    for candidate in list_runners_up(tx.elections.candidates(election.id)):
+    for candidate in list_runners_up(tx.elections.list_candidates(election.id)):
         organisation = tx.organisations.get(candidate.organisation_id)
         is_full = election.rules.cap and seats_held[units[organisation.id]] >= election.rules.cap
         if not (

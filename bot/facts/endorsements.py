@@ -80,7 +80,7 @@ def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:
 
 def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, EndorsementSubject]:
     """The versions of the mandates in force, by group id."""
-    in_force = tx.mandates.all_current()
+    in_force = tx.mandates.map_current()
     return {
         g.id: EndorsementSubject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force
     }

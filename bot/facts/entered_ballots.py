@@ -57,7 +57,7 @@ def find_entered_votes(tx: Transaction, meeting: Meeting, session: Session | Non
         read_unit_id(ballot.unit): vote.id
         for vote in held
         if vote.rule.entered_in_room
-        for ballot in tx.ballots.current_ballots(vote.id)
+        for ballot in tx.ballots.list_current(vote.id)
         if ballot.is_recorded
         and (session is None or session == _find_session_at(tx, meeting, ballot.cast_at))
     }
@@ -70,9 +70,9 @@ def _find_session_at(tx: Transaction, meeting: Meeting, at: datetime) -> Session
 
 
 def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id: int) -> EntryLimit:
-    eligible = frozenset(vote.rule.units) - tx.ballots.recused_units(vote.id)
+    eligible = frozenset(vote.rule.units) - tx.ballots.list_recused_units(vote.id)
     present = _to_units(list_in_room(tx, meeting)) & eligible
-    ballots = tx.ballots.current_ballots(vote.id)
+    ballots = tx.ballots.list_current(vote.id)
     voted = frozenset(ballot.unit for ballot in ballots if not ballot.is_recorded)
     confirmed = voted | _list_confirmed(tx, vote, meeting)
     return EntryLimit(

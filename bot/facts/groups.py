@@ -165,7 +165,7 @@ def find_lead(tx: Transaction, group: Group) -> Member | None:
 
 def find_objectives(tx: Transaction, group: Group, at: datetime) -> Mapping[int, Objective]:
     """The objectives of the mandate in force at an instant, by number. Empty without a mandate."""
-    mandate = find_version_at(tx.mandates.versions(group.id), at)
+    mandate = find_version_at(tx.mandates.list_versions(group.id), at)
     return {objective.number: objective for objective in mandate.charter.objectives} if mandate else {}
 
 
@@ -178,14 +178,14 @@ def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
         if mandate and not was_expired_on_load(mandate, zone)
         else None
     )
-    return GroupLife(group, tx.groups.steps(group.id), over_at, None, None, mandate)
+    return GroupLife(group, tx.groups.list_steps(group.id), over_at, None, None, mandate)
 
 
 def list_outdated_groups(tx: Transaction) -> list[Group]:
     """The working groups whose mandates had already ended when they were loaded."""
     ended = (
         mandate
-        for mandate in tx.mandates.all_current().values()
+        for mandate in tx.mandates.map_current().values()
         if was_expired_on_load(mandate, tx.community.zone)
     )
     groups = (tx.groups.get(mandate.group_id) for mandate in ended)
@@ -193,7 +193,9 @@ def list_outdated_groups(tx: Transaction) -> list[Group]:
 
 
 def find_group_life(tx: Transaction, group: Group) -> GroupLife:
-    acted = [at for at in (tx.groups.last_active_at(group.id), *_list_attended(tx, group)) if at is not None]
+    acted = [
+        at for at in (tx.groups.find_last_activity(group.id), *_list_attended(tx, group)) if at is not None
+    ]
     life = find_mandate_life(tx, group)
     return replace(life, acted_at=max(acted, default=None), last_lead_left_at=_find_end_of_lead(tx, group))
 

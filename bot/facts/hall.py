@@ -50,7 +50,7 @@ def find_hands_profile(tx: Transaction) -> Profile | None:
 def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
     """The meeting for a new vote of all organisations. One that runs over still takes a show of hands."""
     running = find_current_meeting(tx) if profile.window <= BY_HANDS else None
-    return running or tx.meetings.next()
+    return running or tx.meetings.current_or_next()
 
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
@@ -96,7 +96,7 @@ def list_gone_before(tx: Transaction, meeting: Meeting, vote: Vote) -> frozenset
     if not any(mark.has_left for mark in marked):
         return frozenset()
     marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.at <= closed_at]
-    ballots = tx.ballots.list_cast(vote.id) if vote.rule.secrecy is Secrecy.OPEN else ()
+    ballots = tx.ballots.list_including_superseded(vote.id) if vote.rule.secrecy is Secrecy.OPEN else ()
     return list_departed(marks) - {read_unit_id(ballot.unit) for ballot in ballots}
 
 
@@ -132,7 +132,7 @@ def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Se
     """The ballots cast during a session, also if changed since. Secret votes do not say who took part."""
     sessions = tx.sessions.of_meeting(meeting.id)
     held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
-    for ballot in (ballot for vote in held for ballot in tx.ballots.list_cast(vote.id)):
+    for ballot in (ballot for vote in held for ballot in tx.ballots.list_including_superseded(vote.id)):
         session = next(
             (session for session in sessions if session.is_open_for_check_in(ballot.cast_at)), None
         )

@@ -66,7 +66,7 @@ def list_coming_meeting_starts(tx: Transaction) -> list[Deadline]:
 
 
 def find_current_meeting(tx: Transaction) -> Meeting | None:
-    around = (tx.meetings.next(), tx.meetings.last())
+    around = (tx.meetings.current_or_next(), tx.meetings.current_or_last())
     return next((meeting for meeting in around if meeting and is_under_way(meeting, tx.now)), None)
 
 
@@ -84,7 +84,7 @@ def is_asked_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
 
 def is_next_meeting(tx: Transaction, starts_at: datetime) -> bool:
     """Whether the next meeting begins at an instant. A meeting that takes place now counts as the next."""
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     return meeting is not None and meeting.starts_at == starts_at
 
 
@@ -129,7 +129,7 @@ def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[ParticipantZone, ...]
 
 def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:
     answered = {r.organisation_id for r in tx.sign_ups.registrations(meeting.id)}
-    return [o for o in tx.organisations.all() if o.id not in answered]
+    return [o for o in tx.organisations.all_listed() if o.id not in answered]
 
 
 def list_attendees(
@@ -182,7 +182,7 @@ def list_unopened_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """The votes of a meeting that have opened, except the consensus calls about minutes."""
     opened = (v for v in tx.votes.of_meeting(meeting.id) if v.state not in UNOPENED_STATES and v.opened_at)
-    return [vote for vote in opened if tx.minutes.find_by_call(vote.id) is None]
+    return [vote for vote in opened if tx.minutes.find_by_consensus_call(vote.id) is None]
 
 
 def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:
@@ -197,6 +197,6 @@ def list_delegates(tx: Transaction, organisation_id: int, *ranks: Rank) -> list[
 
 
 def list_all_delegates(tx: Transaction) -> set[int]:
-    organisations = tx.organisations.all()
-    tx.read_people(organisations)
+    organisations = tx.organisations.all_listed()
+    tx.preload_people(organisations)
     return {member for own in organisations for member in list_delegates(tx, own.id, Rank.DELEGATE)}

@@ -69,8 +69,8 @@ def find_meeting_at_hand(tx: Transaction) -> Meeting | None:
 
     Some communities never publish minutes, so the last one gives way half-way to the next.
     """
-    last = tx.meetings.last()
-    coming = tx.meetings.next()
+    last = tx.meetings.current_or_last()
+    coming = tx.meetings.current_or_next()
     if last is None or coming is None:
         return coming or last
     if coming.starts_at - tx.now <= max(tx.now - last.ends_at, CHECK_IN_WINDOW):
@@ -106,9 +106,9 @@ def can_publish(tx: Transaction, minutes: Minutes) -> bool:
 def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
     """The minutes that a vote is about: as their consensus call, or as a vote that follows from it."""
     first = vote.id
-    while before := tx.vote_history.rerun_of(first):
+    while before := tx.vote_history.find_original_id(first):
         first = before
-    return tx.minutes.find_by_call(first)
+    return tx.minutes.find_by_consensus_call(first)
 
 
 def list_awaited_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
@@ -136,7 +136,9 @@ def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
     """How each vote has ended and who has each seat, in a form that a version keeps for comparison."""
     votes = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
     candidates = (
-        c for election in list_minuted_elections(tx, meeting) for c in tx.elections.candidates(election.id)
+        c
+        for election in list_minuted_elections(tx, meeting)
+        for c in tx.elections.list_candidates(election.id)
     )
     return sorted(votes + [f"{_SEAT}{c.seat}: {c.key}" for c in candidates if c.seat])
 
@@ -211,7 +213,7 @@ def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
     while number is not None:
         vote = expect(tx.votes.get(number))
         calls.append(vote)
-        number = tx.vote_history.rerun_as(number)
+        number = tx.vote_history.find_rerun_id(number)
     return calls
 
 
@@ -232,5 +234,5 @@ def plan_indexing(tx: Transaction) -> None:
     The timers have no subject, because no message depends on them.
     """
     kind = TimerKind.MINUTES_INDEX
-    for meeting_id in tx.minutes.list_unindexed():
-        tx.timers.hasten(join_key(kind, meeting_id), kind, 0, tx.now)
+    for meeting_id in tx.minutes.list_unindexed_meeting_ids():
+        tx.timers.ensure_due_by(join_key(kind, meeting_id), kind, 0, tx.now)

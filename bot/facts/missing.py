@@ -39,7 +39,7 @@ class Missing:
 def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
     groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
     units = {find_top_organisation(o.id, organisations) for o in organisations.values() if o.votes}
-    mandates, represented = tx.mandates.all_current(), tx.delegations.list_represented()
+    mandates, represented = tx.mandates.map_current(), tx.delegations.list_represented()
     return Missing(
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),

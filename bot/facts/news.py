@@ -67,7 +67,7 @@ def list_updates_of_week(tx: Transaction, group_ids: Collection[int], deadline: 
 
 def _list_updates(tx: Transaction, group_ids: Collection[int], after: datetime) -> list[Update]:
     """Newest first, without a member's “nothing to report”."""
-    posted = reversed(tx.updates.since(after, group_ids))
+    posted = reversed(tx.updates.list_since(after, group_ids))
     return [update for update in posted if update.text or update.is_report]
 
 
@@ -77,7 +77,7 @@ FIRST_LOOK = timedelta(weeks=4)
 
 def find_last_visit(tx: Transaction, member: Member) -> datetime:
     """The time of a member's last visit. What happened since is new to them."""
-    return tx.last_visits.last_at(member.id) or tx.now - FIRST_LOOK
+    return tx.last_visits.get(member.id) or tx.now - FIRST_LOOK
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,10 +99,10 @@ def collect_news(tx: Transaction, member: Member, at: datetime) -> News:
     under_way = tx.votes.list_in_state(states=(VoteState.OPEN,))
     over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
     return News(
-        moves=tx.meetings.moves_since(at),
+        moves=tx.meetings.list_moves_since(at),
         opened=[v for v in under_way if v.group_id in groups and v.opened_at and v.opened_at > at],
         closed=[v for v in over if v.group_id in groups and v.closed_at and v.closed_at > at],
-        decisions=tx.decisions.since(at),
-        actions=sort_own_first(tx.actions.changed_since(at), member.id),
+        decisions=tx.decisions.list_changed_since(at),
+        actions=sort_own_first(tx.actions.list_changed_since(at), member.id),
         updates=_list_updates(tx, groups, at),
     )

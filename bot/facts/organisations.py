@@ -71,7 +71,7 @@ def select_new_rows(tx: Transaction, rows: Iterable[OrganisationRow]) -> list[Or
     """The rows of a list whose organisations are not registered yet."""
     known = {
         fold_text(name)
-        for organisation in tx.organisations.all()
+        for organisation in tx.organisations.all_listed()
         for name in (organisation.name, *organisation.former_names)
     }
     return [row for row in rows if fold_text(row.name) not in known]

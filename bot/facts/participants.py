@@ -66,7 +66,7 @@ def _list_people(
     """The members, each with the organisation that they had on the meeting's day."""
     organisations = tx.organisations.by_id()
     homes = {member_id: home for member_id, home, _ in tx.days.list_people(meeting.id) if home is not None}
-    stated = tx.sign_ups.list_stated(meeting.id)
+    stated = tx.sign_ups.list_explicit_answers(meeting.id)
     answers = {
         one.member_id: one.attendance for one in stated if homes.get(one.member_id) == one.organisation_id
     }

@@ -102,7 +102,7 @@ def find_account(tx: Transaction, key: IdentityKey) -> Identity | None:
     if key.platform is not Platform.SLACK:
         return tx.accounts.get(key)
     return max(
-        tx.accounts.list_with_id(key.platform, key.user),
+        tx.accounts.list_by_user_id(key.platform, key.user),
         key=lambda account: (tx.people.member(account.member_id).is_in_community, account.key == key),
         default=None,
     )

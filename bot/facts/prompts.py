@@ -13,7 +13,7 @@ NEWS_FOR = timedelta(days=7)
 
 def replan_prompts(tx: Transaction) -> None:
     """Makes the planning timer due. Most writes do that by themselves; see `store/reminder_sources.py`."""
-    tx.timers.hasten(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, tx.now)
+    tx.timers.ensure_due_by(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, tx.now)
 
 
 def list_secretary_ids(tx: Transaction) -> list[int]:

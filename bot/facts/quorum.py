@@ -75,7 +75,7 @@ def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
     gone = list_early_leavers(tx, meeting)
     # A secret vote does not say who has voted, but at least so many are here.
     turnouts = (
-        tx.ballots.turnout(vote.id).cast - _count_on_roll(tx, gone, set(vote.rule.units))
+        tx.ballots.count_turnout(vote.id).cast - _count_on_roll(tx, gone, set(vote.rule.units))
         for vote in list_votes_held(tx, meeting)
         if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - _RECENT
     )

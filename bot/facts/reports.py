@@ -116,7 +116,7 @@ def _list_decisions(tx: Transaction, group: Group, since: datetime) -> list[Vote
 
 
 def _list_late(tx: Transaction, group: Group, at: datetime) -> Sequence[Deliverable]:
-    mandate = find_version_at(tx.mandates.versions(group.id), at)
+    mandate = find_version_at(tx.mandates.list_versions(group.id), at)
     if mandate is None:
         return ()
     delivered = {number: done_at for number, done_at in mandate.delivered.items() if done_at <= at}

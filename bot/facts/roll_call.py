@@ -82,7 +82,7 @@ def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> 
             one.id in gone,
             one.id in voted,
         )
-        for one in tx.organisations.all()
+        for one in tx.organisations.all_listed()
     }
     attendees = _find_attendees(parties, sessions)
     return [*organisations.values(), *_list_people(tx, meeting, organisations, answers, attendees, ballots)]

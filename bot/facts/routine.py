@@ -28,7 +28,7 @@ def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> boo
     if routine is Routine.OPEN:
         vote = tx.votes.get(subject_id)
         return vote is not None and vote.state is VoteState.DRAFT and _will_open(tx, vote)
-    if tx.routine.find_hold(routine, subject_id) is not None:
+    if tx.routine.find_hold_time(routine, subject_id) is not None:
         return False
     if routine is Routine.FINAL:
         vote = tx.votes.get(subject_id)
@@ -92,7 +92,7 @@ def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
 
 def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     """Whether Plenary could not open a vote. If the meeting has been postponed since, it tries again."""
-    held_at = tx.routine.find_hold(Routine.OPEN, vote.id)
+    held_at = tx.routine.find_hold_time(Routine.OPEN, vote.id)
     return held_at is not None and held_at >= meeting.starts_at - CHECK_IN_WINDOW
 
 
@@ -130,7 +130,7 @@ def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> RoutineNo
     """A notice from before a restored backup does not count, because its answer may be lost."""
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) == (routine, subject_id):
-            backed_up_at = tx.epochs.current().backed_up_at
+            backed_up_at = tx.epochs.get_current().backed_up_at
             return None if backed_up_at and notice.announced_at < backed_up_at else notice
     return None
 
@@ -142,4 +142,4 @@ def is_announced(tx: Transaction, routine: Routine, subject_id: int) -> bool:
 def wake_routine(tx: Transaction) -> None:
     """Plans the routine steps again. Call it after a change that may add or remove one."""
     if tx.community.runs_itself:
-        tx.timers.hasten(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, tx.now)
+        tx.timers.ensure_due_by(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, tx.now)

@@ -40,7 +40,7 @@ def list_second_accounts(tx: Transaction, member: Member) -> list[SecondAccount]
     account = next((one for one in accounts if one.key.platform is Platform.TEAMS), None)
     if account is None or account.is_closed:
         return []
-    others = (other for other in tx.people.find_by_address(member.mail) if other.id != member.id)
+    others = (other for other in tx.people.find_by_email(member.mail) if other.id != member.id)
     pairs = (SecondAccount(account, member, other) for other in others)
     return [pair for pair in pairs if _is_in_doubt(tx, pair) and not is_kept_apart(tx, pair)]
 

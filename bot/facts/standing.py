@@ -104,7 +104,7 @@ def _list_attendances(
     tx: Transaction, since: datetime, read_marks: Callable[[int], Iterable[Mark]]
 ) -> Iterator[Act]:
     """The organisations at each meeting that has begun. An attendance is dated by the meeting's start."""
-    coming = tx.meetings.next()
+    coming = tx.meetings.current_or_next()
     under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
     for meeting in (*tx.meetings.list_ended(since), *under_way):
         for organisation in list_present(read_marks(meeting.id)):
@@ -138,7 +138,7 @@ def _build_engagement(
 
 
 def find_standing(tx: Transaction, engagement: Engagement) -> Standing:
-    return calculate_standing(engagement, tx.community.standing, tx.meetings.next(), tx.now)
+    return calculate_standing(engagement, tx.community.standing, tx.meetings.current_or_next(), tx.now)
 
 
 def list_inactive(tx: Transaction, group_id: int) -> dict[int, Engagement]:
@@ -160,7 +160,7 @@ def list_left_off(tx: Transaction, vote: Vote) -> dict[int, Engagement]:
 
 def list_periods(tx: Transaction) -> tuple[Period, ...]:
     """The periods up to each recent meeting and up to the next one, or up to now if none is planned."""
-    coming = tx.meetings.next()
+    coming = tx.meetings.current_or_next()
     ended = tx.meetings.list_ended(tx.now - LOOKED_BACK * tx.community.standing.within)
     last = Period(coming.ends_at, coming) if coming else Period(tx.now)
     return (*(Period(meeting.ends_at, meeting) for meeting in ended), last)

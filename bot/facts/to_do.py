@@ -47,7 +47,7 @@ class OpenDuties:
 
 def find_open_duties(tx: Transaction, member: Member) -> OpenDuties:
     """What a member has to do. For the next meeting only things about which reminders have begun."""
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     registers = meeting and member.organisation_id is not None and is_asked_for(tx, meeting, "registration")
     reports = meeting and is_asked_for(tx, meeting, "update")
     led = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEAD_ROLES} if reports else ()

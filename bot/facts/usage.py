@@ -14,7 +14,7 @@ def uses_focal_points(tx: Transaction) -> bool:
     """Whether groups are expected to have one. Among organisations, they come from the advisory group."""
     if has_organisations(tx):
         return any(group.kind is GroupKind.ADVISORY for group in tx.groups.all())
-    return tx.memberships.is_held(Role.FOCAL_POINT)
+    return tx.memberships.is_role_held(Role.FOCAL_POINT)
 
 
 def uses_sessions(tx: Transaction) -> bool:
@@ -38,7 +38,7 @@ def uses_mandates(tx: Transaction) -> bool:
 
     A community of people does so from its first mandate in force, or its first vote about an endorsement.
     """
-    return not tx.community.is_club or bool(tx.mandates.all_current() or tx.votes.subjects())
+    return not tx.community.is_club or bool(tx.mandates.map_current() or tx.votes.subjects())
 
 
 def elects_officers(tx: Transaction) -> bool:

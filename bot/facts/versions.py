@@ -48,7 +48,11 @@ def waits_to_open(tx: Transaction, vote: Vote) -> bool:
 def needs_version_choice(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote waits on an earlier version, and nobody has chosen to keep that one."""
     newer = find_newer_version(tx, vote)
-    return newer is not None and waits_to_open(tx, vote) and tx.votes.get_kept_over(vote.id) < newer.version
+    return (
+        newer is not None
+        and waits_to_open(tx, vote)
+        and tx.votes.get_declined_version(vote.id) < newer.version
+    )
 
 
 def is_on_closed_agenda(tx: Transaction, vote: Vote) -> bool:

@@ -127,12 +127,12 @@ def count_voting_members(tx: Transaction) -> int:
 
 def list_silent_units(tx: Transaction, vote: Vote) -> list[Unit]:
     """The units on the roll that have not voted and are not recused."""
-    answered = tx.ballots.units_that_voted(vote.id) | tx.ballots.recused_units(vote.id)
+    answered = tx.ballots.list_units_that_voted(vote.id) | tx.ballots.list_recused_units(vote.id)
     return [unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in answered]
 
 
 def stays_out(tx: Transaction, vote: Vote, unit: Unit) -> bool:
-    return vote.rule.recusal and unit.id in tx.ballots.recused_units(vote.id)
+    return vote.rule.recusal and unit.id in tx.ballots.list_recused_units(vote.id)
 
 
 def find_casting_unit(tx: Transaction, vote: Vote, member_id: int) -> tuple[Unit, Rank] | None:
@@ -143,7 +143,7 @@ def find_casting_unit(tx: Transaction, vote: Vote, member_id: int) -> tuple[Unit
 
 def find_silent_unit(tx: Transaction, vote: Vote, unit: str) -> Unit | None:
     """A unit on the roll, if it has not voted and is not recused."""
-    if tx.ballots.of_unit(vote.id, unit) or unit in tx.ballots.recused_units(vote.id):
+    if tx.ballots.of_unit(vote.id, unit) or unit in tx.ballots.list_recused_units(vote.id):
         return None
     return tx.rolls.get_unit(vote.id, unit)
 
@@ -169,7 +169,7 @@ def is_asked(tx: Transaction, vote: Vote, unit: Unit, member: Member) -> bool:
 
 def count_missing_ballots(tx: Transaction, vote: Vote) -> int:
     """How many ballots are missing for the quorum of an open vote, as far as that is known already."""
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     return count_ballots_to_quorum(vote.rule.quorum, turnout.eligible, turnout.cast)
 
 
@@ -259,13 +259,13 @@ def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
 
 
 def find_counted_ballots(tx: Transaction, vote: Vote) -> Mapping[str, Ballot]:
-    return select_counting_ballots(tx.ballots.current_ballots(vote.id))
+    return select_counting_ballots(tx.ballots.list_current(vote.id))
 
 
 def count_choices(tx: Transaction, vote: Vote) -> ChoiceCounts:
     """How often each choice was made. For a sealed vote this is empty before the close."""
     if vote.rule.secrecy is Secrecy.SEALED:
-        return tx.ballots.unnamed_counts(vote.id)
+        return tx.ballots.get_sealed_counts(vote.id)
     return tx.ballots.count_choices(vote.id)
 
 
@@ -281,7 +281,7 @@ def _count_figures(rule: Rule, counts: tuple[tuple[str, int], ...], circumstance
 
 
 def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:
-    return determine_disclosure(vote.rule.secrecy, tx.ballots.turnout(vote.id).cast)
+    return determine_disclosure(vote.rule.secrecy, tx.ballots.count_turnout(vote.id).cast)
 
 
 def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
@@ -296,8 +296,8 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 
 
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
-    recused = tx.ballots.recused_units(vote.id)
-    lot = tx.vote_history.lot(vote.id)
+    recused = tx.ballots.list_recused_units(vote.id)
+    lot = tx.vote_history.find_draw_numbers(vote.id)
     present = _count_present(tx, vote, recused)
     return Circumstances(len(recused), present, lot.numbers if lot else (), find_withdrawals(tx, vote))
 

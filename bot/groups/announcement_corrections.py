@@ -67,7 +67,9 @@ def _build_correction(update: Update) -> AnnouncementCorrected:
 def list_misinformed(ctx: Context, update: Update) -> set[int]:
     """The people whose latest email about an announcement is no longer true, and who can still be told."""
     tx = ctx.tx
-    mail_times = tx.messages.find_mail_times((AnnouncementPosted.name, AnnouncementCorrected.name), update.id)
+    mail_times = tx.messages.map_last_email_times(
+        (AnnouncementPosted.name, AnnouncementCorrected.name), update.id
+    )
     outdated_times = {at for at in set(mail_times.values()) if _has_changed_since(tx, update, at)}
     readers = {reader for reader, at in mail_times.items() if at in outdated_times}
     untold = readers - _list_told(tx, update) - {ctx.member.id}
@@ -77,7 +79,7 @@ def list_misinformed(ctx: Context, update: Update) -> set[int]:
 def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:
     if update.withdrawn_at is not None:
         return update.withdrawn_at >= at
-    replaced = (wording.text for wording in tx.updates.earlier_wordings(update.id) if wording.until >= at)
+    replaced = (wording.text for wording in tx.updates.list_earlier_texts(update.id) if wording.until >= at)
     return next(replaced, update.text) != update.text
 
 

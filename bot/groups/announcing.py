@@ -70,11 +70,11 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
         if is_same and ctx.can_be_duplicate(latest.via) and latest.posted_at > ctx.now - DUPLICATE_WINDOW:
             attach_offered_files(ctx, Key.UPDATE.of(latest.id))
             if is_urgent:  # the messages that still wait are planned again
-                tx.deliveries.take_back(AnnouncementPosted.name, latest.id)
+                tx.deliveries.delete_untried(AnnouncementPosted.name, latest.id)
                 _send_privately(tx, latest, is_urgent=True)
             return latest
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
-    home = ctx.member.organisation_id or tx.organisations.all()[0].id
+    home = ctx.member.organisation_id or tx.organisations.all_listed()[0].id
     update = tx.updates.add(
         group.id, ctx.member.id, home, text, None, is_announcement=True, via=ctx.token_name
     )

@@ -34,13 +34,13 @@ def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
 
 def _release_cancellations(tx: Transaction, group_id: int) -> None:
     """Ends their wait for corrections, so that they do not arrive after the news of a replacement."""
-    for call in tx.calls.list_recent([group_id], tx.now):
+    for call in tx.calls.list_ending_after([group_id], tx.now):
         if call.cancelled_at and call.cancelled_at > tx.now - CORRECTIONS:
-            tx.deliveries.hold(CallChanged.name, call.id, tx.now)
-            tx.deliveries.release(call.uid, tx.now + CORRECTIONS)  # its mails for calendars
+            tx.deliveries.reschedule_untried(CallChanged.name, call.id, tx.now)
+            tx.deliveries.make_due_by_data(call.uid, tx.now + CORRECTIONS)  # its mails for calendars
             series = tx.calls.get_series(call.series_id)
             if series and series.ended_at:
-                tx.deliveries.hold(CallSeriesChanged.name, series.id, tx.now)
+                tx.deliveries.reschedule_untried(CallSeriesChanged.name, series.id, tx.now)
 
 
 def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | None) -> Call:

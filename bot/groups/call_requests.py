@@ -51,7 +51,7 @@ def _list_run_ids(ctx: Context) -> list[int]:
 def list_changeable(ctx: Context) -> Sequence[Call]:
     """The calls that the reader may change, the earliest first."""
     group_ids = _list_run_ids(ctx)
-    planned = ctx.tx.calls.list_coming(group_ids)
+    planned = ctx.tx.calls.list_upcoming(group_ids)
     later = list_later_calls(ctx.tx, group_ids)[: max(MOST_OFFERED - len(planned), 0)]
     return sorted((*planned, *later), key=lambda call: call.starts_at)
 
@@ -71,7 +71,7 @@ def _find_call_of_day(ctx: Context) -> Call | None:
     """Asks if the reader has several. Those who lead no group find a call of their own, and are refused."""
     days = find_days(ctx, ctx.text("call"))
     group_ids = _list_run_ids(ctx) or list_call_group_ids(ctx.tx, ctx.member)
-    coming = (*ctx.tx.calls.list_coming(group_ids), *list_later_calls(ctx.tx, group_ids))
+    coming = (*ctx.tx.calls.list_upcoming(group_ids), *list_later_calls(ctx.tx, group_ids))
     calls = [call for call in coming if str(to_local(call.starts_at, ctx.member.zone).date()) in days]
     if len(calls) < 2:
         return next(iter(calls), None)

@@ -53,7 +53,7 @@ def top_up(tx: Transaction, series_id: int | None, until: datetime | None = None
     series = tx.calls.get_series(series_id)
     if series is None:
         return
-    planned = {call.starts_at: call for call in tx.calls.list_coming([series.group_id])}
+    planned = {call.starts_at: call for call in tx.calls.list_upcoming([series.group_id])}
     missing = STORED_CALLS_AHEAD - sum(call.series_id == series.id for call in planned.values())
     unplanned = list_unplanned_starts(tx, series)
     starts = [start for start in unplanned if start <= until] if until else unplanned[: max(missing, 0)]
@@ -96,7 +96,11 @@ def _iterate_free_starts(tx: Transaction, series: Series, after: datetime) -> It
     def find_week(at: datetime) -> tuple[int, ...]:
         return to_local(at, series.zone).isocalendar()[:2]
 
-    cancelled = {find_week(call.starts_at) for call in tx.calls.list_rest(series.id) if call.cancelled_at}
+    cancelled = {
+        find_week(call.starts_at)
+        for call in tx.calls.list_remaining_in_series(series.id)
+        if call.cancelled_at
+    }
     return (start for start in series.iterate_starts(after) if find_week(start) not in cancelled)
 
 
@@ -154,7 +158,7 @@ def change_rest(tx: Transaction, first: Call, wanted: Series, actor_id: int) -> 
 
 def _release_cancelled(tx: Transaction, series: Series) -> None:
     """Takes the calls that were cancelled at the end of a series out of it, so that their weeks are free."""
-    for call in tx.calls.list_rest(series.id):
+    for call in tx.calls.list_remaining_in_series(series.id):
         if call.cancelled_at == series.ended_at:
             tx.calls.set_series(call, None)
 

@@ -42,7 +42,7 @@ class CallReminder(cards.CallNotification, Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        for call in tx.calls.list_coming([group.id for group in tx.groups.all()]):
+        for call in tx.calls.list_upcoming([group.id for group in tx.groups.all()]):
             if call.starts_at > tx.now:
                 yield Deadline(call.id, BEGINNING_OF_TIME, call.starts_at)
 
@@ -139,7 +139,7 @@ class CallFollowUp(cards.CallNotification, Reminder):
         tx = ctx.tx
         if call := tx.calls.get(ctx.deadline.subject_id):
             leads = list_lead_ids(tx, call.group_id)
-            posted = tx.updates.since(call.starts_at, [call.group_id])
+            posted = tx.updates.list_since(call.starts_at, [call.group_id])
             authors = {update.member_id for update in posted if not update.is_publication}
             if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
                 yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
@@ -156,7 +156,7 @@ class CallFollowUp(cards.CallNotification, Reminder):
         if reader.id not in leads or group.state in ENDED_STATES:
             return None
         can_repeat = tx.calls.get_next(group.id) is None and call.suggested_next_at > tx.now
-        if not (can_repeat or leads.isdisjoint(tx.updates.list_writers(group.id, call.starts_at))):
+        if not (can_repeat or leads.isdisjoint(tx.updates.list_author_ids(group.id, call.starts_at))):
             return None
         question = _ask_what_came(ctx, call)
         card = l10n.card(
@@ -188,14 +188,14 @@ def _ask_what_came(ctx: RenderContext, call: Call) -> Card:
 def list_expected(tx: Transaction, call: Call) -> set[int]:
     """The group's people who have not declined a call, and want to be reminded of it."""
     people = list_people_in(tx, call.group_id)
-    return people - tx.calls.list_absent(call) - tx.calls.list_muting(call.group_id)
+    return people - tx.calls.list_absent(call) - tx.calls.list_muting_members(call.group_id)
 
 
 def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> list[Member]:
     """Those of these members who have a chat, and are within their hours when an online call begins."""
     if call.is_in_person:
         return []
-    in_chat = tx.people.list_by_ids(tx.accounts.list_in_chat(member_ids))
+    in_chat = tx.people.list_by_ids(tx.accounts.list_members_in_chat(member_ids))
     return [
         member
         for member in in_chat
@@ -205,7 +205,7 @@ def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> 
 
 def _list_invited_by_mail(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
     """Those of these members who read mail, and have or will get the calendar invitation to a call."""
-    readers = tx.people.list_by_ids(member_ids.intersection(tx.mailboxes.list_readers()))
+    readers = tx.people.list_by_ids(member_ids.intersection(tx.mailboxes.list_email_readers()))
     return {one.id for one in readers if one.wants_invitations is not False or _has_entry(tx, one, call)}
 
 

@@ -29,7 +29,7 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
         return False
     wishes = tx.join_wishes.of_member(member.id)
     for group_id, role in wishes.items():
-        tx.join_wishes.drop(member.id, group_id)
+        tx.join_wishes.delete(member.id, group_id)
         if can_be_joined(group := tx.groups.get(group_id)):
             join_group(tx, group, member.id, member.organisation_id, role)
         GroupJoined(group_id).send(tx, [member.id], key=join_key("joined", group_id, tx.now))

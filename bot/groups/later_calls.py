@@ -13,7 +13,7 @@ from bot.ports import Transaction
 
 def list_later_calls(tx: Transaction, group_ids: Collection[int]) -> list[Call]:
     """The calls of these groups' series that are not planned yet, the earliest first."""
-    taken = {(call.group_id, call.starts_at) for call in tx.calls.list_coming(group_ids)}
+    taken = {(call.group_id, call.starts_at) for call in tx.calls.list_upcoming(group_ids)}
     later = (
         series.build_unplanned_call(start, tx.now)
         for series in tx.calls.list_series(group_ids)
@@ -40,5 +40,5 @@ def read_call(tx: Transaction, written: str) -> Call | None:
     series = tx.calls.get_series(read_number(number))
     if series is None:
         return None
-    calls = (*list_later_calls(tx, [series.group_id]), *tx.calls.list_rest(series.id))
+    calls = (*list_later_calls(tx, [series.group_id]), *tx.calls.list_remaining_in_series(series.id))
     return next((call for call in calls if _write_day(call) == written), None)

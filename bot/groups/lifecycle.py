@@ -25,11 +25,11 @@ def take_step(tx: Transaction, group_id: int, step: GroupStep, notice: GroupNoti
     """Takes a step and tells the group. `notice` replaces the usual message."""
     before = tx.groups.get(group_id)
     tx.groups.add_step(group_id, step)
-    decision = tx.log.quote(step.decision, step.member_id) if step.member_id else ""
+    decision = tx.log.store_quote(step.decision, step.member_id) if step.member_id else ""
     tx.log.append(f"group-{step.state.value}", Key.GROUP.of(group_id), {"decision": decision}, step.member_id)
     concerned = list_member_ids(tx, group_id)
     if before.state is GroupState.PROPOSED:
-        concerned |= {s.member_id for s in tx.groups.steps(group_id)[:1] if s.member_id}
+        concerned |= {s.member_id for s in tx.groups.list_steps(group_id)[:1] if s.member_id}
     tell_members(tx, notice or COME_TO[step.state](group_id), concerned - {step.member_id})
     plan_next_step(tx, tx.groups.get(group_id))
     follow_group(tx, group_id)
@@ -48,7 +48,7 @@ def close_if_over(tx: Transaction, group_id: int) -> None:
     It locks the group first. If two votes close together, the second then sees that the first is closed.
     """
     end = FINAL_STATE_AFTER.get(tx.groups.lock(group_id).state)
-    if end and not tx.votes.open_in(group_id):
+    if end and not tx.votes.list_live_in_group(group_id):
         take_step(tx, group_id, GroupStep(end, tx.now))
 
 
@@ -57,7 +57,7 @@ def activate_if_ready(tx: Transaction, group: Group) -> None:
     if group.state is not GroupState.APPROVED:
         return
     mandate = tx.mandates.get_current(group.id)
-    if tx.memberships.count_represented(group.id) >= (mandate.charter.minimum_units if mandate else 1):
+    if tx.memberships.count_organisations(group.id) >= (mandate.charter.minimum_units if mandate else 1):
         take_step(tx, group.id, GroupStep(GroupState.ACTIVE, tx.now))
 
 

@@ -40,6 +40,8 @@ def find_audience(tx: Transaction, group: Group, asker_id: int) -> Audience:
     asked = {member_id: at for member_id, at in ends.items() if at > tx.now}
     return Audience(
         people.difference(asked),
-        people - tx.updates.list_writers(group.id, tx.now - SILENCE_THRESHOLD) - list_lead_ids(tx, group.id),
+        people
+        - tx.updates.list_author_ids(group.id, tx.now - SILENCE_THRESHOLD)
+        - list_lead_ids(tx, group.id),
         min((at for member_id, at in asked.items() if member_id in people), default=None),
     )

@@ -32,8 +32,8 @@ def list_scheduled_requests(tx: Transaction, *, late_by: timedelta = LATEST) -> 
 def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> Iterator[Prompt]:
     group_id = schedule.group_id
     joined_at = {held.member_id: held.since for held in tx.memberships.of_group(group_id)}
-    people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muting(group_id))
-    just_asked = tx.messages.find_times_since(
+    people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muted_member_ids(group_id))
+    just_asked = tx.messages.map_times_since(
         (ScheduledNewsRequest.name, REQUEST_KIND), group_id, tx.now - RECENT_POST_WINDOW
     )
     find_time = cache(partial(schedule.find_next, after))

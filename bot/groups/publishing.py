@@ -57,7 +57,7 @@ def _says_the_same(update: Update, content: UpdateContent) -> bool:
 
 
 def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str | None = None) -> Update:
-    meeting = ctx.tx.meetings.next()
+    meeting = ctx.tx.meetings.current_or_next()
     meeting_id = meeting.id if meeting else None
     home = ctx.own_organisation().id
     update = ctx.tx.updates.add(
@@ -81,7 +81,7 @@ def post_publication(ctx: Context, output: Output) -> None:
     news = name_publication(tx, output, output.latest.number, ctx.localizers(tx.community.languages[0]))
     text = escape_plain_text(f"{news}\n{output.latest.url}".strip())
     # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
-    home = ctx.member.organisation_id or next((one.id for one in tx.organisations.all()), None)
+    home = ctx.member.organisation_id or next((one.id for one in tx.organisations.all_listed()), None)
     if home is not None:  # without any organisation, the group has nobody to tell
         update = tx.updates.add_publication(output, home, text)
         show_in_channels(tx, Key.UPDATE.of(update.id), update.group_id)
@@ -113,7 +113,7 @@ def withdraw_update(ctx: Context, update: Update, hidden: str | None = None) -> 
 
 def keep_withdrawn(ctx: Context, update: Update, hidden: str | None = None) -> None:
     """Makes the withdrawal of an update final whose chat message was deleted."""
-    ctx.tx.updates.keep_withdrawn(update.id, hidden)
+    ctx.tx.updates.make_withdrawal_final(update.id, hidden)
     ctx.tx.files.delete_attached(Key.UPDATE.of(update.id))
 
 
@@ -270,5 +270,7 @@ def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
         return None
     if roles & OFFICE_ROLES and is_asked_for(ctx.tx, meeting, ReportReminder.name):
         return meeting
-    reminded = ctx.tx.messages.sending_times(ReportReminder.list_names(), group.id, meeting.starts_at)
+    reminded = ctx.tx.messages.map_times_for_deadline(
+        ReportReminder.list_names(), group.id, meeting.starts_at
+    )
     return meeting if ctx.member.id in reminded else None

@@ -54,7 +54,7 @@ def read_under_notice(typed: str, ctx: Context) -> Intent | None:
     if (
         asked is None
         or asked.command != REPLY
-        or not ctx.tx.messages.find(ctx.request.answers, ctx.member.id)
+        or not ctx.tx.messages.find_by_reference(ctx.request.answers, ctx.member.id)
     ):
         return None
     return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))

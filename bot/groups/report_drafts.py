@@ -46,7 +46,7 @@ def list_copied(tx: Transaction, group_id: int, saved: SavedReport) -> list[Upda
 
 
 def _list_wordings(tx: Transaction, update: Update) -> list[str]:
-    earlier = tx.updates.earlier_wordings(update.id) if update.version > 1 else ()
+    earlier = tx.updates.list_earlier_texts(update.id) if update.version > 1 else ()
     return [update.text, *(wording.text for wording in earlier)]
 
 

@@ -59,7 +59,7 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at or tx.now < meeting.ends_at:
         return
-    other = tx.meetings.next()
+    other = tx.meetings.current_or_next()
     if other and other.starts_at <= tx.now:
         key = join_key("standing", meeting_id, "settle", other.id, f"{other.ends_at:%Y-%m-%dT%H:%M}")
         tx.timers.set(key, TimerKind.STANDING_SETTLE, meeting_id, other.ends_at)

@@ -79,7 +79,7 @@ def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
         return
     reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), draft.id)
     if any(command in UpdateUnposted.from_prompt(one.prompt).other_uses for one in reminders):
-        tx.deliveries.take_back(UpdateUnposted.name, draft.id)
+        tx.deliveries.delete_untried(UpdateUnposted.name, draft.id)
 
 
 def offer_waiting_text(tx: Transaction, member: Member) -> None:

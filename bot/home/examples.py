@@ -29,7 +29,7 @@ def can_post(ctx: Context) -> bool:
 
 
 def _can_add_item(ctx: Context) -> bool:
-    meeting = ctx.tx.meetings.next()
+    meeting = ctx.tx.meetings.current_or_next()
     return meeting is not None and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
 
 
@@ -38,7 +38,7 @@ _IS_READY: Mapping[tuple[str, Verb], Callable[[Context], bool]] = {
     ("agenda", Verb.NEW): _can_add_item,
     ("report", Verb.NEW): lambda ctx: find_example(ctx, "report", Verb.EDIT) is not None,
     ("minutes", Verb.LIST): lambda ctx: bool(ctx.tx.minutes.list_latest(1)),
-    ("minutes", Verb.NEW): lambda ctx: ctx.tx.meetings.last() is not None,
+    ("minutes", Verb.NEW): lambda ctx: ctx.tx.meetings.current_or_last() is not None,
 }
 """What these pairs need beyond their command's preconditions, which hold for all uses of the command."""
 

@@ -49,14 +49,14 @@ class Route:
 
 def _list_items(ctx: Context) -> list[tuple[str, str]]:
     """The items of the next meeting, by the numbers that its agenda shows."""
-    meeting = ctx.tx.meetings.next() if ctx.is_allowed(Action.SEE) else None
+    meeting = ctx.tx.meetings.current_or_next() if ctx.is_allowed(Action.SEE) else None
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     return [(str(place), name_item(ctx.tx, item, ctx.l10n)) for place, item in enumerate(items, 1)]
 
 
 def _list_last_meeting(ctx: Context) -> list[tuple[str, str]]:
     """Before the first meeting it lists the next, so that the refusal can say when that begins."""
-    meeting = ctx.tx.meetings.last() or ctx.tx.meetings.next()
+    meeting = ctx.tx.meetings.current_or_last() or ctx.tx.meetings.current_or_next()
     return [(str(meeting.id), ctx.l10n.title(meeting))] if meeting else []
 
 

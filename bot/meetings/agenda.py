@@ -33,7 +33,7 @@ def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
 def place_items(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:
     """Orders an agenda by hand. `sessions` has the session of each item's id, in the new order."""
     tx.agenda.set_order(list(sessions))
-    tx.agenda.note_placed(meeting.id)
+    tx.agenda.mark_ordered_by_hand(meeting.id)
     keep_in_sessions(tx, meeting, sessions)
     wake_routine(tx)
 

@@ -211,7 +211,7 @@ class MeetingOutcome(Reminder):
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         meetings = [*tx.meetings.upcoming()]
-        last = tx.meetings.last()
+        last = tx.meetings.current_or_last()
         if last and last not in meetings:
             meetings.insert(0, last)
         for meeting in meetings:

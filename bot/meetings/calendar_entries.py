@@ -64,9 +64,9 @@ def list_appointments(tx: Transaction) -> dict[str, Appointment]:
 
 
 def _list_calls(tx: Transaction) -> Iterator[Appointment]:
-    calls = tx.calls.list_coming([group.id for group in tx.groups.all()])
+    calls = tx.calls.list_upcoming([group.id for group in tx.groups.all()])
     people = {group_id: list_people_in(tx, group_id) for group_id in {call.group_id for call in calls}}
-    absent = tx.calls.list_absences(calls)
+    absent = tx.calls.map_absent_by_call(calls)
     next_calls = {call.series_id: call for call in reversed(calls)}
     for call in calls:
         answers = dict.fromkeys(people[call.group_id], True) | dict.fromkeys(absent[call.id], False)
@@ -110,12 +110,12 @@ def list_differences(tx: Transaction, member: Member) -> list[Difference]:
 
 def list_all_differences(tx: Transaction) -> Iterator[Difference]:
     """The same for everybody. People who no longer get new events still get the changes of earlier ones."""
-    subscribers = {*tx.mailboxes.list_readers(), *tx.calendar_entries.list_subscribers()}
+    subscribers = {*tx.mailboxes.list_email_readers(), *tx.calendar_entries.list_subscribers()}
     appointments = list_appointments(tx)
     calendars: dict[int, list[CalendarEntry]] = {reader: [] for reader in subscribers}
     for entry in _list_entries(tx, appointments):
         calendars.setdefault(entry.member_id, []).append(entry)
-    tx.read_people(calendars)
+    tx.preload_people(calendars)
     for member in map(tx.people.member, sorted(calendars)):
         takes_new = member.id in subscribers
         found = _compare_calendar(member, appointments, calendars[member.id], tx.now, takes_new=takes_new)

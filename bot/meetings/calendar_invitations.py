@@ -69,7 +69,7 @@ def list_invitations(tx: Transaction) -> list[Prompt]:
         return []
     stored = tx.calendar_entries.list_unsent(CalendarInvitation.name)
     unsent = {(member_id, CalendarInvitation.load(0, data)) for member_id, data in stored}
-    awake = tx.calendar_entries.list_awake(tx.now - AWAKE)
+    awake = tx.calendar_entries.list_members_active_since(tx.now - AWAKE)
     return [
         _build_prompt(one, _find_due_time(tx, one, is_awake=one.entry.member_id in awake), tx.now)
         for one in differences

@@ -157,10 +157,10 @@ def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_
     starts_at = _find_first_affected(tx, meeting, changed, after)
     lead_time = TIME_TO_TRAVEL if is_major else timedelta(0)
     MeetingChanged.send_change(tx, meeting.id, before, after, readers, starts_at, lead_time)
-    tx.meeting_changes.collect(meeting.id, changed)
+    tx.meeting_changes.add_to_pending(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
     tx.timers.cancel(key)
-    tx.timers.hasten(key, TimerKind.MEETING_CHANGED, meeting.id, find_telling_time(tx.now, starts_at))
+    tx.timers.ensure_due_by(key, TimerKind.MEETING_CHANGED, meeting.id, find_telling_time(tx.now, starts_at))
 
 
 def _find_first_affected(tx: Transaction, meeting: Meeting, changed: Facts, after: Facts) -> datetime:
@@ -179,13 +179,13 @@ def _find_first_affected(tx: Transaction, meeting: Meeting, changed: Facts, afte
 
 def show_meeting_change(tx: Transaction, meeting_id: int) -> None:
     """Posts a change in the channels that show something about the meeting, because edits are silent."""
-    change = tx.meeting_changes.take_collected(meeting_id)
-    sessions = [session.id for session in tx.sessions.of_meeting(meeting_id, dropped=True)]
+    change = tx.meeting_changes.take_pending(meeting_id)
+    sessions = [session.id for session in tx.sessions.of_meeting(meeting_id, with_cancelled=True)]
     channels: set[int] = set()
     for key in _list_shown_keys(tx, meeting_id, sessions):
         channels.update(tx.slots.conversations_showing(key))
     if change and find_outdated(change.heard, collect_facts(tx, read_meeting(tx, meeting_id))):
-        for channel in tx.conversations.followers(tx.groups.plenary.id):
+        for channel in tx.conversations.list_followers(tx.groups.plenary.id):
             if channel.id in channels:
                 tx.slots.show(Key.CHANGE.of(change.id), channel.id)
 

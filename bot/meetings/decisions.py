@@ -33,7 +33,7 @@ def correct_entry(tx: Transaction, before: Entry, text: str, count: HandCount | 
 
 def _follow_entry(tx: Transaction, entry: Entry, event: str, subject: str, by: int) -> None:
     follow_changed_entry(tx, entry.meeting_id)
-    facts = {"number": entry.reference, "text": tx.log.quote(entry.text, by)}
+    facts = {"number": entry.reference, "text": tx.log.store_quote(entry.text, by)}
     if entry.count and not entry.is_withdrawn:
         facts["hands"] = entry.count.to_json()
     tx.log.append(event, subject, facts, by)

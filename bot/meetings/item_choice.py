@@ -48,6 +48,6 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
 
 def find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tuple[rules.Item, Meeting]:
     """An item of the meeting that was named, of the one `at_hand`, or of the next."""
-    at_hand = at_hand or ctx.tx.meetings.next() or ctx.tx.meetings.last()
+    at_hand = at_hand or ctx.tx.meetings.current_or_next() or ctx.tx.meetings.current_or_last()
     item = find_item(ctx, number, find_meeting(ctx) if ctx.text("meeting") else at_hand)
     return item, read_meeting(ctx.tx, item.meeting_id)

@@ -30,7 +30,7 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
 
 def _plan_day(tx: Transaction, meeting: Meeting) -> None:
     """Has a club's quorum stored when the meeting begins, and the members when it ends or has been ended."""
-    tx.days.keep_ended()
+    tx.days.snapshot_ended_meetings()
     if tx.community.is_club and tx.now < meeting.starts_at:
         start = meeting.starts_at
         tx.timers.set(Key.MEETING.of(meeting.id, "begun", start), TimerKind.MEETING_DAY, meeting.id, start)
@@ -40,11 +40,11 @@ def _plan_day(tx: Transaction, meeting: Meeting) -> None:
 
 def keep_day(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
     """Stores what the minutes need to know about the day of a meeting."""
-    tx.days.keep_ended()
+    tx.days.snapshot_ended_meetings()
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or not meeting.has_begun(tx.now):
         return
     if due_at == meeting.starts_at:  # a postponed meeting begins a second time
-        tx.days.forget_quorum(meeting_id)
+        tx.days.delete_quorum(meeting_id)
     if rule := read_present_rule(tx):
-        tx.days.keep_quorum(meeting_id, rule)
+        tx.days.save_quorum(meeting_id, rule)

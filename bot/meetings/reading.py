@@ -29,7 +29,7 @@ def read_new_date(line: Line) -> Intent | None:
         {line.plain[at] for at in range(start) if at not in taken} - known.words("small") - line.plenary_words
     )
     when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
-    meeting = line.ctx.tx.meetings.next()
+    meeting = line.ctx.tx.meetings.current_or_next()
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
     if not (number and others <= {None} and line.fitter.is_date(when, moves=True)):
         return None

@@ -49,7 +49,7 @@ def announce_changes_by(tx: Transaction, meeting: Meeting, actor_id: int | None)
 def drop_meeting(tx: Transaction, meeting: Meeting, reason: str, actor_id: int | None) -> None:
     """Cancels a meeting. `reason` is the digest of a quote, or empty."""
     with announce_changes_by(tx, meeting, actor_id):
-        tx.meetings.drop(meeting.id)
+        tx.meetings.cancel(meeting.id)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, tx.now)
     tx.log.append("meeting-dropped", Key.MEETING.of(meeting.id), {"reason": reason}, actor_id)
 

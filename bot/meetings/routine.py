@@ -58,7 +58,7 @@ def plan_routine(tx: Transaction) -> None:
             wakes.append(at)
         else:
             kind = _TIMERS[step.routine]
-            tx.timers.hasten(join_key(kind, step.subject_id), kind, step.subject_id, tx.now)
+            tx.timers.ensure_due_by(join_key(kind, step.subject_id), kind, step.subject_id, tx.now)
     if tx.community.runs_itself:
         tx.timers.set(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, min(wakes))
 
@@ -74,7 +74,7 @@ def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) in coming:
             continue
-        tx.routine.drop_notice(notice)
+        tx.routine.delete_notice(notice)
         if notice.routine is Routine.FINAL:
             remind_to_certify(tx, notice.subject_id)
         else:
@@ -96,7 +96,7 @@ def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
     for start in range(0, len(subject_ids), size):
         together = subject_ids[start : start + size]
         for subject_id in together:
-            tx.routine.announce(routine, subject_id, together[0])
+            tx.routine.save_notice(routine, subject_id, together[0])
         notice = (
             FinalResultsNotice(tuple(together))
             if routine is Routine.FINAL

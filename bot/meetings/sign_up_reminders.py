@@ -106,8 +106,8 @@ class SignUpLastCall(Reminder):
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
-        organisations = tx.organisations.all()
-        tx.read_people(organisations)
+        organisations = tx.organisations.all_listed()
+        tx.preload_people(organisations)
         asked = {member for own in organisations for member in list_delegates(tx, own.id, *Rank)}
         return list_recipients(tx, asked - tx.sign_ups.answers(ctx.deadline.subject_id).keys())
 
@@ -215,7 +215,7 @@ class AnswerEntered(Notification):
 
 def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
     """Whether a private message only asks its reader to sign up. It then shows the answer by itself."""
-    message = tx.messages.find(reference, reader_id) if reference else None
+    message = tx.messages.find_by_reference(reference, reader_id) if reference else None
     asking = (SignUpReminder.name, SignUpLastCall.name, SignUpWithdrawn.name, AnswerEntered.name)
     return message is not None and all(prompt.kind in asking for prompt in message.prompts)
 

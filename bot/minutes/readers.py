@@ -35,7 +35,7 @@ def list_rounds(tx: Transaction, minutes: Minutes) -> Iterator[Vote]:
         number: int | None = call
         while number is not None:
             yield expect(tx.votes.get(number))
-            number = tx.vote_history.rerun_as(number)
+            number = tx.vote_history.find_rerun_id(number)
 
 
 def _is_about(tx: Transaction, vote: Vote, minutes: Minutes, version: MinutesVersion) -> bool:

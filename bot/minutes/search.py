@@ -33,7 +33,7 @@ def index_minutes(tx: Transaction, minutes: Minutes, localizers: Localizers) -> 
 
 
 def _index_when_due(due: DueTimer) -> None:
-    for meeting_id in due.tx.minutes.list_unindexed()[:1]:
+    for meeting_id in due.tx.minutes.list_unindexed_meeting_ids()[:1]:
         index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.localizers)
 
 

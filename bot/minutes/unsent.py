@@ -71,7 +71,7 @@ def _name_difference(tx: Transaction, meeting: Meeting, difference: Difference) 
         change = _choose(
             difference, CorrectionKind.NEW_ACTION, CorrectionKind.ACTION, CorrectionKind.WITHDRAWN_ACTION
         )
-        return MinutesPart.ACTIONS, change, expect(tx.actions.get_even_withdrawn(int(fact.key))).item_id
+        return MinutesPart.ACTIONS, change, expect(tx.actions.get_including_withdrawn(int(fact.key))).item_id
     entry = expect(tx.decisions.get_by_id(int(fact.key)))
     if not entry.is_decision:
         return MinutesPart.AGENDA, CorrectionKind.DISCUSSION, entry.item_id
@@ -99,7 +99,7 @@ def _name_text(tx: Transaction, meeting: Meeting, kind: Kind, subject: str) -> _
             return (
                 MinutesPart.ACTIONS,
                 CorrectionKind.ACTION,
-                expect(tx.actions.get_even_withdrawn(int(subject))).item_id,
+                expect(tx.actions.get_including_withdrawn(int(subject))).item_id,
             )
         case Kind.DECISION:
             decisions = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision)

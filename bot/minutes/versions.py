@@ -90,7 +90,7 @@ def _store_version(tx: Transaction, meeting: Meeting, content: Content, by: int 
     text = content.to_json()
     if before and before.latest.content == text:
         return before
-    minutes = tx.minutes.add(meeting.id, text, by)
+    minutes = tx.minutes.add_version(meeting.id, text, by)
     tx.log.append(
         "note-drafted",
         Key.MINUTES.of(meeting.id),
@@ -106,7 +106,7 @@ def _circulate_again(
     """Gives everybody at least 48 hours to object to a correction, as after an objection."""
     call = vote_facts.find_call(tx, vote)
     if not call.objections and call.closes_at < tx.now + MIN_TIME_LEFT:
-        tx.votes.extend(vote.id, tx.now + MIN_TIME_LEFT)
+        tx.votes.set_deadline(vote.id, tx.now + MIN_TIME_LEFT)
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + MIN_TIME_LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
     objectors = ask_objectors(tx, vote, answered, minutes.latest.number, by)
@@ -118,7 +118,7 @@ def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
     """Tells people about the actions that the unsent corrections have given them, changed or taken."""
     corrected = (one for one in list_differences(tx, minutes) if one.fact.kind is FactKind.ACTION)
     for difference in corrected:
-        action = expect(tx.actions.get_even_withdrawn(int(difference.fact.key)))
+        action = expect(tx.actions.get_including_withdrawn(int(difference.fact.key)))
         if action.done_at:
             continue
         key = Key.ACTION.of(action.id, "corrected", minutes.latest.number)

@@ -135,11 +135,11 @@ def _find_ways(
             is_wanted = kind.timing is Timing.URGENT or not member.has_stopped_mail
             yield member.id, Way.DIRECT if mails and is_wanted else Way.BLOCKED
         return
-    works = tx.accounts.check_reach({member.id for member in members})
+    works = tx.accounts.map_reachability({member.id for member in members})
     needs_mail = mails and (kind.audience.skips_browser or any(member.id not in works for member in members))
-    mailed = {*tx.mailboxes.list_readers()} if needs_mail else set()
+    mailed = {*tx.mailboxes.list_email_readers()} if needs_mail else set()
     invited = _list_invited(tx) if needs_mail and kind.overrides("render_for_invited") else set()
-    in_chat = tx.accounts.list_in_chat(works) if kind.audience.skips_browser else set()
+    in_chat = tx.accounts.list_members_in_chat(works) if kind.audience.skips_browser else set()
     for member in members:
         if kind.audience.skips_browser and member.id not in mailed and member.id not in in_chat:
             continue
@@ -155,7 +155,7 @@ def _find_ways(
 
 def _list_invited(tx: Transaction) -> set[int]:
     """The people whose last invitation has arrived or is on its way."""
-    latest = tx.deliveries.latest_by_member(INVITATION_KIND)
+    latest = tx.deliveries.map_latest_by_member(INVITATION_KIND)
     return {member for member, (_, state) in latest.items() if state in (PromptState.NEW, PromptState.SENT)}
 
 

@@ -53,7 +53,7 @@ class ChangeNotice(Notification):
         changed = find_differences(before, after)
         if not changed:
             return
-        waiting = tx.deliveries.take_back(cls.name, subject_id)
+        waiting = tx.deliveries.delete_untried(cls.name, subject_id)
         heard: dict[int, Facts] = dict.fromkeys(readers, changed)
         for prompt in waiting:
             if prompt.member_id is not None:
@@ -67,7 +67,9 @@ class ChangeNotice(Notification):
             key = join_key(cls.name, subject_id, tx.now, hash_text(data)[:12])
             cls.load(subject_id, data).send(tx, members, key=key, deadline=deadline)
         earlier_limits = (prompt.deadline for prompt in waiting if prompt.deadline - MIN_TIME_TO_ACT > tx.now)
-        tx.deliveries.hold(cls.name, subject_id, find_telling_time(tx.now, min([starts_at, *earlier_limits])))
+        tx.deliveries.reschedule_untried(
+            cls.name, subject_id, find_telling_time(tx.now, min([starts_at, *earlier_limits]))
+        )
 
 
 def _write_facts(facts: Facts) -> str:

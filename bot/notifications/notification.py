@@ -178,7 +178,7 @@ class Notification:
         readers = (recipient.member.id for recipient, way in audience if way.is_planned)
         prompts = [self.to_prompt(join_key(key, one), one, tx.now, deadline or tx.now) for one in readers]
         if tx.deliveries.plan(prompts):
-            tx.drawings.note_told(subject_id)
+            tx.drawings.note_notification(subject_id)
 
     def to_prompt(self, key: str, reader_id: int | None, due_at: datetime, deadline: datetime) -> Prompt:
         subject_id, data = self.dump()

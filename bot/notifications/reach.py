@@ -87,8 +87,8 @@ def name_channels(tx: Transaction, group_id: int, reader_id: int | None) -> list
     """The names of a group's channels. Only the people in a private channel learn its name."""
     readers = () if reader_id is None else (reader_id,)
     names = []
-    for channel in tx.rosters.list_known(group_id):
-        is_hidden = channel.entrance.is_private and not tx.rosters.list_inside([channel], readers)
+    for channel in tx.rosters.list_channels(group_id):
+        is_hidden = channel.entrance.is_private and not tx.rosters.list_members_in([channel], readers)
         names.append("" if is_hidden else channel.entrance.name or "")
     return names
 

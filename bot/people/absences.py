@@ -16,9 +16,9 @@ from bot.ports.timers import TimerKind
 def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> None:
     """Makes somebody absent from now on, or present without `until`."""
     if tx.people.member(member_id).find_absence_end(tx.now):
-        tx.deliveries.hurry(member_id)  # messages wait for the end that is replaced now
+        tx.deliveries.make_due_for_member(member_id)  # messages wait for the end that is replaced now
     tx.people.set(member_id, away_until=until)
-    tx.absences.set(member_id, until or tx.now)
+    tx.absences.set_current(member_id, until or tx.now)
     partners = (partner.id for partner in list_mandate_partners(tx, member_id))
     AbsenceChanged(member_id).send(tx, partners, key=join_key("away", member_id, tx.now))
     payload = {"until": until.isoformat()} if until else {}
@@ -27,15 +27,15 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
 
 def plan_absence(tx: Transaction, member_id: int, since: datetime, until: datetime) -> None:
     """Replaces the absence that somebody has planned."""
-    tx.absences.drop_planned(member_id)
+    tx.absences.delete_planned(member_id)
     tx.absences.add(member_id, since, until)
     key = join_key("absence", member_id, since)
-    tx.timers.hasten(key, TimerKind.ABSENCE_BEGINS, member_id, since)
+    tx.timers.ensure_due_by(key, TimerKind.ABSENCE_BEGINS, member_id, since)
 
 
 def begin_absence(due: DueTimer) -> None:
     """Begins a planned absence, unless it was dropped or replaced."""
-    absences = due.tx.absences.list_ahead(due.subject_id)
+    absences = due.tx.absences.list_current_and_planned(due.subject_id)
     if any(absence.since == due.at for absence in absences):
         ends = (absence.until for absence in absences if absence.since <= due.tx.now)
         change_absence(due.tx, due.subject_id, max(ends))

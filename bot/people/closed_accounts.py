@@ -17,7 +17,7 @@ _OWN_CODES = ("sign-in", "link", "link-pending", "mail-code")
 def note_account(tx: Transaction, key: IdentityKey, *, is_closed: bool) -> None:
     """Acts on what a platform says about an account. Hearing it again changes nothing."""
     if is_closed:
-        tx.channel_people.drop_profile(key)
+        tx.channel_people.delete_profile(key)
     account = tx.accounts.lock(key)
     if account is None:
         return

@@ -18,7 +18,7 @@ def start_mandates(tx: Transaction, member_id: int) -> None:
     """Gives somebody who has come the mandates for which they were named, and tells their colleagues."""
     if not tx.accounts.of_member(member_id):
         return
-    for mandate in tx.delegations.take_over(member_id):
+    for mandate in tx.delegations.appoint_successor(member_id):
         details = {"member": member_id, "rank": mandate.rank.value}
         tx.log.append("delegate-arrived", Key.ORGANISATION.of(mandate.organisation_id), details, member_id)
         tell_about_delegate(tx, mandate, {member_id})

@@ -32,13 +32,13 @@ def may_enrol_at_once(tx: Transaction, member: Member) -> bool:
     """Whether somebody of an admitted workspace needs no confirmation, because they have never left."""
     if member.organisation_id is not None or not tx.community.is_club:
         return False
-    own = tx.organisations.find_own(member.id)
+    own = tx.organisations.find_personal(member.id)
     return own is None or own.unlisted is not UnlistedReason.ENDED
 
 
 def find_or_add_own(tx: Transaction, member: Member, unlisted: UnlistedReason | None) -> Organisation:
-    own = tx.organisations.find_own(member.id)
-    return own or tx.organisations.add_own(member, tx.community.kinds[0].slug, unlisted)
+    own = tx.organisations.find_personal(member.id)
+    return own or tx.organisations.add_personal(member, tx.community.kinds[0].slug, unlisted)
 
 
 def require_confirmation(tx: Transaction, member: Member) -> None:
@@ -55,8 +55,8 @@ def give_up_own(tx: Transaction, gone: Member, kept: Member) -> None:
         answer = tx.sign_ups.registration(meeting.id, gone.organisation_id)
         if answer and not tx.sign_ups.registration(meeting.id, kept.organisation_id):
             tx.sign_ups.register(meeting.id, kept.organisation_id, answer.attendance, kept.id)
-        tx.sign_ups.drop(meeting.id, gone.organisation_id)
-    tx.memberships.transfer(gone.id, kept.organisation_id)
+        tx.sign_ups.delete_registration(meeting.id, gone.organisation_id)
+    tx.memberships.change_organisation(gone.id, kept.organisation_id)
     tx.delegations.end_all(gone.id)
     tx.organisations.unlist(gone.organisation_id, UnlistedReason.ENDED)
 
@@ -73,7 +73,7 @@ def change_members(tx: Transaction) -> None:
     for claim in tx.claims.list_open():
         if claim.organisation_id in other_kind:
             end_claim(tx, claim)
-    for listed in tx.organisations.all():
+    for listed in tx.organisations.all_listed():
         if listed.id in other_kind:
             _end_listed(tx, listed)
 
@@ -81,7 +81,7 @@ def change_members(tx: Transaction) -> None:
 def _end_listed(tx: Transaction, listed: Organisation) -> None:
     tx.organisations.unlist(listed.id, UnlistedReason.ENDED)
     for meeting in tx.meetings.upcoming():
-        tx.sign_ups.drop(meeting.id, listed.id)
+        tx.sign_ups.delete_registration(meeting.id, listed.id)
     for member in tx.people.list_confirmed(listed.id):
         tx.delegations.end_all(member.id)
         tx.people.set(member.id, organisation_id=None)
@@ -89,10 +89,10 @@ def _end_listed(tx: Transaction, listed: Organisation) -> None:
             _keep_groups_as_wishes(tx, member)
         else:
             own = enrol(tx, tx.people.member(member.id))
-            tx.memberships.transfer(member.id, expect(own.organisation_id))
+            tx.memberships.change_organisation(member.id, expect(own.organisation_id))
 
 
 def _keep_groups_as_wishes(tx: Transaction, member: Member) -> None:
     for held in sorted(tx.memberships.of_member(member.id), key=lambda held: held.role in OFFICE_ROLES):
-        tx.join_wishes.keep(member.id, held.group_id, held.role)
+        tx.join_wishes.add(member.id, held.group_id, held.role)
         tx.memberships.leave(held.group_id, member.id)

@@ -40,7 +40,7 @@ def schedule_erasure(
     """Schedules an erasure and returns its date. Tells the person if they did not ask for it themselves."""
     refuse_last_secretary(tx, person)
     due_at = tx.now + after
-    tx.erasures.request(person.id, by, due_at)
+    tx.erasures.schedule(person.id, by, due_at)
     tx.log.append("forgetting-asked", Key.MEMBER.of(person.id), {"due": due_at.isoformat()}, by)
     if by != person.id:
         ErasurePlanned(person.id).send(
@@ -51,10 +51,10 @@ def schedule_erasure(
 
 def reschedule_erased(tx: Transaction, gone: Iterable[int]) -> bool:
     """Schedules the erasure of people who were erased after the backup. Returns whether there are any."""
-    back = [erased_id for erased_id in sorted(gone) if tx.erasures.is_known(erased_id)]
+    back = [erased_id for erased_id in sorted(gone) if tx.erasures.is_existing_member(erased_id)]
     for member_id in back:
         tx.erasures.cancel(member_id)
-        tx.erasures.request(member_id, member_id, tx.now)
+        tx.erasures.schedule(member_id, member_id, tx.now)
     return bool(back)
 
 

@@ -47,14 +47,14 @@ def _choose_account(
 def _keep_one_person(tx: Transaction, known: Identity, key: IdentityKey, homes: Sequence[str]) -> None:
     """Gives the account `key` to the person whom we know under the same user id."""
     account = tx.accounts.get(key)
-    accounts = tx.accounts.list_with_id(key.platform, key.user)
+    accounts = tx.accounts.list_by_user_id(key.platform, key.user)
     doubles = {other.member_id for other in accounts} - {known.member_id}
     if account and not doubles:
         return
     if tx.is_snapshot:
         raise NotIntroduced
     if account is None and (known.key.tenant in homes or _is_of_member(tx, known)):
-        tx.accounts.introduce(key, known.member_id, Hints())
+        tx.accounts.add(key, known.member_id, Hints())
     elif account is None:  # it was stored without a profile
         tx.accounts.set_tenant(known, key.tenant)
     kept = tx.people.member(known.member_id)

@@ -52,7 +52,7 @@ def identify_sender(tx: Transaction, request: Request, localizers: Localizers) -
 
 def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
     """The sender of a request, if their account is known."""
-    known = tx.accounts.meet(request.identity, request.conversation, request.hints)
+    known = tx.accounts.record_use(request.identity, request.conversation, request.hints)
     if known is None:
         return None
     if known.previous_hints is not None:
@@ -97,7 +97,7 @@ def _add_member(tx: Transaction, request: Request, localizers: Localizers) -> No
     member = tx.people.add(name, language, zone)
     # The mail address is left out, so that it counts as new when the member is met next. Then we look for
     # others with it.
-    tx.accounts.introduce(request.identity, member.id, replace(hints, name=name, mail=""))
+    tx.accounts.add(request.identity, member.id, replace(hints, name=name, mail=""))
 
 
 def _update_profile(tx: Transaction, sender: KnownPerson, before: Hints, now: Hints) -> KnownPerson:
@@ -128,7 +128,7 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
     is_new_address = sender.previous_hints is not None and sender.previous_hints.mail != request.hints.mail
     if sender.member.organisation_id is not None and not is_new_address:
         return sender
-    others = [m for m in tx.people.find_by_address(request.hints.mail) if m.id != sender.member.id]
+    others = [m for m in tx.people.find_by_email(request.hints.mail) if m.id != sender.member.id]
     owner = find_account_owner(tx, sender.identity)
     likeness = {
         m.id: compare_members(

@@ -81,7 +81,7 @@ def leave_organisation(
 
 def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
     """Refuses to end a membership on which other organisations or the whole secretariat depend."""
-    if parts := [other.name for other in tx.organisations.all() if other.parent_id == organisation.id]:
+    if parts := [other.name for other in tx.organisations.all_listed() if other.parent_id == organisation.id]:
         raise Refusal(
             "The membership of {organisation} cannot be ended while it has sub-organisations.",
             organisation=organisation.name,

@@ -107,7 +107,7 @@ class Register:
     def list_holders(self, organisation_id: int) -> dict[Rank, PlannedPerson]:
         """The delegate and the alternate of an organisation, or those who are named to take over."""
         delegations = self._tx.delegations
-        named = (*delegations.successors(organisation_id), *delegations.of_organisation(organisation_id))
+        named = (*delegations.list_successors(organisation_id), *delegations.of_organisation(organisation_id))
         return {held.rank: self._stored[held.member_id] for held in named if held.group_id is None}
 
     def find_membership(self, entry: PlannedPerson, group_id: int, role: Role) -> Membership | None:

@@ -70,7 +70,7 @@ def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mappi
             continue
         newcomer = tx.accounts.get(IdentityKey(platform, tenant, now))
         if newcomer is None:
-            tx.accounts.add_id(known, now)
+            tx.accounts.copy_with_user_id(known, now)
         elif newcomer.member_id != known.member_id:
             both = tx.people.member(newcomer.member_id), tx.people.member(known.member_id)
             with suppress(Refusal):  # both can vote now; the secretariat can merge them later

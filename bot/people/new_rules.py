@@ -137,7 +137,7 @@ def _update_drafts(tx: Transaction, before: Community) -> None:
         old = before.find_profile(vote.rule.profile)
         new = tx.community.find_profile(vote.rule.profile)
         if old and new and old.quorum != new.quorum:
-            tx.votes.redraft(vote.id, replace(vote.rule, quorum=new.quorum))
+            tx.votes.set_rule(vote.id, replace(vote.rule, quorum=new.quorum))
 
 
 def _keep_near_deadlines(tx: Transaction, before: Community) -> None:
@@ -154,7 +154,7 @@ def _keep_near_deadlines(tx: Transaction, before: Community) -> None:
 def _take_back_reminders(tx: Transaction, before: Community) -> None:
     """Reminders enter the outbox an hour early. The next planning adds again those that still apply."""
     for rule in before.prompts:
-        tx.deliveries.take_back_coming(rule.about, key_start=join_key(rule.slug, ""))
+        tx.deliveries.delete_not_yet_due(rule.about, key_prefix=join_key(rule.slug, ""))
 
 
 def tell_lost_settings(tx: Transaction, lost: Settings) -> None:

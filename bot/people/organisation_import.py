@@ -50,7 +50,7 @@ def read_organisations(
         for l10n in spoken
         for name in l10n.names("language", code)
     )
-    remembered = tx.organisations.list_class_words().items()
+    remembered = tx.organisations.map_class_words().items()
     earlier = (
         (build_choice_name("class", word), kind)
         for word, kind in remembered
@@ -60,7 +60,9 @@ def read_organisations(
         text,
         community.kinds,
         list_column_names(spoken),
-        tuple(organisation.name for organisation in tx.organisations.all() if not organisation.is_person),
+        tuple(
+            organisation.name for organisation in tx.organisations.all_listed() if not organisation.is_person
+        ),
         truths,
         languages,
         (*earlier, *chosen),
@@ -95,13 +97,15 @@ def load_plan(tx: Transaction, plan: ImportPlan, by: int | None) -> None:
     load_organisations(tx, plan.new_organisations)
     if not plan.people:
         return
-    homes = {organisation.name: organisation.id for organisation in tx.organisations.all()}
+    homes = {organisation.name: organisation.id for organisation in tx.organisations.all_listed()}
     members = {entry: _load_person(tx, entry, homes, by) for entry in plan.people}
     # A group needs a founder, and the operator may load a list before there is a secretary.
     founder = by or (*list_secretary_ids(tx), *(member.id for member in members.values()))[0]
     for name in plan.new_groups:
         names = ((tx.community.languages[0], name),)
-        founded = tx.groups.found(GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, ()), founder)
+        founded = tx.groups.add_active(
+            GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, ()), founder
+        )
         tx.log.append("group-founded", Key.GROUP.of(founded.id), {"group": founded.slug}, by)
     if plan.new_groups:
         suggest_to_coming(tx)
@@ -124,7 +128,7 @@ def _load_person(tx: Transaction, entry: PlannedPerson, homes: Mapping[str, int]
             tx.people_lists.add_person(entry.name, entry.mail, entry.language, home, defaults)
         )
     elif entry.mail and not member.mail and not tx.accounts.of_member(member.id):
-        tx.people.correct(member.id, mail=entry.mail)
+        tx.people.override_profile(member.id, mail=entry.mail)
     if member.organisation_id is None:
         member = _confirm(tx, member, home, by)
     if entry.rank:
@@ -160,7 +164,7 @@ def _give_role(tx: Transaction, group: Group, member: Member, role: Role, by: in
 def load_organisations(tx: Transaction, rows: Sequence[OrganisationRow]) -> tuple[int, int]:
     """Adds what is not registered yet, and changes nothing else. Returns (added, known before)."""
     new = select_new_rows(tx, rows)
-    for added in tx.organisations.add_all(new, tx.community.languages[0], tx.community.zone):
+    for added in tx.organisations.import_all(new, tx.community.languages[0], tx.community.zone):
         tx.log.append("organisation-added", Key.ORGANISATION.of(added), {"organisation": added})
     for mail in filter(None, (row.mail for row in new)):
         _join_former_entry(tx, mail)
@@ -172,7 +176,7 @@ def _join_former_entry(tx: Transaction, mail: str) -> None:
 
     If they sign in with a browser, it asks the secretariat. People in chat are recognised when they write.
     """
-    entries = tx.people.find_by_address(mail)
+    entries = tx.people.find_by_email(mail)
     listed = [member for member in entries if member.organisation_id is not None]
     for former in entries if len(listed) == 1 else ():
         platforms = {account.key.platform for account in tx.accounts.of_member(former.id)}

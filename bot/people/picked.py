@@ -30,7 +30,7 @@ def introduce_picked(tx: Transaction, request: Request, localizers: Localizers) 
 
 def introduce_person(tx: Transaction, theirs: Request, localizers: Localizers) -> None:
     """Stores somebody whom a secretary has chosen, as if they had sent this request."""
-    tx.channel_people.let_in(theirs.identity)
+    tx.channel_people.undo_leave_out(theirs.identity)
     if theirs.identity.platform is Platform.SLACK:
         theirs = place_sender(tx, theirs, (theirs.conversation.tenant,))
     identify_sender(tx, theirs, localizers)

@@ -53,12 +53,12 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
         member = join_members(tx, member, tx.people.member(listed), listed)
     if organisation is not None:
         tx.people.set(member.id, organisation_id=organisation)
-    tx.people.correct(member.id, name=payload["name"])
+    tx.people.override_profile(member.id, name=payload["name"])
     is_corrected = listed is not None and member.mail and "mail" in member.own  # perhaps since the invitation
     if payload.get("mail") and not is_corrected:
-        tx.people.correct(member.id, mail=payload["mail"])
+        tx.people.override_profile(member.id, mail=payload["mail"])
     if payload.get("role"):
-        tx.people.grant(member.id, payload["role"])
+        tx.people.grant_role(member.id, payload["role"])
     if is_of_people:
         enrol(tx, tx.people.member(member.id))
     tx.accounts.give_up_closed(member.id)
@@ -108,6 +108,6 @@ def _find_web_identity(tx: Transaction, member: Member, hints: Hints) -> Identit
                 tx.accounts.mark_unreachable(identity.key, None)
             return identity.key
     key = IdentityKey(Platform.WEB, "web", secrets.token_hex(8))
-    tx.accounts.introduce(key, member.id, hints)
+    tx.accounts.add(key, member.id, hints)
     start_mandates(tx, member.id)
     return key

@@ -65,7 +65,7 @@ def use_start_code(tx: Transaction, typed: str, account: IdentityKey, member: Me
             remedy="Enter the setup code in the workspace that was chosen when Plenary was installed.",
         )
     member = _join_awaited(tx, member, payload)
-    tx.people.grant(member.id, "secretary")
+    tx.people.grant_role(member.id, "secretary")
     tx.log.append("secretary-named", Key.MEMBER.of(member.id), {"member": member.id}, member.id)
     for place in places:
         tenant = tx.tenants.get(*place)
@@ -97,5 +97,5 @@ def _join_awaited(tx: Transaction, member: Member, payload: Mapping[str, Any]) -
         return member
     kept = join_members(tx, member, awaited, awaited.id)
     if kept.name == kept.mail:  # the settings have no name
-        tx.people.correct(kept.id, name=member.name)
+        tx.people.override_profile(kept.id, name=member.name)
     return kept

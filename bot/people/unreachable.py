@@ -51,17 +51,17 @@ def find_obstacle(
 
 
 def list_unreached(tx: Transaction) -> list[tuple[Member, UnreachableReason]]:
-    acting = tx.people.list_acting_without_chat()
-    tx.read_people(acting)
+    acting = tx.people.list_officers_without_chat()
+    tx.preload_people(acting)
     return select_unreached(tx, acting)
 
 
 def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, UnreachableReason]]:
     """The first of them with a number above `after`. Few are checked, because votes may wait for this."""
-    following = (member for member in tx.people.list_acting_without_chat() if member.id > after)
+    following = (member for member in tx.people.list_officers_without_chat() if member.id > after)
     return select_unreached(tx, islice(following, LOOKED_AT))
 
 
 def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, UnreachableReason]]:
-    invited = tx.deliveries.latest_by_member(InvitationMail.name)
+    invited = tx.deliveries.map_latest_by_member(InvitationMail.name)
     return [(member, why) for member in members if (why := find_obstacle(tx, member, invited))]

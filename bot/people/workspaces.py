@@ -50,11 +50,11 @@ def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
 def admit_workspace(tx: Transaction, connection: Connection, owner_id: int | None, by: int) -> None:
     """Lets the people of a workspace or tenant take part. `owner_id` is its organisation."""
     platform, key = connection
-    has_waited = any((entry.platform, entry.key) == connection for entry in tx.tenants.list_waiting())
+    has_waited = any((entry.platform, entry.key) == connection for entry in tx.tenants.list_pending())
     tx.tenants.admit(platform, key, owner_id)
     tenant = expect(tx.tenants.get(platform, key))
     if has_waited:
-        keys = (IdentityKey(platform, key, user) for user in tx.accounts.list_ids(platform, key))
+        keys = (IdentityKey(platform, key, user) for user in tx.accounts.list_user_ids(platform, key))
         waiting = {account.member_id for account in map(tx.accounts.get, keys) if account} - {by}
         WorkspaceAdmitted(tenant.id).send(tx, waiting, key=join_key("admitted", tenant.id))
     tx.log.append("tenant-admitted", Key.TENANT.of(tenant.id), {"platform": platform.value, "key": key}, by)
@@ -84,8 +84,8 @@ def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) 
 def note_members(tx: Transaction, channel: ConversationKey, left: Sequence[str]) -> None:
     """Removes the users who have `left` at once, and has the members of the channel or team read again."""
     for conversation_id in tx.rosters.list_affected(channel):
-        tx.rosters.remove(conversation_id, channel.platform, left)
-        tx.rosters.hasten(conversation_id)
+        tx.rosters.remove_users(conversation_id, channel.platform, left)
+        tx.rosters.refresh_soon(conversation_id)
     for user in left:  # Teams gives no other sign when an account is deleted
         if account := tx.accounts.get(IdentityKey(channel.platform, channel.tenant, user)):
             tx.accounts.plan_check(account.id, tx.now)
@@ -94,7 +94,7 @@ def note_members(tx: Transaction, channel: ConversationKey, left: Sequence[str])
 def doubt_channel(tx: Transaction, channel: ConversationKey) -> None:
     """Forgets who is in a channel, or in the channels of a team, until the platform says so again."""
     for conversation_id in tx.rosters.list_affected(channel):
-        tx.rosters.forget(conversation_id)
+        tx.rosters.delete(conversation_id)
 
 
 def tell_about_cuts(tx: Transaction) -> None:

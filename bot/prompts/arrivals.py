@@ -18,8 +18,8 @@ from bot.prompts.planning import DAY, find_delivery_time, list_schedules
 
 
 def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, DeliveryStatus]:
-    tx.read_people(sent)
-    invited = tx.deliveries.latest_by_member(InvitationMail.name)
+    tx.preload_people(sent)
+    invited = tx.deliveries.map_latest_by_member(InvitationMail.name)
     return {reader: find_arrival(tx, posted, invited) for reader, posted in sent.items()}
 
 
@@ -60,7 +60,7 @@ _INVITED: Mapping[str, DeliveryStage] = {
 
 
 def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
-    invited = tx.deliveries.latest_by_member(InvitationMail.name).values()
+    invited = tx.deliveries.map_latest_by_member(InvitationMail.name).values()
     stages = dict(_INVITED)
     if EMAIL_CONNECTION in tx.senders.list_broken():
         stages[PromptState.NEW] = DeliveryStage.UNREACHED

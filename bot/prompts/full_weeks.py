@@ -38,7 +38,7 @@ def find_time_after_full_week(tx: Transaction, prompts: Sequence[Prompt], member
 def _count_messages(tx: Transaction, member: Member, since: datetime) -> int:
     """Prompts that were sent together count once. An invitation counts as soon as it is due."""
     sent = [one for one in tx.messages.list_sent_to(member.id, LOOKED_AT, _COUNTED) if one[1] >= since]
-    waiting = (one.prompt for one in tx.deliveries.list_waiting_for(member.id) if one.prompt.due_at <= tx.now)
+    waiting = (one.prompt for one in tx.deliveries.list_pending_for(member.id) if one.prompt.due_at <= tx.now)
     invitations = [
         p for p in (*waiting, *(prompt for prompt, _ in sent)) if p.kind == CalendarInvitation.name
     ]

@@ -188,7 +188,7 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
     """All questions to a member, including those whose message is not sent yet."""
     yield from _list_sent(tx, member)
     due = find_open_duties(tx, member)
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     if meeting:
         if due.registration:
             yield _build_prompt(SignUpReminder, meeting.id, meeting.starts_at, member)
@@ -198,7 +198,7 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
             yield _build_prompt(ReportReminder, group.id, meeting.starts_at, member)
     for action in due.actions:
         yield _build_prompt(ActionReminder, action.id, action.due_at, member)
-    for candidate in tx.elections.of_member(member.id):
+    for candidate in tx.elections.list_candidacies(member.id):
         asks = SeatOffered if candidate.seat else CandidateNominated
         yield _build_prompt(asks, candidate.id, tx.now, member)
     for claim in due.claims:
@@ -215,7 +215,7 @@ def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
 def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:
     """Questions from the latest messages, and from messages that wait for the member's hours."""
     sent = tx.messages
-    waiting = [posted.prompt for posted in tx.deliveries.list_waiting_for(member.id)]
+    waiting = [posted.prompt for posted in tx.deliveries.list_pending_for(member.id)]
     all_prompts = (
         *sent.list_sent_to(member.id, LOOKED_AT),
         *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS),

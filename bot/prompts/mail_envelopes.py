@@ -131,7 +131,7 @@ def find_time_after_notice(
     if reads_in_chat(tx, member):
         return None
     uid = CalendarInvitation.from_prompt(invitation).uid
-    for notice in (waiting.prompt for waiting in tx.deliveries.list_waiting_for(member.id)):
+    for notice in (waiting.prompt for waiting in tx.deliveries.list_pending_for(member.id)):
         if uid in _list_uids(tx, [notice], member, l10n, url):
             return max(notice.due_at, tx.now) + AFTER_NOTICE
     return None

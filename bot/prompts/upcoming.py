@@ -65,7 +65,9 @@ def _forecast(tx: Transaction, schedule: Schedule, *, mails: bool) -> Iterator[S
     concerned = [*schedule.kind.recipients(PlanningContext(tx, schedule.deadline, schedule.rule, history))]
     ignored = {one.member.id: [*history.get(one.member.id, ())] for one in concerned}
     times = [replace(time, is_last=time == schedule.times[-1]) for time in schedule.times]
-    channels = len(tx.conversations.followers(tx.groups.plenary.id)) if schedule.is_posted_in_channels else 0
+    channels = (
+        len(tx.conversations.list_followers(tx.groups.plenary.id)) if schedule.is_posted_in_channels else 0
+    )
     for time in (time for time in times if time.at > tx.now):
         asked = (one for one in concerned if one.since <= time.at)
         needing = (one for one in asked if time in list_needed(schedule, times, ignored[one.member.id]))

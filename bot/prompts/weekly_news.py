@@ -46,7 +46,7 @@ class WeeklyGroupNews(Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
         tx = ctx.tx
         deadline = ctx.deadline
-        people = tx.memberships.list_joined_before(deadline.subject_id, deadline.runs_from)
+        people = tx.memberships.list_ids_joined_before(deadline.subject_id, deadline.runs_from)
         if not people:
             return
         week = collect_week(tx, deadline.subject_id, deadline.at)

@@ -209,7 +209,7 @@ class Line:
 
     @cached_property
     def organisations(self) -> Sequence[Named]:
-        return self.find_complete(o.name for o in self.ctx.tx.organisations.all() if not o.is_person)
+        return self.find_complete(o.name for o in self.ctx.tx.organisations.all_listed() if not o.is_person)
 
     @cached_property
     def meetings(self) -> Sequence[Named]:

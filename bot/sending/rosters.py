@@ -66,7 +66,7 @@ class RosterKeeper:
         """Starts to read the rosters that are due, and returns without waiting for a platform."""
         self._tasks = {connection: task for connection, task in self._tasks.items() if not task.done()}
         store = self.store.store
-        for connection in await store.read(lambda tx: tx.rosters.list_due()) - self._tasks.keys():
+        for connection in await store.read(lambda tx: tx.rosters.list_due_connections()) - self._tasks.keys():
             leases = await store.run(partial(_claim, connection=connection))
             self._tasks[connection] = asyncio.create_task(self._renew_all(leases))
 
@@ -191,15 +191,15 @@ def _plan_lookups(tx: ports.Transaction, lease: RosterLease, users: Users) -> li
     """Stores the profiles that need no lookup, and returns the other accounts, the new ones first."""
     channel_id = lease.conversation_id
     keys = [IdentityKey(*lease.address.connection, user) for user in users]
-    times = tx.channel_people.list_lookups(channel_id, keys)
+    times = tx.channel_people.map_lookup_times(channel_id, keys)
     new = [key for key in keys if key not in times]
     due = new + [key for key, at in times.items() if abs(tx.now - at) >= MAX_ROSTER_AGE]
     known = {key: users[key.user] or NO_PROFILE for key in due if users[key.user] or is_decided(tx, key)}
     save_profiles(tx, channel_id, known)
-    tx.channel_people.note_progress(channel_id, lacks_profiles=any(key not in known for key in new))
+    tx.channel_people.set_lacks_profiles(channel_id, lacks_profiles=any(key not in known for key in new))
     unknown = [key for key in due if key not in known]
     if unknown:
-        tx.rosters.plan_reading(channel_id, tx.now + LOOKUPS_RESUME)
+        tx.rosters.schedule_refresh(channel_id, tx.now + LOOKUPS_RESUME)
     return unknown
 
 
@@ -211,9 +211,9 @@ def _save_lookups(
 ) -> None:
     save_profiles(tx, lease.conversation_id, profiles)
     if len(profiles) == len(unknown):
-        tx.channel_people.note_progress(lease.conversation_id, lacks_profiles=False)
+        tx.channel_people.set_lacks_profiles(lease.conversation_id, lacks_profiles=False)
     elif len(profiles) == MOST_LOOKUPS:
-        tx.rosters.plan_reading(lease.conversation_id, tx.now)
+        tx.rosters.schedule_refresh(lease.conversation_id, tx.now)
 
 
 def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Undelivered) -> None:

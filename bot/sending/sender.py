@@ -219,7 +219,7 @@ class Sender:
 
 def mark_cut(tx: ports.Transaction, connection: Connection, reason: str) -> datetime:
     """Notes that nothing gets through, and returns since when. The secretariat gets a message."""
-    tx.timers.hasten(TimerKind.CONNECTION_CUT, TimerKind.CONNECTION_CUT, 0, tx.now)
+    tx.timers.ensure_due_by(TimerKind.CONNECTION_CUT, TimerKind.CONNECTION_CUT, 0, tx.now)
     return tx.senders.mark_broken(connection, reason)
 
 

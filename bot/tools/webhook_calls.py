@@ -40,7 +40,7 @@ class WebhookCaller:
             await self.store.run(self._reseal_secrets)
             self._is_resealed = True
         self._under_way = {number: task for number, task in self._under_way.items() if not task.done()}
-        for number in await self.store.read(lambda tx: tx.webhooks.list_waiting()):
+        for number in await self.store.read(lambda tx: tx.webhooks.list_due_ids()):
             if number not in self._under_way:
                 self._under_way[number] = asyncio.create_task(self._send_all(number))
 
@@ -76,7 +76,7 @@ class WebhookCaller:
             except WebhookCallFailed as failure:
                 await self._handle_failure(call, failure)
                 return False
-        await self._retrying.run(lambda tx: tx.webhooks.mark_told(call, heard=content is not None))
+        await self._retrying.run(lambda tx: tx.webhooks.mark_done(call, was_delivered=content is not None))
         return True
 
     def _claim(self, tx: Transaction, number: int) -> tuple[WebhookCall, Mapping[str, object] | None] | None:

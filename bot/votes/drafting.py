@@ -138,7 +138,7 @@ def preview_draft(
     buttons = [opening] if isinstance(opening, Button) else []
     buttons = [*instead, *buttons] if prefers_other else [*buttons, *instead]
     buttons = [*_add_hand_in(ctx, vote, buttons), *_offer_newer_version(ctx, vote)]
-    if ctx.tx.vote_history.rerun_of(vote.id) is None:
+    if ctx.tx.vote_history.find_original_id(vote.id) is None:
         buttons.append(ctx.button("Edit", "redraft", number, form=True))
     missing, add = _offer_missing_people(ctx, vote)
     if add:
@@ -257,7 +257,7 @@ def name_draft(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
 
 def can_be_changed(tx: Transaction, actor: Actor, vote: Vote) -> bool:
     """Whether somebody may change a draft. If it repeats a vote, its text is fixed."""
-    fixed = tx.elections.of_vote(vote.id) is not None or tx.vote_history.rerun_of(vote.id) is not None
+    fixed = tx.elections.of_vote(vote.id) is not None or tx.vote_history.find_original_id(vote.id) is not None
     return vote.state is VoteState.DRAFT and not fixed and may_change(tx, actor, vote)
 
 

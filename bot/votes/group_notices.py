@@ -55,7 +55,7 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
             aware = facts.list_asked(tx, vote)
         else:
             aware = {one.member.id for one in VoteReminder.recipients(ctx) if one.since <= tx.now}
-            aware |= {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
+            aware |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
         return list_recipients(tx, people - aware)
 
     @classmethod

@@ -58,7 +58,7 @@ def find_usual_profile(possible: Sequence[Profile], *, options: bool, secret: bo
 
 def list_offers(tx: Transaction, actor: Actor, named: str = "") -> list[Offer]:
     """The groups in which somebody may start a vote now. A `named` one stays if it only lacks a meeting."""
-    meets = tx.meetings.next() is not None
+    meets = tx.meetings.current_or_next() is not None
     offers = []
     for group in tx.groups.all():
         fit = tuple(
@@ -166,7 +166,7 @@ def list_repeated_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[s
 
 def can_be_repeated(tx: Transaction, vote: Vote) -> bool:
     """Whether a vote can be the template for a new one. Votes of elections and notes cannot."""
-    is_own = tx.elections.of_vote(vote.id) is None and tx.minutes.find_by_call(vote.id) is None
+    is_own = tx.elections.of_vote(vote.id) is None and tx.minutes.find_by_consensus_call(vote.id) is None
     return is_own and vote.state is not VoteState.DRAFT
 
 

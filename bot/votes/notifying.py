@@ -35,7 +35,7 @@ def ask_for_objections(tx: Transaction, vote: Vote) -> None:
 
 def find_minutes_sender(tx: Transaction, vote: Vote) -> int | None:
     """The person who has sent the minutes round with this call. They need no message about it."""
-    return vote.mover_id if tx.minutes.find_by_call(vote.id) else None
+    return vote.mover_id if tx.minutes.find_by_consensus_call(vote.id) else None
 
 
 def send_result(tx: Transaction, vote: Vote) -> None:
@@ -45,7 +45,7 @@ def send_result(tx: Transaction, vote: Vote) -> None:
     A recount changes what people have read, so everybody who has voted gets it.
     """
     is_endorsement = vote.rule.endorses and vote.state is not VoteState.VOID and is_final(vote)
-    if vote.opened_at is None or tx.minutes.find_by_call(vote.id):
+    if vote.opened_at is None or tx.minutes.find_by_consensus_call(vote.id):
         return
     key = Key.RESULT.of(vote.id, str(vote.result), *(["final"] if is_endorsement else []))
     if recounts := facts.find_withdrawals(tx, vote).after:
@@ -55,7 +55,7 @@ def send_result(tx: Transaction, vote: Vote) -> None:
         OwnVoteResult(vote.id).send(tx, [opener], key=key, deadline=tx.now + NEWS_FOR)
     readers = _list_result_readers(tx, vote) if is_endorsement or not _is_in_outcome(tx, vote) else set()
     if recounts:
-        readers |= {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
+        readers |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
     VoteResult(vote.id).send(tx, readers - {opener}, key=key, deadline=tx.now + NEWS_FOR)
 
 
@@ -65,11 +65,11 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
     Somebody who has voted before their request was sent has no such message.
     """
     people = list_people_in(tx, vote.group_id)
-    by_mail = {*tx.mailboxes.list_readers()}
+    by_mail = {*tx.mailboxes.list_email_readers()}
     readers = people & by_mail
     if vote.rule.body != Body.PLENARY:
         readers |= {reader for reader in by_mail if tx.voters.find_unit_of(vote, reader)}
-    concerned = {ballot.member_id for ballot in tx.ballots.current_ballots(vote.id)}
+    concerned = {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
         concerned |= people
     readers |= concerned - {

@@ -26,7 +26,7 @@ def withdraw_objection(tx: Transaction, vote: Vote, objection: Step, by: int | N
     tx.vote_history.add_step(vote.id, StepKind.WITHDREW, by, objection.unit)
     tx.log.append("objection-withdrawn", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
     if len(call.objections) == 1:
-        tx.votes.extend(vote.id, call.deadline_if_resumed(tx.now))
+        tx.votes.set_deadline(vote.id, call.deadline_if_resumed(tx.now))
     announce_objection(tx, facts.read_vote(tx, vote.id), ObjectionWithdrawn, by)
 
 
@@ -43,7 +43,7 @@ def plan_call(tx: Transaction, vote: Vote) -> ConsensusCall:
     """Sets the timers of an open vote after a step that may have moved its end."""
     call = facts.find_call(tx, vote)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, call.ends_at)
-    if call.objections and tx.minutes.find_by_call(vote.id):
+    if call.objections and tx.minutes.find_by_consensus_call(vote.id):
         wake_call(tx, vote.id, tx.now)
     return call
 
@@ -86,7 +86,7 @@ def keep_objection(tx: Transaction, vote: Vote, objection: Step, by: int) -> Non
 def follow_objections(tx: Transaction, vote_id: int) -> None:
     """Does what is due in a call about minutes, and plans the next step. It can run again without harm."""
     vote = tx.votes.lock(vote_id)
-    if vote is None or vote.state is not VoteState.OPEN or tx.minutes.find_by_call(vote_id) is None:
+    if vote is None or vote.state is not VoteState.OPEN or tx.minutes.find_by_consensus_call(vote_id) is None:
         return
     for answer in facts.find_call(tx, vote).awaiting_reaction:
         if answer.lapses_at and answer.lapses_at <= tx.now:

@@ -130,7 +130,7 @@ class DatePollClosed(PollNotice):
 
 def find_mail_times(tx: Transaction, poll_id: int) -> Mapping[int, datetime]:
     """The members who got a poll by email, each with the time of their latest."""
-    return tx.messages.find_mail_times((PollOpened.name, PollReminder.name, PollCorrected.name), poll_id)
+    return tx.messages.map_last_email_times((PollOpened.name, PollReminder.name, PollCorrected.name), poll_id)
 
 
 def tell_date(tx: Transaction, poll: QuickPoll) -> None:

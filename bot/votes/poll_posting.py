@@ -23,7 +23,7 @@ from bot.votes.poll_rights import sends_messages
 def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     """Shows a poll to the people whom it asks. It asks first if any of them gets a private message."""
     group = None if poll.group_id is None else ctx.tx.groups.get(poll.group_id)
-    channels = ctx.tx.conversations.followers(group.id) if group else ()
+    channels = ctx.tx.conversations.list_followers(group.id) if group else ()
     if group is None:
         _preview_poll(ctx, poll, say_seen_here(ctx))
     elif not sends_messages(ctx.tx, poll, ctx.member):
@@ -44,7 +44,7 @@ def plan_close(ctx: Context, poll: QuickPoll) -> None:
     """Sets the poll's timer, also if that has fired before the poll was reopened."""
     key = join_key("quick-poll", poll.id)
     ctx.tx.timers.cancel(key)
-    ctx.tx.timers.hasten(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
+    ctx.tx.timers.ensure_due_by(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
 
 
 def say_seen_here(ctx: Context) -> Text:
@@ -86,7 +86,7 @@ def check_daily_limit(ctx: Context) -> None:
     if ctx.actor.leads or ctx.is_allowed(Action.ADMINISTER):
         return
     since = ctx.now - POLL_SENDING_INTERVAL
-    asked = ctx.tx.quick_polls.list_asked(ctx.member.id, BEGINNING_OF_TIME)
+    asked = ctx.tx.quick_polls.list_by_asker(ctx.member.id, BEGINNING_OF_TIME)
     recent = (poll for poll in asked if poll.group_id is not None and poll.closes_at > since)
     kinds = (PollOpened.name, PollReminder.name)
     starts = (ctx.tx.deliveries.find_first_planned(kinds, poll.id) for poll in recent)

@@ -135,7 +135,7 @@ def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:
     """A withdrawn remark comes back with any words, a hidden one only with other words."""
     if text == remark.markdown and (remark.hidden or remark.withdrawn_at is None):
         return remark
-    tx.remarks.reword(remark.id, text)
+    tx.remarks.edit(remark.id, text)
     return _log_change(tx, remark, "remark-edited")
 
 
@@ -145,7 +145,7 @@ def withdraw_remark(tx: Transaction, remark: Remark, *, is_deleted: bool = False
         tx.remarks.withdraw(remark.id, is_deleted=is_deleted)
         return _log_change(tx, remark, "remark-withdrawn")
     if remark.is_deleted and not is_deleted:
-        tx.remarks.keep_withdrawn(remark.id)
+        tx.remarks.make_withdrawal_final(remark.id)
     return remark
 
 

@@ -151,7 +151,7 @@ class VoteReminder(BallotRequest, Reminder):
             return
         extended_at = find_last_extension(tx, vote)
         silent_units = facts.list_silent_units(tx, vote)
-        tx.read_people(silent_units)
+        tx.preload_people(silent_units)
         for unit in silent_units:
             for member, asked_since in facts.list_voters(tx, vote, unit.id):
                 yield Recipient(member, cls(vote.id, unit.id), since=max(asked_since, extended_at))

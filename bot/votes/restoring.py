@@ -41,8 +41,8 @@ def begin_epoch(tx: Transaction) -> Restored:
     """
     epoch = tx.epochs.begin()
     tx.timers.postpone_due(tx.now + GRACE)
-    tx.slots.repeat_all()
-    held_back = tx.deliveries.park_doubtful()
+    tx.slots.resend_after_restore()
+    held_back = tx.deliveries.park_possibly_sent()
     opened = tx.votes.list_in_state(states=(VoteState.OPEN,), limit=EVERY)
     for vote in opened:
         _suspend(tx, vote, epoch)
@@ -54,10 +54,10 @@ def begin_epoch(tx: Transaction) -> Restored:
 
 def adopt_copy(tx: Transaction, before: HighWaterMark, given: Mapping[str, int]) -> Restored | None:
     """Treats an older copy like a restored backup. Returns None if another replica has already done this."""
-    copied = tx.epochs.read_progress()
+    copied = tx.epochs.read_high_water_mark()
     if copied.life_id != before.life_id or copied.last_entry_at is None or before.last_entry_at is None:
         return None
-    tx.epochs.skip_numbers(given)
+    tx.epochs.skip_ids(given)
     tx.epochs.mark_as_backup(copied.last_entry_at)
     restored = begin_epoch(tx)
     missing = {"missing": before.entry_count - copied.entry_count, "until": before.last_entry_at.isoformat()}

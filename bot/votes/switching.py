@@ -34,7 +34,7 @@ def find_switch_obstacle(tx: Transaction, actor: Actor, vote: Vote) -> Refusal |
 def find_content_obstacle(tx: Transaction, vote: Vote) -> Refusal | None:
     """Why not even the secretariat can switch it."""
     newer = expect(find_newer_version(tx, vote))
-    if tx.vote_history.rerun_of(vote.id) is not None:
+    if tx.vote_history.find_original_id(vote.id) is not None:
         return Refusal(
             "Vote {number} is a rerun of an earlier vote, so its text cannot be changed.", number=vote.id
         )

@@ -1,6 +1,7 @@
-"""SQLite for a demonstration: one connection, which runs all work immediately in the caller's thread.
+"""The SQLite store of the demo: one connection, which runs all work at once in the caller's thread.
 
-It waits for no threads and never syncs the disk, so half a year passes in seconds.
+It waits for no threads and never syncs the disk, so half a year can be simulated in seconds. The demo can
+also start again: `save_beginning` copies the database, and `rewind` restores that copy.
 """
 
 from __future__ import annotations
@@ -16,18 +17,23 @@ from typing import TypeVar, cast
 
 from bot.ports import Transaction
 from bot.ports.community import ReadCommunity
-from store.engine.sqlite import connect_carelessly, migrate
-from store.engine.sqlite_file import ProcessLock, keep_private
+from store.engine.sqlite import connect_without_sync, migrate_file
+from store.engine.sqlite_file import ProcessLock, make_file_private
 from store.statements.sql import Clock
-from store.transaction import Transactions
+from store.transaction import TransactionFactory
 
 T = TypeVar("T")
-BEGINNING = "beginning.sqlite"
+BEGINNING_FILE_NAME = "beginning.sqlite"
+"""The copy that `rewind` restores. It is in the same folder as the database."""
 
 
-def set_aside(path: Path) -> None:
-    """Renames the folder of a database that cannot be rewound: an older version's, or an unfinished one."""
-    if path.exists() and not path.with_name(BEGINNING).exists():
+def move_aside_if_not_rewindable(path: Path) -> None:
+    """Renames the folder of a database that has no copy to rewind to.
+
+    Such a database is from an older version, or is unfinished.
+    """
+    if path.exists() and not path.with_name(BEGINNING_FILE_NAME).exists():
+        # Raises `StoreInUse` if another process is using the database.
         ProcessLock(path).release()
         path.parent.rename(mkdtemp(prefix=f"{path.parent.name}-", dir=path.parent.parent))
 
@@ -36,44 +42,49 @@ class InlineStore:
     """Implements `bot.ports.Store` for one event loop. After a power failure its file may be damaged."""
 
     def __init__(self, path: Path, parse: ReadCommunity, clock: Clock) -> None:
-        with ExitStack() as opened:
+        with ExitStack() as cleanup:
             path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-            opened.callback(ProcessLock(path).release)
-            self._beginning = path.with_name(BEGINNING)
-            keep_private(path)
-            for file in filter(Path.exists, (path, self._beginning)):
-                migrate(file)
-            self._connection = connect_carelessly(path)
-            opened.callback(self._connection.close)
-            self._make_transactions = partial(Transactions, self._connection.dialect, parse, clock)
+            cleanup.callback(ProcessLock(path).release)
+            self._beginning_file = path.with_name(BEGINNING_FILE_NAME)
+            make_file_private(path)
+            for file in filter(Path.exists, (path, self._beginning_file)):
+                migrate_file(file)
+            self._connection = connect_without_sync(path)
+            cleanup.callback(self._connection.close)
+            self._make_transactions = partial(TransactionFactory, self._connection.dialect, parse, clock)
             self._transactions = self._make_transactions()
-            self._open = opened.pop_all()
+            self._cleanup = cleanup.pop_all()
 
     async def run(self, work: Callable[[Transaction], T], *, batched: bool = False) -> T:  # noqa: ARG002
         with self._connection.begin():
-            return self._transactions.on(self._connection, reading=datetime.now(UTC)).perform(work)
+            return self._transactions.create(self._connection, reading=datetime.now(UTC)).perform(work)
 
     async def read(self, work: Callable[[Transaction], T]) -> T:
         with self._connection.begin() as transaction:
             try:
-                return work(self._transactions.on(self._connection, reading=datetime.now(UTC), snapshot=True))
+                return work(
+                    self._transactions.create(self._connection, reading=datetime.now(UTC), snapshot=True)
+                )
             finally:
                 transaction.rollback()
 
     def save_beginning(self) -> None:
-        """Keeps a copy of the database for `rewind`."""
-        keep_private(self._beginning)
-        with closing(sqlite3.connect(self._beginning)) as copy:
+        """Saves a copy of the database for `rewind`."""
+        make_file_private(self._beginning_file)
+        with closing(sqlite3.connect(self._beginning_file)) as copy:
             self._connection.connection.backup(copy)
 
     def rewind(self) -> None:
-        """Puts the copy back, and empties the caches."""
-        with closing(sqlite3.connect(self._beginning)) as copy:
+        """Restores the copy that `save_beginning` made, and empties the caches."""
+        with closing(sqlite3.connect(self._beginning_file)) as copy:
             copy.backup(cast("sqlite3.Connection", self._connection.connection.driver_connection))
         self._transactions = self._make_transactions()
 
     async def read_version(self) -> Hashable:
-        """`rewind` counts no changes, but it replaces the caches."""
+        """Returns a value that changes with every write and every `rewind`.
+
+        SQLite does not count a rewind as a change, so the value includes the caches, which a rewind replaces.
+        """
         driver = cast("sqlite3.Connection", self._connection.connection.driver_connection)
         return self._transactions, driver.total_changes
 
@@ -84,4 +95,4 @@ class InlineStore:
         return True
 
     async def close(self) -> None:
-        self._open.close()
+        self._cleanup.close()

@@ -1,4 +1,8 @@
-"""Migrations to the schema of this version. They run once, even if several processes start together."""
+"""Migrates a database to this version's schema, and refuses a schema that it cannot use.
+
+A revision is the number of a migration in `store/migrations/versions/`. The caller holds an exclusive lock,
+so the migrations run once even if several processes start together.
+"""
 
 from __future__ import annotations
 
@@ -17,14 +21,14 @@ from sqlalchemy import (
 )
 from sqlalchemy.util import OrderedSet
 
-from store.drawings import forget_digests
+from store.drawings import build_digest_reset
 from store.schema import metadata
 
-BASELINE = "0020"
+BASELINE_REVISION = "0020"
 """The schema of Plenary 0.1.0; the first migration creates all of it."""
-HEAD = "0090"
+HEAD_REVISION = "0090"
 """The newest migration; a test compares it with the folder."""
-REVISIONS = Table(
+REVISION_TABLE = Table(
     "alembic_version",
     MetaData(),
     Column("version_num", String(32), nullable=False),
@@ -38,7 +42,7 @@ class DatabaseIsNewer(Exception):
 
     def __init__(self, revision: str) -> None:
         super().__init__(
-            f"The database has schema {revision}, but this version supports only {HEAD} and older. "
+            f"The database has schema {revision}, but this version supports only {HEAD_REVISION} and older. "
             "Start the newer version again, or restore a backup from before the upgrade."
         )
 
@@ -48,7 +52,7 @@ class DatabaseIsOlder(Exception):
 
     def __init__(self, revision: str | None) -> None:
         super().__init__(
-            f"The database has schema {revision or 'none'}, but this version needs {HEAD}. "
+            f"The database has schema {revision or 'none'}, but this version needs {HEAD_REVISION}. "
             "Run `plenary migrate`."
         )
 
@@ -64,52 +68,55 @@ class DatabaseIsTooOld(Exception):
 
 
 def read_revision(connection: Connection) -> str | None:
-    """The revision of the database's schema; None for an empty database."""
+    """Returns the revision of the database's schema, or None for an empty database."""
     if not inspect(connection).has_table("alembic_version"):
         return None
     revision: str | None = connection.execute(text("SELECT version_num FROM alembic_version")).scalar()
-    if revision and revision < BASELINE:
+    if revision and revision < BASELINE_REVISION:
         raise DatabaseIsTooOld(revision)
     return revision
 
 
-def require_current(connection: Connection) -> None:
-    """Refuses a database that this code cannot read."""
+def require_current_schema(connection: Connection) -> None:
+    """Raises `DatabaseIsOlder` unless the database has exactly this version's schema."""
     revision = read_revision(connection)
-    if revision != HEAD:
+    if revision != HEAD_REVISION:
         raise DatabaseIsOlder(revision)
 
 
-def upgrade(connection: Connection) -> bool:
-    """Migrates in the caller's exclusive transaction; returns whether the database was older."""
+def upgrade_schema(connection: Connection) -> bool:
+    """Creates or migrates the schema in the caller's exclusive transaction. Returns whether it changed."""
     revision = read_revision(connection)
-    if revision == HEAD:
+    if revision == HEAD_REVISION:
         return False
     if revision is None:
-        _create(connection)
+        _create_head_schema(connection)
     else:
         _run(connection, revision)
-        connection.execute(forget_digests())  # so that a new wording is no reason for an edit
+        # Clear the hashes of sent messages, so that a new version's wording does not cause them to be edited.
+        connection.execute(build_digest_reset())
     return True
 
 
-def _create(connection: Connection) -> None:
-    """Creates the newest schema without the migrations, which would take a first start a second longer."""
+def _create_head_schema(connection: Connection) -> None:
+    """Creates the newest schema directly. Running all migrations would add a second to the first start."""
     for table in metadata.tables.values():
-        # SQLite prefers the newest of equally good indexes, which must be a special one.
-        in_order = sorted(table.indexes, key=lambda index: (not index.unique, str(index.name)))
-        table.indexes = OrderedSet(in_order)
+        # Among equally good indexes SQLite prefers the newest, and that must be the specialised one. So the
+        # order is fixed: unique indexes first, then by name.
+        sorted_indexes = sorted(table.indexes, key=lambda index: (not index.unique, str(index.name)))
+        table.indexes = OrderedSet(sorted_indexes)
     metadata.create_all(connection)
-    REVISIONS.create(connection)
-    connection.execute(insert(REVISIONS).values(version_num=HEAD))
+    REVISION_TABLE.create(connection)
+    connection.execute(insert(REVISION_TABLE).values(version_num=HEAD_REVISION))
 
 
 def create_schema(connection: Connection, revision: str = "head") -> None:
-    """Runs the migrations to a revision in an empty database."""
+    """Creates the schema in an empty database by running the migrations up to `revision`."""
     _run(connection, None, revision)
 
 
 def _run(connection: Connection, revision: str | None, target: str = "head") -> None:
+    """Runs Alembic's migrations from `revision`, which is None for an empty database, to `target`."""
     # Alembic takes longer to import than everything else a start needs, and is hardly ever needed.
     from alembic import command  # noqa: PLC0415
     from alembic.config import Config  # noqa: PLC0415
@@ -119,7 +126,7 @@ def _run(connection: Connection, revision: str | None, target: str = "head") -> 
         config = Config()
         config.set_main_option("script_location", str(folder))
         config.attributes["connection"] = connection
-        known = {script.revision for script in ScriptDirectory.from_config(config).walk_revisions()}
-        if revision is not None and revision not in known:
+        known_revisions = {script.revision for script in ScriptDirectory.from_config(config).walk_revisions()}
+        if revision is not None and revision not in known_revisions:
             raise DatabaseIsNewer(revision)
         command.upgrade(config, target)

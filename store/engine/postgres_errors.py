@@ -1,4 +1,4 @@
-"""What PostgreSQL's errors mean for a caller, and a transaction that knows when its commit is in doubt."""
+"""Translates PostgreSQL's errors for callers, and detects a commit whose outcome is unknown."""
 
 from __future__ import annotations
 
@@ -11,26 +11,26 @@ from sqlalchemy.exc import DBAPIError
 
 from bot.ports import CommitUnknown, Overloaded
 
-BUSY = frozenset({"55P03", "57014"})
-"""A lock or a statement that took too long."""
-READ_ONLY = "25006"
-AWAY = frozenset({READ_ONLY, "25P03", "53300", "57P01", "57P02", "57P03", "57P05"})
+TIMEOUT_SQLSTATES = frozenset({"55P03", "57014"})
+"""The error codes for a lock or a statement that took too long."""
+READ_ONLY_SQLSTATE = "25006"
+UNAVAILABLE_SQLSTATES = frozenset({READ_ONLY_SQLSTATE, "25P03", "53300", "57P01", "57P02", "57P03", "57P05"})
 """The database is starting, stopping or a standby, has no free connection, or has closed this one."""
 
 
 @contextmanager
-def transaction(engine: Engine) -> Iterator[Connection]:
-    """A transaction that commits at the end of the block. It discards a broken connection.
+def begin_transaction(engine: Engine) -> Iterator[Connection]:
+    """Yields a connection in a transaction that commits at the end of the block.
 
-    Raises `CommitUnknown` if the connection was lost during the commit.
+    A broken connection is discarded. Raises `CommitUnknown` if it was lost during the commit.
     """
     with engine.connect() as connection:
         try:
-            with connection.begin() as begun:
+            with connection.begin() as root_transaction:
                 yield connection
-                _commit(begun)
+                _commit(root_transaction)
         except Exception as error:
-            if is_away(error):
+            if is_connection_lost(error):
                 connection.invalidate()
             raise
 
@@ -39,35 +39,39 @@ def _commit(transaction: RootTransaction) -> None:
     try:
         transaction.commit()
     except DBAPIError as error:
-        if is_away(error):
+        if is_connection_lost(error):
             raise CommitUnknown("the database went away during a commit") from error
         raise
 
 
 def translate_outage(error: BaseException, *, snapshot: bool = False) -> BaseException:
-    """Translates a database error for the caller: `Overloaded` if trying again may help."""
-    if snapshot and sqlstate(error) == READ_ONLY:  # the caller wrote in a read-only transaction
+    """Returns `Overloaded` for an error after which trying again may help, and otherwise the error itself.
+
+    `snapshot` says that the transaction was read-only on purpose.
+    """
+    if snapshot and read_sqlstate(error) == READ_ONLY_SQLSTATE:  # the caller wrote in a read-only transaction
         return error
-    if sqlstate(error) in BUSY or is_away(error):
-        refused = Overloaded("the database was busy or away")
-        refused.__cause__ = error
-        return refused
+    if read_sqlstate(error) in TIMEOUT_SQLSTATES or is_connection_lost(error):
+        overloaded = Overloaded("the database was busy or away")
+        overloaded.__cause__ = error
+        return overloaded
     return error
 
 
-def is_away(error: BaseException) -> bool:
-    """Whether the connection is broken. Work that it had not committed is not done."""
-    state = sqlstate(error)
+def is_connection_lost(error: BaseException) -> bool:
+    """Whether the error means that the connection is broken. Its uncommitted work is then lost."""
+    state = read_sqlstate(error)
     if state is None:  # the driver's own error: it could not reach the database
-        return isinstance(_original(error), psycopg.OperationalError)
-    return state in AWAY or state.startswith("08")
+        return isinstance(_unwrap_error(error), psycopg.OperationalError)
+    # Class 08 is "connection exception".
+    return state in UNAVAILABLE_SQLSTATES or state.startswith("08")
 
 
-def sqlstate(error: BaseException) -> str | None:
-    """The SQLSTATE of a database's error, whether it came through SQLAlchemy or from the driver's cursor."""
-    state: str | None = getattr(_original(error), "sqlstate", None)
+def read_sqlstate(error: BaseException) -> str | None:
+    """Returns PostgreSQL's error code, or None. The error may come from SQLAlchemy or from the driver."""
+    state: str | None = getattr(_unwrap_error(error), "sqlstate", None)
     return state
 
 
-def _original(error: BaseException) -> BaseException | None:
+def _unwrap_error(error: BaseException) -> BaseException | None:
     return error.orig if isinstance(error, DBAPIError) else error

@@ -1,4 +1,4 @@
-"""Uses each library that the store imports lazily, for `plenary doctor`. No real database is touched."""
+"""Checks for `plenary doctor` that the store's lazily imported libraries work, without a real database."""
 
 from __future__ import annotations
 
@@ -8,12 +8,13 @@ from store.engine.migrating import create_schema
 
 
 def run_first_migration() -> None:
+    """Exercises Alembic on a database in memory."""
     with create_engine("sqlite://", poolclass=NullPool).begin() as connection:
         create_schema(connection, "0020")
 
 
 def load_postgres_driver() -> None:
-    """SQLAlchemy loads psycopg and its C library when it creates an engine, but does not connect yet."""
+    """Loads psycopg and its C library. Creating an engine does that, and does not connect."""
     create_engine("postgresql+psycopg://").dispose()
 
 

@@ -1,4 +1,8 @@
-"""Restores a backup into SQLite or PostgreSQL."""
+"""Restores a backup into SQLite or PostgreSQL.
+
+A backup is always a SQLite file. The restored database cannot be used until the caller has begun its new
+epoch, which is the period between one restore and the next.
+"""
 
 from __future__ import annotations
 
@@ -24,91 +28,99 @@ from sqlalchemy import (
     text,
 )
 
-from store.engine.backup import Backup, BackupRefused, open_file, read_back, sync_folder
-from store.engine.copying import Progress, copy_pages, copy_rows, count_rows
+from store.engine.backup import Backup, BackupRefused, open_sqlite_file, sync_folder, verify_backup
+from store.engine.copying import ProgressCallback, copy_pages, copy_rows, count_rows
 from store.engine.migrating import create_schema
 from store.engine.opening import translate_errors
-from store.engine.postgres import MIGRATING
-from store.engine.sqlite import migrate
+from store.engine.postgres import MIGRATION_LOCK_ID
+from store.engine.sqlite import migrate_file
 from store.engine.sqlite_file import ProcessLock
 from store.schema import metadata
 
 
 @contextmanager
-def restore_into(url: str, file: Path, *, replace: bool, progress: Progress) -> Iterator[str]:
-    """Restores a backup into the database at `url`. The block must begin the new epoch.
+def restore_into(url: str, file: Path, *, replace: bool, progress: ProgressCallback) -> Iterator[str]:
+    """Restores the backup `file` into the database at `url`, and yields the URL to open.
 
-    The block gets the URL to open. A SQLite file replaces the old one only after the block. With `replace`
-    there may be a database already: an old file is renamed, and PostgreSQL's old tables are dropped in the
-    transaction that writes the new ones.
+    The caller must begin the new epoch inside the block. On SQLite the yielded URL is that of a temporary
+    file, which becomes the database only after the block.
 
-    Raises:
-        BackupRefused: the file is no backup, or the database is in use or not empty.
-        StoreInUse, DatabaseIsNewer: see `open_store`.
+    With `replace` a database may exist already. An old SQLite file is kept under another name. PostgreSQL's
+    old tables are dropped in the transaction that writes the new ones.
+
+    Raises `BackupRefused` if the file is not a backup, or the database is in use or not empty. For
+    `StoreInUse` and `DatabaseIsNewer`, see `open_store`.
     """
-    backup = read_back(file)
-    parsed = make_url(url)
-    if parsed.get_backend_name() == "sqlite":
-        with _into_file(Path(parsed.database or ""), file, backup, replace, progress) as draft:
-            yield URL.create("sqlite", database=str(draft)).render_as_string()
+    backup = verify_backup(file)
+    parsed_url = make_url(url)
+    if parsed_url.get_backend_name() == "sqlite":
+        with _restore_into_sqlite(
+            Path(parsed_url.database or ""), file, backup, replace, progress
+        ) as temp_file:
+            yield URL.create("sqlite", database=str(temp_file)).render_as_string()
     else:
         with translate_errors(url):
-            _into_postgres(parsed, file, replace, progress)
+            _restore_into_postgres(parsed_url, file, replace, progress)
         yield url
 
 
 @contextmanager
-def _into_file(path: Path, file: Path, backup: Backup, replace: bool, progress: Progress) -> Iterator[Path]:
+def _restore_into_sqlite(
+    path: Path, file: Path, backup: Backup, replace: bool, progress: ProgressCallback
+) -> Iterator[Path]:
+    """Yields a verified copy of the backup `file`, and moves it to `path` after the block."""
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     lock = ProcessLock(path)
-    draft = path.with_name(f"{path.name}.restoring")
+    temp_file = path.with_name(f"{path.name}.restoring")
     try:
-        _require_room(str(path), path.exists(), replace)
-        _discard(draft)
-        os.close(os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
+        _require_empty_or_replace(str(path), path.exists(), replace)
+        _delete_database_files(temp_file)
+        os.close(os.open(temp_file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
         with closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as source:
-            copy_pages(source, draft, progress)
-        if read_back(draft) != backup:
-            raise BackupRefused(f"{draft} differs from the backup. Try again.")
-        yield draft
-        _put_aside(path)
-        draft.replace(path)
+            copy_pages(source, temp_file, progress)
+        if verify_backup(temp_file) != backup:
+            raise BackupRefused(f"{temp_file} differs from the backup. Try again.")
+        yield temp_file
+        _keep_old_database(path)
+        temp_file.replace(path)
         sync_folder(path.parent)
     finally:
-        _discard(draft)
+        _delete_database_files(temp_file)
         lock.release()
 
 
-def _require_room(where: str, taken: bool, replace: bool) -> None:
-    if taken and not replace:
+def _require_empty_or_replace(location: str, has_database: bool, replace: bool) -> None:
+    if has_database and not replace:
         raise BackupRefused(
-            f"There is already a database at {where}. Use --replace to replace it with the backup."
+            f"There is already a database at {location}. Use --replace to replace it with the backup."
         )
 
 
-def _put_aside(path: Path) -> None:
-    """Gives the old database a second name. Its own name stays until the backup replaces it, so there is
-    always one complete database.
+def _keep_old_database(path: Path) -> None:
+    """Gives the old database a second name, as a hard link.
+
+    Its own name stays until the backup replaces it, so there is always one complete database.
     """
     if not path.exists():
         return
-    aside = f"before-{datetime.now(UTC):%Y%m%dT%H%M%S.%fZ}"
+    suffix = f"before-{datetime.now(UTC):%Y%m%dT%H%M%S.%fZ}"
     with suppress(sqlite3.DatabaseError), closing(sqlite3.connect(path)) as old:
         old.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-    log = path.with_name(f"{path.name}-wal")
-    if log.exists():  # left by a damaged database; SQLite must not apply it to the new one
-        log.rename(path.with_name(f"{path.name}.{aside}-wal"))
+    wal_file = path.with_name(f"{path.name}-wal")
+    if wal_file.exists():  # left by a damaged database; SQLite must not apply it to the new one
+        wal_file.rename(path.with_name(f"{path.name}.{suffix}-wal"))
     path.with_name(f"{path.name}-shm").unlink(missing_ok=True)
-    os.link(path, path.with_name(f"{path.name}.{aside}"))
+    os.link(path, path.with_name(f"{path.name}.{suffix}"))
     sync_folder(path.parent)
 
 
-def _discard(draft: Path) -> None:
+def _delete_database_files(temp_file: Path) -> None:
     for suffix in ("", "-wal", "-shm", "-journal", ".lock"):
-        draft.with_name(draft.name + suffix).unlink(missing_ok=True)
+        temp_file.with_name(temp_file.name + suffix).unlink(missing_ok=True)
 
 
-def _into_postgres(url: URL, file: Path, replace: bool, progress: Progress) -> None:
+def _restore_into_postgres(url: URL, file: Path, replace: bool, progress: ProgressCallback) -> None:
+    """Migrates a copy of the backup to the current schema, and copies its rows in one transaction."""
     engine = create_engine(
         url.set(drivername="postgresql+psycopg"),
         poolclass=NullPool,
@@ -119,41 +131,47 @@ def _into_postgres(url: URL, file: Path, replace: bool, progress: Progress) -> N
     with TemporaryDirectory(dir=file.parent if os.access(file.parent, os.W_OK) else None) as folder:
         copy = Path(folder) / "backup"
         shutil.copyfile(file, copy)
-        migrate(copy)
-        with engine.begin() as target, open_file(copy).connect() as source:
-            target.execute(text("SELECT pg_advisory_xact_lock(:lock)"), {"lock": MIGRATING})
+        migrate_file(copy)
+        with engine.begin() as target, open_sqlite_file(copy).connect() as source:
+            target.execute(text("SELECT pg_advisory_xact_lock(:lock)"), {"lock": MIGRATION_LOCK_ID})
             _require_unused(target, url)
-            _require_room(url.render_as_string(), bool(inspect(target).get_table_names()), replace)
-            _empty(target)
+            _require_empty_or_replace(
+                url.render_as_string(), bool(inspect(target).get_table_names()), replace
+            )
+            _drop_all_tables(target)
             create_schema(target)
-            references = _without_references(target)
+            foreign_key_statements = _drop_foreign_keys(target)
             copy_rows(source, target, progress)
-            for reference in references:
-                target.execute(text(reference))
-            _continue_numbers(target)
+            for statement in foreign_key_statements:
+                target.execute(text(statement))
+            _advance_sequences(target)
             if count_rows(target) != count_rows(source):
                 raise BackupRefused("The row counts of the database do not match the backup. Try again.")
 
 
 def _require_unused(target: Connection, url: URL) -> None:
-    others = target.execute(
+    """Refuses a database to which another Plenary process is connected."""
+    connection_count = target.execute(
         text(
             "SELECT count(*) FROM pg_stat_activity "
             "WHERE datname = current_database() AND application_name = 'plenary'"
         )
     )
-    if others.scalar_one():
+    if connection_count.scalar_one():
         raise BackupRefused(f"{url.render_as_string()} is in use. Stop every Plenary process first.")
 
 
-def _empty(target: Connection) -> None:
+def _drop_all_tables(target: Connection) -> None:
     reflected = MetaData()
     reflected.reflect(target)
     reflected.drop_all(target)
 
 
-def _without_references(target: Connection) -> list[str]:
-    """Drops all foreign keys, because rows are copied in any order; returns statements to add them again."""
+def _drop_foreign_keys(target: Connection) -> list[str]:
+    """Drops all foreign keys, and returns the statements that add them again.
+
+    This lets the rows be copied in any order.
+    """
     keys = target.execute(
         text(
             "SELECT conrelid::regclass AS place, quote_ident(conname) AS name, "
@@ -166,9 +184,9 @@ def _without_references(target: Connection) -> list[str]:
     return [f"ALTER TABLE {key.place} ADD CONSTRAINT {key.name} {key.words}" for key in keys]
 
 
-def _continue_numbers(target: Connection) -> None:
-    """Sets each table's next number to follow its largest one."""
-    for numbered in (t for t in metadata.sorted_tables if t.autoincrement_column is not None):
-        newest = func.max(numbered.c.id)
-        sequence = func.pg_get_serial_sequence(numbered.name, "id")
-        target.execute(select(func.setval(sequence, newest)).having(newest > 0))
+def _advance_sequences(target: Connection) -> None:
+    """Sets each table's id sequence to continue after its largest id."""
+    for table in (t for t in metadata.sorted_tables if t.autoincrement_column is not None):
+        max_id = func.max(table.c.id)
+        sequence = func.pg_get_serial_sequence(table.name, "id")
+        target.execute(select(func.setval(sequence, max_id)).having(max_id > 0))

@@ -1,48 +1,59 @@
-"""The archive and its full text index."""
+"""The table behind the search, and its full-text index."""
 
 from __future__ import annotations
 
 from sqlalchemy import Column, Connection, Index, UniqueConstraint, event
 
-from store.schema.types import Id, instant, number, table, words
+from store.schema.types import Id, id_column, instant_column, table, text_column
 
 archive = table(
     "archive",
-    number(),
-    words("kind"),
+    id_column(),
+    text_column("kind"),
     Column("number", Id, nullable=False),
-    instant("at"),
+    instant_column("at"),
     Column("group_id", Id, nullable=False),
     Column("meeting_id", Id),
-    words("words"),
+    text_column("words"),
     UniqueConstraint("kind", "number"),
     Index(None, "at"),
 )
-"""A row for each opened vote, decision, output, current update and published edition; `number` is its id."""
+"""One row for each searchable thing, such as an opened vote, a decision, an update or published minutes.
+
+- `kind` is a `PieceKind`, and `number` is the id of that vote, decision and so on.
+- `words` is its text, split into words for the index.
+"""
 
 
-WORDS = "archive_words"
-"""The full text index: several tables on SQLite, an index on PostgreSQL. The databases keep it up to
-date, so backups do not copy it."""
+SEARCH_INDEX_NAME = "archive_words"
+"""The name of the full-text index. On SQLite it is also the prefix of the index's own tables.
+
+The databases keep the index up to date themselves, so backups do not copy it.
+"""
 
 
 _FTS5 = "fts5(words, content=archive, content_rowid=id, tokenize=ascii)"
-_ADD = "INSERT INTO archive_words(rowid, words) VALUES (new.id, new.words);"
-_TAKE = "INSERT INTO archive_words(archive_words, rowid, words) VALUES ('delete', old.id, old.words);"
-_SEARCH = {
+_ADD_TO_INDEX = "INSERT INTO archive_words(rowid, words) VALUES (new.id, new.words);"
+_REMOVE_FROM_INDEX = (
+    "INSERT INTO archive_words(archive_words, rowid, words) VALUES ('delete', old.id, old.words);"
+)
+_CREATE_INDEX_STATEMENTS = {
     "sqlite": (
         f"CREATE VIRTUAL TABLE archive_words USING {_FTS5}",
-        f"CREATE TRIGGER archive_words_added AFTER INSERT ON archive BEGIN {_ADD} END",
-        f"CREATE TRIGGER archive_words_erased AFTER DELETE ON archive BEGIN {_TAKE} END",
-        f"CREATE TRIGGER archive_words_changed AFTER UPDATE OF words ON archive BEGIN {_TAKE} {_ADD} END",
+        f"CREATE TRIGGER archive_words_added AFTER INSERT ON archive BEGIN {_ADD_TO_INDEX} END",
+        f"CREATE TRIGGER archive_words_erased AFTER DELETE ON archive BEGIN {_REMOVE_FROM_INDEX} END",
+        (
+            "CREATE TRIGGER archive_words_changed AFTER UPDATE OF words ON archive "
+            f"BEGIN {_REMOVE_FROM_INDEX} {_ADD_TO_INDEX} END"
+        ),
     ),
     "postgresql": ("CREATE INDEX archive_words ON archive USING gin (to_tsvector('simple', words))",),
 }
 
 
-def _make_searchable(_: object, connection: Connection, **__: object) -> None:
-    for statement in _SEARCH[connection.dialect.name]:
+def _create_search_index(_: object, connection: Connection, **__: object) -> None:
+    for statement in _CREATE_INDEX_STATEMENTS[connection.dialect.name]:
         connection.exec_driver_sql(statement)
 
 
-event.listen(archive, "after_create", _make_searchable)
+event.listen(archive, "after_create", _create_search_index)

@@ -1,36 +1,51 @@
-"""Members' files, their content, and what they are attached to."""
+"""The tables of members' files, their content, and what they are attached to."""
 
 from __future__ import annotations
 
 from sqlalchemy import Column, ForeignKey, Integer, LargeBinary, Text, text
 
 from bot.domain.files import FileProblem, FileState
-from store.schema.types import Choice, Id, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import (
+    EnumText,
+    Id,
+    id_column,
+    instant_column,
+    optional_instant_column,
+    partial_index,
+    table,
+    text_column,
+)
 
 files = table(
     "files",
-    number(),
+    id_column(),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    words("name"),
-    words("state", FileState),
-    instant("created_at"),
+    text_column("name"),
+    text_column("state", FileState),
+    instant_column("created_at"),
     Column("size", Id, nullable=False),
-    words("media_type"),
-    words("sha256"),
+    text_column("media_type"),
+    text_column("sha256"),
     Column("secret", Text, index=True),
-    words("link"),
+    text_column("link"),
     Column("conversation_id", Id),
     Column("origin", Text, index=True),
     Column("external", Text),
-    Column("problem", Choice(FileProblem)),
-    instant_if_any("removed_at"),
-    words("removal_reason"),
-    numbered=True,
+    Column("problem", EnumText(FileProblem)),
+    optional_instant_column("removed_at"),
+    text_column("removal_reason"),
+    never_reuse_ids=True,
 )
-"""`origin` is the chat message that a file came with, and `external` identifies it within that message."""
+"""Members' files, without their content.
 
-REMOVED_FILE = text("removed_at IS NOT NULL")
-partial_index("ix_files_removed", files.c.id, where=REMOVED_FILE)
+- `secret` is the unguessable part of a picture's URL.
+- `link` is the file's URL in Slack or in its sender's drive.
+- `origin` is the chat message that the file came with, and `external` identifies it within that message.
+- `problem` says why its content is not stored.
+"""
+
+IS_REMOVED_FILE = text("removed_at IS NOT NULL")
+partial_index("ix_files_removed", files.c.id, where=IS_REMOVED_FILE)
 
 file_chunks = table(
     "file_chunks",
@@ -38,35 +53,43 @@ file_chunks = table(
     Column("number", Integer, primary_key=True),
     Column("content", LargeBinary, nullable=False),
 )
-"""The content in pieces, so that neither memory nor a transaction has to hold a whole file.
+"""The content of files in chunks, so that neither memory nor a transaction has to hold a whole file.
 
-There is no foreign key, because the chunks of a large file are deleted some seconds after the file.
+`number` is the chunk's position. There is no foreign key, because the chunks of a large file are deleted some
+seconds after the file.
 """
 
 file_reservations = table(
     "file_reservations",
     Column("file_id", Id, ForeignKey("files.id"), primary_key=True, autoincrement=False),
-    words("attempt"),
+    text_column("attempt"),
     Column("size", Id, nullable=False),
-    instant("expires_at"),
+    instant_column("expires_at"),
 )
-"""The part of the quota that a waiting file takes while one `attempt` writes its chunks."""
+"""The bytes of the storage quota that are reserved while one `attempt` writes a file's chunks."""
 
 file_downloads = table(
     "file_downloads",
     Column("file_id", Id, ForeignKey("files.id"), primary_key=True, autoincrement=False),
-    words("platform"),
-    words("tenant"),
-    words("source"),
-    instant_if_any("due_at"),
+    text_column("platform"),
+    text_column("tenant"),
+    text_column("source"),
+    optional_instant_column("due_at"),
     Column("attempts", Integer, nullable=False),
 )
-"""Where a platform has the content of a waiting file. Without `due_at`, it must not be downloaded yet."""
+"""The queue of files to download from a platform.
+
+`source` tells the platform's messenger where to fetch the file. While `due_at` is NULL, it must not be
+downloaded yet.
+"""
 
 attachments = table(
     "attachments",
     Column("subject", Text, primary_key=True),
     Column("file_id", Id, ForeignKey("files.id"), primary_key=True, index=True),
-    keyed=True,
+    without_rowid=True,
 )
-"""`subject` is a key such as "update:12". An update that is posted to two groups shares its files."""
+"""What each file is attached to. `subject` is a key such as "update:12".
+
+An update that is posted to two groups shares its files.
+"""

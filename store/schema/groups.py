@@ -1,4 +1,8 @@
-"""The community's file, and groups with their seats, memberships, mandates, updates, outputs and calls."""
+"""The tables of the community file, and of groups with their members, updates, outputs and calls.
+
+When two members turn out to be the same person, they are merged. Some tables can then have two equivalent
+rows for that member.
+"""
 
 from __future__ import annotations
 
@@ -7,38 +11,52 @@ from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Integer, Text
 from bot.domain.groups.groups import GroupState, Role
 from bot.domain.groups.standing import Standing
 from bot.domain.rhythms import Rhythm
-from store.schema.people import IN_FORCE
-from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
+from store.schema.people import IS_IN_FORCE
+from store.schema.types import (
+    Flag,
+    Id,
+    Json,
+    id_column,
+    instant_column,
+    optional_instant_column,
+    partial_index,
+    table,
+    text_column,
+)
 
 community = table(
     "community",
     Column("id", Id, primary_key=True, autoincrement=False),
-    words("source"),
-    words("hash"),
-    instant("loaded_at"),
+    text_column("source"),
+    text_column("hash"),
+    instant_column("loaded_at"),
     Column("instead_of", Text),
     Column("settings", Text, nullable=False, server_default=""),
     CheckConstraint("id = 1", name="one"),
 )
-"""`instead_of` is the community in the settings that an operator replaced by loading this one.
+"""The community file, in a single row.
 
-`settings` has the values from chat as a JSON object, or is empty.
+- `source` is the file's text, and `hash` is the hash of that text.
+- `instead_of` is the community in `PLENARY_COMMUNITY` that an operator replaced by loading this file.
+- `settings` has the values that were set in chat, as a JSON object, or is empty.
 """
 
 groups = table(
     "groups",
-    number(),
-    words("slug"),
-    words("state"),
-    instant("state_since"),
-    instant("founded_at"),
+    id_column(),
+    text_column("slug"),
+    text_column("state"),
+    instant_column("state_since"),
+    instant_column("founded_at"),
     Column("last_entry", Json),
     Column("changes", Json),
     UniqueConstraint("slug"),
 )
-"""`last_entry` has the names of a closed group that the community's file no longer contains.
+"""Groups. Their names are in the community file, or in `proposals`.
 
-`changes` has the `names` and the `purpose` that a secretary has given it since, as far as there are any."""
+- `last_entry` has the names of a closed group that the community file no longer contains.
+- `changes` has the `names` and the `purpose` that a secretary has given the group since, if any.
+"""
 
 proposals = table(
     "proposals",
@@ -46,48 +64,63 @@ proposals = table(
     Column("entry", Json, nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
 )
-"""Names of groups that members proposed or a secretary created. All others are in the community's file."""
+"""The groups that members proposed or a secretary created. All others are in the community file.
+
+`entry` takes the place of the group's entry in that file, and has its names.
+"""
 
 group_steps = table(
     "group_steps",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
-    words("state", GroupState),
-    instant("at"),
+    text_column("state", GroupState),
+    instant_column("at"),
     Column("member_id", Id, ForeignKey("members.id")),
-    words("decision"),
-    words("reason"),
-    words("report"),
+    text_column("decision"),
+    text_column("reason"),
+    text_column("report"),
 )
+"""The history of each group: the states that it took, and who decided that.
+
+`member_id` is NULL for an automatic step. `report` is the final report, or the outcome of a review.
+"""
 
 seats = table(
     "seats",
-    number(),
-    words("slug"),
+    id_column(),
+    text_column("slug"),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
     Column("holder_id", Id, ForeignKey("members.id"), index=True),
     Column("stand_in_id", Id, ForeignKey("members.id"), index=True),
-    instant_if_any("since"),
-    instant_if_any("until"),
+    optional_instant_column("since"),
+    optional_instant_column("until"),
     Column("office", Text),
     UniqueConstraint("slug"),
 )
-"""`office` is the name of an office that an election has created. The file names the other seats."""
+"""The seats of boards, councils and committees, with their current holders.
+
+`stand_in_id` is the holder's alternate. `office` is the name of an office that an election has created; the
+community file names all other seats.
+"""
 
 memberships = table(
     "memberships",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False, index=True),
-    words("role", Role),
+    text_column("role", Role),
     Column("founder", Flag, nullable=False),
-    instant("since"),
-    instant_if_any("until"),
+    instant_column("since"),
+    optional_instant_column("until"),
     CheckConstraint("founder IN (0, 1)", name="founder"),
     Index(None, "group_id", "role"),
 )
-"""At most one current row for each group, member and role. Ended ones stay."""
+"""The roles of members in groups.
+
+At most one row is current for each group, member and role. Ended rows stay, and have an `until`. A `founder`
+may vote at once, without the waiting period for newcomers.
+"""
 
 partial_index(
     "uq_memberships_in_force",
@@ -95,66 +128,75 @@ partial_index(
     memberships.c.member_id,
     memberships.c.role,
     unique=True,
-    where=IN_FORCE,
+    where=IS_IN_FORCE,
 )
 
 wishes = table(
     "wishes",
-    number(),
+    id_column(),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
-    words("role", Role),
+    text_column("role", Role),
 )
-"""Groups that people will join once they are confirmed for an organisation."""
+"""The groups that people will join once their organisation is confirmed."""
 
 group_links = table(
     "group_links",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
-    words("title"),
-    words("url"),
+    text_column("title"),
+    text_column("url"),
 )
+"""The links that the leads keep for their group, such as its shared folder."""
 
 mandates = table(
     "mandates",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
     Column("version", Integer, nullable=False),
     Column("content", Json, nullable=False),
-    instant("since"),
-    instant_if_any("until"),
-    words("reference"),
+    instant_column("since"),
+    optional_instant_column("until"),
+    text_column("reference"),
     UniqueConstraint("group_id", "version"),
 )
+"""The versions of each group's mandate. `until` is NULL for the one in force.
+
+`reference` is the decision that adopted it. It is empty if the mandate comes from the community file.
+"""
 
 mandate_drafts = table(
     "mandate_drafts",
     Column("group_id", Id, ForeignKey("groups.id"), primary_key=True, autoincrement=False),
     Column("content", Json, nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
 )
+"""New versions of mandates that no decision has adopted yet, at most one per group."""
 
 deliveries_made = table(
     "deliveries_made",
     Column("group_id", Id, ForeignKey("groups.id"), primary_key=True),
     Column("number", Integer, primary_key=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
-    keyed=True,
+    instant_column("at"),
+    without_rowid=True,
 )
-"""Finished deliverables. Their numbers are the same in every version of the mandate."""
+"""The finished deliverables of mandates. This is unrelated to the outbox table `deliveries`.
+
+`number` is the deliverable's number, which is the same in every version of the mandate.
+"""
 
 updates = table(
     "updates",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
-    words("text"),
-    instant("posted_at"),
+    text_column("text"),
+    instant_column("posted_at"),
     Column("meeting_id", Id, ForeignKey("meetings.id"), index=True),
-    instant_if_any("withdrawn_at"),
+    optional_instant_column("withdrawn_at"),
     Column("objective", Integer),
     Column("kind", Text, nullable=False, server_default="news"),
     Column("state", Text),
@@ -171,52 +213,64 @@ updates = table(
     Index(None, "group_id", "id"),
     Index(None, "group_id", "posted_at"),
     Index(None, "organisation_id", "group_id", "posted_at"),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""Updates and reports. `origin` is the chat message in which an update was typed. `is_deleted` says that it
-is withdrawn only because that message was deleted.
+"""The updates, reports and announcements of groups. `kind` is an `UpdateKind`; "news" is an ordinary update.
 
-`left_out` has the numbers of the updates that are not attached to a report, with spaces between them.
+- `objective` is the number of an objective in the group's mandate.
+- `state`, `request` and `links` belong to a report: how the group is doing, what it asks of the meeting, and
+  the URLs of its papers.
+- `left_out` has the ids of the updates that are not attached to a report, separated by spaces.
+- `hidden` is the reason why a lead has hidden the update.
+- `markdown_from` is the first version of the text that is Markdown. Earlier ones are plain text.
+- `origin` is the chat message in which it was typed. `is_deleted` says that it is withdrawn only because that
+  message was deleted.
+- `output_id` and `output_version` are set if it announces a new version of an output. Its kind is then
+  "news", because earlier releases fail on an unknown kind.
+- `via` is the name of the API token that posted it.
+"""
 
-An update with an `output_id` says that a version was published. Its kind is "news", because earlier releases
-fail on an unknown kind."""
-
-IS_GROUP_NEWS = updates.c.kind != "announcement"
-IS_ACTIVITY = IS_GROUP_NEWS & updates.c.output_id.is_(None)
-"""An announcement or a published version counts as nobody's news or activity."""
-REMOVED_UPDATE = text("withdrawn_at IS NOT NULL")
-partial_index("ix_updates_removed", updates.c.id, updates.c.hidden, where=REMOVED_UPDATE)
+IS_NOT_ANNOUNCEMENT = updates.c.kind != "announcement"
+IS_ACTIVITY = IS_NOT_ANNOUNCEMENT & updates.c.output_id.is_(None)
+"""Excludes announcements and published versions, which count as nobody's update or activity."""
+IS_REMOVED_UPDATE = text("withdrawn_at IS NOT NULL")
+partial_index("ix_updates_removed", updates.c.id, updates.c.hidden, where=IS_REMOVED_UPDATE)
 
 IS_REPORT = text("kind <> 'news'")
+"""Matches every kind except ordinary updates, so it also matches announcements."""
 partial_index("ix_updates_reports", updates.c.meeting_id, updates.c.group_id, where=IS_REPORT)
 
 update_drafts = table(
     "update_drafts",
-    number(),
+    id_column(),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    words("text"),
-    instant("at"),
+    text_column("text"),
+    instant_column("at"),
     Column("origin", Text, index=True),
     Column("update_id", Id, ForeignKey("updates.id")),
     Column("objective", Integer),
     Column("file_ids", Text),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""Texts that wait for their author's “Post it”. A button is too small to hold them."""
+"""Updates that their author has not confirmed yet. A button is too small to carry the text.
+
+`origin` is the chat message in which the text was typed. `update_id` is set once the draft is posted.
+"""
 
 report_drafts = table(
     "report_drafts",
     Column("group_id", Id, ForeignKey("groups.id"), primary_key=True),
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    words("text"),
+    text_column("text"),
     Column("state", Text),
-    words("request"),
-    words("links"),
-    instant("at"),
+    text_column("request"),
+    text_column("links"),
+    instant_column("at"),
     Column("left_out", Text),
     Column("file_ids", Text),
 )
+"""Reports that are not sent yet. The columns mean the same as in `updates`."""
 
 update_versions = table(
     "update_versions",
@@ -224,82 +278,95 @@ update_versions = table(
     Column("version", Integer, primary_key=True),
     Column("text", Text, nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
-    keyed=True,
+    instant_column("at"),
+    without_rowid=True,
 )
+"""The earlier texts of edited updates. `member_id` and `at` say who replaced each text, and when."""
 
 outputs = table(
     "outputs",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
-    words("title"),
-    numbered=True,
+    text_column("title"),
+    never_reuse_ids=True,
 )
+"""The documents and other results that groups produce."""
 
 output_versions = table(
     "output_versions",
     Column("output_id", Id, ForeignKey("outputs.id"), primary_key=True),
     Column("version", Integer, primary_key=True),
-    words("url"),
+    text_column("url"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
-    keyed=True,
+    instant_column("at"),
+    without_rowid=True,
 )
 
 
 calls = table(
     "calls",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
-    instant("starts_at"),
-    instant("ends_at"),
-    words("zone"),
-    words("link"),
-    words("topic"),
+    instant_column("starts_at"),
+    instant_column("ends_at"),
+    text_column("zone"),
+    text_column("link"),
+    text_column("topic"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("planned_at"),
-    instant("changed_at"),
+    instant_column("planned_at"),
+    instant_column("changed_at"),
     Column("revision", Integer, nullable=False),
-    instant_if_any("cancelled_at"),
+    optional_instant_column("cancelled_at"),
     Column("series_id", Id, index=True),
     Column("place", Text, nullable=False, server_default=""),
     Index(None, "group_id", "ends_at"),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""The calls of groups.
+
+`link` is the URL for joining, and `place` is where people meet in person. `member_id` planned the call. A
+higher `revision` replaces a lower one in people's calendars.
+"""
 
 call_series = table(
     "call_series",
     Column("id", Id, ForeignKey("calls.id"), primary_key=True, autoincrement=False),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
-    words("rhythm", Rhythm),
-    instant("starts_at"),
-    instant("ends_at"),
-    words("zone"),
-    words("link"),
-    words("topic"),
+    text_column("rhythm", Rhythm),
+    instant_column("starts_at"),
+    instant_column("ends_at"),
+    text_column("zone"),
+    text_column("link"),
+    text_column("topic"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("planned_until"),
-    instant_if_any("ended_at"),
+    instant_column("planned_until"),
+    optional_instant_column("ended_at"),
     Column("place", Text, nullable=False, server_default=""),
 )
-"""The model of calls that repeat. A series has the number of its first call."""
+"""The templates from which recurring calls are created. A series has the id of its first call.
+
+`planned_until` is the latest start time for which a call has been stored or skipped.
+"""
 
 call_absences = table(
     "call_absences",
-    number(),
+    id_column(),
     Column("call_id", Id, ForeignKey("calls.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("starts_at"),
+    instant_column("starts_at"),
 )
-"""Who cannot come to a call, as long as it begins at this time. Merged members can have two rows."""
+"""Who cannot come to a call. A row applies only while the call still begins at `starts_at`.
+
+Merged members can have two rows.
+"""
 
 call_presences = table(
     "call_presences",
-    number(),
+    id_column(),
     Column("call_id", Id, ForeignKey("calls.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
     Index(None, "member_id", "call_id"),
 )
 """Who was in a call. Merged members can have two rows."""
@@ -307,25 +374,29 @@ call_presences = table(
 news_schedules = table(
     "news_schedules",
     Column("group_id", Id, ForeignKey("groups.id"), primary_key=True, autoincrement=False),
-    words("rhythm", Rhythm),
-    words("begins"),
-    words("question"),
+    text_column("rhythm", Rhythm),
+    text_column("begins"),
+    text_column("question"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("set_at"),
+    instant_column("set_at"),
 )
-"""When a group is asked for news. `begins` is a day and an hour in ISO 8601, without a time zone."""
+"""The recurring update request of each group.
+
+`begins` is the first day and the time of day in ISO 8601. It has no time zone, because each member is asked
+in their own.
+"""
 
 muted_news = table(
     "muted_news",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
 )
-"""Who does not want these requests. Merged members can have two rows."""
+"""Who has turned off a group's recurring update requests. Merged members can have two rows."""
 
 muted_calls = table(
     "muted_calls",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Index(None, "group_id", "member_id"),
@@ -334,24 +405,29 @@ muted_calls = table(
 
 standing_steps = table(
     "standing_steps",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
-    words("standing", Standing),
-    instant("at"),
+    text_column("standing", Standing),
+    instant_column("at"),
     Column("meeting_id", Id, ForeignKey("meetings.id")),
     Column("member_id", Id, ForeignKey("members.id")),
-    instant_if_any("until"),
-    words("reason"),
+    optional_instant_column("until"),
+    text_column("reason"),
 )
-"""Warnings, changes after meetings, and changes by a lead or the secretariat."""
+"""Changes of an organisation's standing in a group, which is active, at risk or inactive.
+
+A step is a warning, an automatic change after the meeting `meeting_id`, or a change by a lead or the
+secretariat (`member_id`). `until` is when such an override ends.
+"""
 
 
 absences = table(
     "absences",
-    number(),
+    id_column(),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("since"),
-    instant("until"),
+    instant_column("since"),
+    instant_column("until"),
     Index(None, "member_id", "since"),
 )
+"""The periods in which members are away."""

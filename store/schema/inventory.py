@@ -1,6 +1,7 @@
-"""What every table holds about people, why, and what an erasure does with it.
+"""Lists which personal data each table holds, and what an erasure does with it.
 
-A row is about everybody whom one of its columns names. A test checks that every column is listed here.
+Erasures, a member's download of their data and the retention periods all work from this list. A row is about
+every member whom one of its columns refers to. A test checks that every text column is listed here.
 """
 
 from __future__ import annotations
@@ -18,184 +19,193 @@ from store.schema.votes import ballots, superseded
 
 
 @dataclass(frozen=True, slots=True)
-class Holding:
-    """What a table holds. Each text column is listed in `own`, `words` or `codes`."""
+class TableInventory:
+    """The personal data in one table.
 
-    kept: PersonalDataKind | None = None
-    """the kind of personal data, if any"""
-    goes: bool = False
-    """whether erasing a person deletes the row; otherwise it stays without their name"""
+    Each text column is listed in `own`, `words` or `codes`. These are column names, separated by spaces.
+    """
+
+    data_kind: PersonalDataKind | None = None
+    """The kind of personal data, or None if the table has none."""
+    is_deleted_on_erasure: bool = False
+    """Whether erasing a member deletes their rows. Otherwise the rows stay, without their name."""
     own: str = ""
-    """written by `member_id` in their own name; emptied when they are erased"""
+    """The columns that the row's `member_id` wrote in their own name. Erasing that member empties them."""
     words: str = ""
-    """written by people, or their names"""
+    """The columns with names, or with text that people wrote and that may contain names."""
     codes: str = ""
-    """made by Plenary or a platform, without names"""
+    """The columns with values that Plenary or a platform generated, which contain no names."""
 
 
-def _erased_with_member(kept: PersonalDataKind, **texts: str) -> Holding:
-    return Holding(kept, goes=True, **texts)
+def _erased_with_member(data_kind: PersonalDataKind, **columns: str) -> TableInventory:
+    return TableInventory(data_kind, is_deleted_on_erasure=True, **columns)
 
 
-HOLDINGS: Mapping[str, Holding] = {
+INVENTORY: Mapping[str, TableInventory] = {
     # people
-    "members": Holding(
+    "members": TableInventory(
         PersonalDataKind.PEOPLE, words="name folded mail folded_mail", codes="language zone own"
     ),
-    "identities": Holding(
+    "identities": TableInventory(
         PersonalDataKind.PEOPLE,
         words="external name mail contact",
         codes="platform tenant zone locale unreachable closure",
     ),
-    "conversations": Holding(
+    "conversations": TableInventory(
         PersonalDataKind.PEOPLE, words="external reference", codes="platform tenant zone languages parked"
     ),
-    "rosters": Holding(words="name", codes="link parent"),
-    "channel_members": Holding(PersonalDataKind.PEOPLE, words="profile", codes="hash"),
-    "left_out_accounts": Holding(PersonalDataKind.PEOPLE, codes="hash"),
+    "rosters": TableInventory(words="name", codes="link parent"),
+    "channel_members": TableInventory(PersonalDataKind.PEOPLE, words="profile", codes="hash"),
+    "left_out_accounts": TableInventory(PersonalDataKind.PEOPLE, codes="hash"),
     "mailboxes": _erased_with_member(PersonalDataKind.PEOPLE, words="address asked"),
     "feeds": _erased_with_member(PersonalDataKind.PEOPLE, codes="hash"),
     "codes": _erased_with_member(PersonalDataKind.PEOPLE, words="payload", codes="hash kind"),
     "looks": _erased_with_member(PersonalDataKind.PEOPLE),
-    "erasures": Holding(PersonalDataKind.PEOPLE),
+    "erasures": TableInventory(PersonalDataKind.PEOPLE),
     "claims": _erased_with_member(PersonalDataKind.ROLES, words="hints"),
     "community_roles": _erased_with_member(PersonalDataKind.ROLES, codes="role"),
-    "delegations": Holding(PersonalDataKind.ROLES, words="reference", codes="rank"),
+    "delegations": TableInventory(PersonalDataKind.ROLES, words="reference", codes="rank"),
     "successions": _erased_with_member(PersonalDataKind.ROLES, words="reference", codes="rank"),
     "absences": _erased_with_member(PersonalDataKind.ABSENCES),
-    "reads": Holding(PersonalDataKind.READS, codes="subject"),
-    "organisations": Holding(words="name folded former_names", codes="kind constituency unlisted class_word"),
-    "tenants": Holding(codes="platform key name"),
-    "installations": Holding(words="installer", codes="platform tenant app name scopes token"),
+    "reads": TableInventory(PersonalDataKind.READS, codes="subject"),
+    "organisations": TableInventory(
+        words="name folded former_names", codes="kind constituency unlisted class_word"
+    ),
+    "tenants": TableInventory(codes="platform key name"),
+    "installations": TableInventory(words="installer", codes="platform tenant app name scopes token"),
     # groups
-    "community": Holding(codes="source hash instead_of settings"),
-    "groups": Holding(words="last_entry changes", codes="slug state"),
-    "memberships": Holding(PersonalDataKind.ROLES, codes="role"),
+    "community": TableInventory(codes="source hash instead_of settings"),
+    "groups": TableInventory(words="last_entry changes", codes="slug state"),
+    "memberships": TableInventory(PersonalDataKind.ROLES, codes="role"),
     "wishes": _erased_with_member(PersonalDataKind.ROLES, codes="role"),
-    "group_links": Holding(words="title url"),
-    "seats": Holding(PersonalDataKind.ROLES, words="office", codes="slug"),
-    "terms": Holding(PersonalDataKind.ROLES),
-    "proposals": Holding(PersonalDataKind.WORK, words="entry"),
-    "group_steps": Holding(PersonalDataKind.WORK, words="decision reason report", codes="state"),
-    "standing_steps": Holding(PersonalDataKind.WORK, words="reason", codes="standing"),
-    "mandates": Holding(words="content reference"),
-    "mandate_drafts": Holding(PersonalDataKind.WORK, words="content"),
-    "deliveries_made": Holding(PersonalDataKind.WORK),
-    "updates": Holding(
+    "group_links": TableInventory(words="title url"),
+    "seats": TableInventory(PersonalDataKind.ROLES, words="office", codes="slug"),
+    "terms": TableInventory(PersonalDataKind.ROLES),
+    "proposals": TableInventory(PersonalDataKind.WORK, words="entry"),
+    "group_steps": TableInventory(PersonalDataKind.WORK, words="decision reason report", codes="state"),
+    "standing_steps": TableInventory(PersonalDataKind.WORK, words="reason", codes="standing"),
+    "mandates": TableInventory(words="content reference"),
+    "mandate_drafts": TableInventory(PersonalDataKind.WORK, words="content"),
+    "deliveries_made": TableInventory(PersonalDataKind.WORK),
+    "updates": TableInventory(
         PersonalDataKind.WORK,
         own="origin",
         words="text request links hidden via",
         codes="kind state left_out",
     ),
     "update_drafts": _erased_with_member(PersonalDataKind.MESSAGES, words="text", codes="origin file_ids"),
-    "report_drafts": Holding(
+    "report_drafts": TableInventory(
         PersonalDataKind.WORDINGS, words="text request links", codes="state left_out file_ids"
     ),
-    "update_versions": Holding(PersonalDataKind.WORDINGS, words="text"),
-    "outputs": Holding(words="title"),
-    "output_versions": Holding(PersonalDataKind.WORK, words="url"),
-    "calls": Holding(PersonalDataKind.WORK, words="topic link place", codes="zone"),
-    "call_series": Holding(PersonalDataKind.WORK, words="topic link place", codes="rhythm zone"),
+    "update_versions": TableInventory(PersonalDataKind.WORDINGS, words="text"),
+    "outputs": TableInventory(words="title"),
+    "output_versions": TableInventory(PersonalDataKind.WORK, words="url"),
+    "calls": TableInventory(PersonalDataKind.WORK, words="topic link place", codes="zone"),
+    "call_series": TableInventory(PersonalDataKind.WORK, words="topic link place", codes="rhythm zone"),
     "call_absences": _erased_with_member(PersonalDataKind.ABSENCES),
-    "call_presences": Holding(PersonalDataKind.WORK),
-    "news_schedules": Holding(PersonalDataKind.WORK, words="question", codes="rhythm begins"),
+    "call_presences": TableInventory(PersonalDataKind.WORK),
+    "news_schedules": TableInventory(PersonalDataKind.WORK, words="question", codes="rhythm begins"),
     "muted_news": _erased_with_member(PersonalDataKind.PEOPLE),
     "muted_calls": _erased_with_member(PersonalDataKind.PEOPLE),
     # files
-    "files": Holding(
+    "files": TableInventory(
         PersonalDataKind.WORK,
         own="origin external link",
         words="name removal_reason",
         codes="state media_type sha256 secret problem",
     ),
-    "file_chunks": Holding(),
-    "file_reservations": Holding(codes="attempt"),
-    "file_downloads": Holding(words="source", codes="platform tenant"),
-    "attachments": Holding(codes="subject"),
+    "file_chunks": TableInventory(),
+    "file_reservations": TableInventory(codes="attempt"),
+    "file_downloads": TableInventory(words="source", codes="platform tenant"),
+    "attachments": TableInventory(codes="subject"),
     # meetings
-    "meetings": Holding(words="title link place chair", codes="key zone"),
-    "meeting_changes": Holding(words="heard"),
-    "meeting_moves": Holding(PersonalDataKind.WORK),
-    "meeting_sites": Holding(words="name", codes="zone"),
-    "sessions": Holding(words="title", codes="zone sites uid"),
-    "phases": Holding(codes="phase"),
-    "registrations": Holding(PersonalDataKind.WORK, codes="attendance"),
+    "meetings": TableInventory(words="title link place chair", codes="key zone"),
+    "meeting_changes": TableInventory(words="heard"),
+    "meeting_moves": TableInventory(PersonalDataKind.WORK),
+    "meeting_sites": TableInventory(words="name", codes="zone"),
+    "sessions": TableInventory(words="title", codes="zone sites uid"),
+    "phases": TableInventory(codes="phase"),
+    "registrations": TableInventory(PersonalDataKind.WORK, codes="attendance"),
     "sign_ups": _erased_with_member(PersonalDataKind.WORK, codes="attendance"),
-    "guests": Holding(PersonalDataKind.PEOPLE, words="name", codes="presence"),
-    "backgrounds": Holding(PersonalDataKind.WORK, words="text papers", codes="about"),
-    "marks": Holding(PersonalDataKind.WORK, codes="presence"),
-    "agenda_items": Holding(PersonalDataKind.WORK, words="title", codes="kind state source usual"),
-    "item_series": Holding(words="title", codes="kind"),
-    "agenda_freezes": Holding(PersonalDataKind.WORK),
-    "minutes": Holding(PersonalDataKind.WORK, words="text", codes="kind hands"),
-    "minute_versions": Holding(PersonalDataKind.WORDINGS, words="text", codes="hands"),
-    "minute_texts": Holding(PersonalDataKind.WORK, words="text", codes="key language source"),
-    "minuted_facts": Holding(PersonalDataKind.WORK, words="text", codes="kind key detail"),
-    "actions": Holding(PersonalDataKind.WORK, words="text"),
-    "day_organisations": Holding(words="name"),
+    "guests": TableInventory(PersonalDataKind.PEOPLE, words="name", codes="presence"),
+    "backgrounds": TableInventory(PersonalDataKind.WORK, words="text papers", codes="about"),
+    "marks": TableInventory(PersonalDataKind.WORK, codes="presence"),
+    "agenda_items": TableInventory(PersonalDataKind.WORK, words="title", codes="kind state source usual"),
+    "item_series": TableInventory(words="title", codes="kind"),
+    "agenda_freezes": TableInventory(PersonalDataKind.WORK),
+    "minutes": TableInventory(PersonalDataKind.WORK, words="text", codes="kind hands"),
+    "minute_versions": TableInventory(PersonalDataKind.WORDINGS, words="text", codes="hands"),
+    "minute_texts": TableInventory(PersonalDataKind.WORK, words="text", codes="key language source"),
+    "minuted_facts": TableInventory(PersonalDataKind.WORK, words="text", codes="kind key detail"),
+    "actions": TableInventory(PersonalDataKind.WORK, words="text"),
+    "day_organisations": TableInventory(words="name"),
     "day_people": _erased_with_member(PersonalDataKind.ROLES, codes="role"),
-    "day_quorums": Holding(codes="quorum non_voters"),
-    "day_owners": Holding(PersonalDataKind.WORK),
-    "notes": Holding(codes="erased"),
-    "note_versions": Holding(PersonalDataKind.WORK, words="content"),
-    "note_calls": Holding(),
-    "archive": Holding(words="words", codes="kind"),
+    "day_quorums": TableInventory(codes="quorum non_voters"),
+    "day_owners": TableInventory(PersonalDataKind.WORK),
+    "notes": TableInventory(codes="erased"),
+    "note_versions": TableInventory(PersonalDataKind.WORK, words="content"),
+    "note_calls": TableInventory(),
+    "archive": TableInventory(words="words", codes="kind"),
     # elections
-    "elections": Holding(PersonalDataKind.WORK, words="question office", codes="seats profile rules state"),
-    "candidates": Holding(PersonalDataKind.ROLES, own="statement", codes="consent key seat"),
-    "seconders": Holding(PersonalDataKind.WORK),
-    "election_votes": Holding(),
+    "elections": TableInventory(
+        PersonalDataKind.WORK, words="question office", codes="seats profile rules state"
+    ),
+    "candidates": TableInventory(PersonalDataKind.ROLES, own="statement", codes="consent key seat"),
+    "seconders": TableInventory(PersonalDataKind.WORK),
+    "election_votes": TableInventory(),
     # votes
-    "votes": Holding(PersonalDataKind.WORK, words="rule stamp", codes="state code result root"),
-    "rolls": Holding(words="name", codes="unit"),
-    "ballots": Holding(PersonalDataKind.VOTES, codes="unit rank choice nonce"),
-    "superseded": Holding(PersonalDataKind.VOTES, codes="unit rank choice nonce"),
-    "clicks": Holding(PersonalDataKind.MESSAGES),
-    "recusals": Holding(PersonalDataKind.VOTES, codes="unit"),
-    "steps": Holding(PersonalDataKind.WORK, words="reason", codes="kind unit"),
-    "remarks": Holding(
+    "votes": TableInventory(PersonalDataKind.WORK, words="rule stamp", codes="state code result root"),
+    "rolls": TableInventory(words="name", codes="unit"),
+    "ballots": TableInventory(PersonalDataKind.VOTES, codes="unit rank choice nonce"),
+    "superseded": TableInventory(PersonalDataKind.VOTES, codes="unit rank choice nonce"),
+    "clicks": TableInventory(PersonalDataKind.MESSAGES),
+    "recusals": TableInventory(PersonalDataKind.VOTES, codes="unit"),
+    "steps": TableInventory(PersonalDataKind.WORK, words="reason", codes="kind unit"),
+    "remarks": TableInventory(
         PersonalDataKind.WORDS, own="text", words="hidden", codes="kind unit rank choice message"
     ),
-    "counted": Holding(codes="choice"),
-    "reruns": Holding(),
-    "lots": Holding(),
-    "quick_polls": Holding(PersonalDataKind.WORK, words="question options via"),
+    "counted": TableInventory(codes="choice"),
+    "reruns": TableInventory(),
+    "lots": TableInventory(),
+    "quick_polls": TableInventory(PersonalDataKind.WORK, words="question options via"),
     "quick_answers": _erased_with_member(PersonalDataKind.WORK, codes="choices"),
-    "quick_additions": Holding(PersonalDataKind.WORK),
-    "quick_counts": Holding(),
-    "subjects": Holding(codes="subject"),
+    "quick_additions": TableInventory(PersonalDataKind.WORK),
+    "quick_counts": TableInventory(),
+    "subjects": TableInventory(codes="subject"),
     # other tools
-    "tokens": Holding(PersonalDataKind.WORK, words="name", codes="sees hash"),
-    "token_posts": Holding(codes="key digest subject"),
-    "webhooks": Holding(PersonalDataKind.WORK, codes="address news secret trouble"),
-    # what is due, and what happened
+    "tokens": TableInventory(PersonalDataKind.WORK, words="name", codes="sees hash"),
+    "token_posts": TableInventory(codes="key digest subject"),
+    "webhooks": TableInventory(PersonalDataKind.WORK, codes="address news secret trouble"),
+    # outbox, timers and the record
     "deliveries": _erased_with_member(
         PersonalDataKind.MESSAGES, words="unit", codes="key kind state reference reason platform tenant"
     ),
     "calendar_entries": _erased_with_member(PersonalDataKind.MESSAGES, codes="uid digest"),
     "questions": _erased_with_member(PersonalDataKind.MESSAGES, words="question"),
-    "enquiries": Holding(PersonalDataKind.MESSAGES, own="text reply"),
-    "slots": Holding(codes="key reference parked"),
-    "drawings": Holding(words="words", codes="digest sources"),
-    "writes": Holding(codes="sources subjects"),
-    "timers": Holding(codes="key kind"),
-    "routine_notices": Holding(codes="routine"),
-    "routine_holds": Holding(codes="routine"),
-    "senders": Holding(codes="platform tenant owner trouble"),
+    "enquiries": TableInventory(PersonalDataKind.MESSAGES, own="text reply"),
+    "slots": TableInventory(codes="key reference parked"),
+    "drawings": TableInventory(words="words", codes="digest sources"),
+    "writes": TableInventory(codes="sources subjects"),
+    "timers": TableInventory(codes="key kind"),
+    "routine_notices": TableInventory(codes="routine"),
+    "routine_holds": TableInventory(codes="routine"),
+    "senders": TableInventory(codes="platform tenant owner trouble"),
     "requests": _erased_with_member(PersonalDataKind.MESSAGES, words="answer", codes="id"),
-    "events": Holding(PersonalDataKind.WORK, words="payload canonical", codes="kind subject nonce leaf"),
+    "events": TableInventory(
+        PersonalDataKind.WORK, words="payload canonical", codes="kind subject nonce leaf"
+    ),
     "quotes": _erased_with_member(PersonalDataKind.WORK, words="words", codes="digest salt"),
-    "tree": Holding(codes="hashes key"),
-    "witnesses": Holding(codes="root key"),
-    "epochs": Holding(),
+    "tree": TableInventory(codes="hashes key"),
+    "witnesses": TableInventory(codes="root key"),
+    "epochs": TableInventory(),
 }
 
 
-def member_columns(table: Table) -> list[Column[Any]]:
-    """The columns that refer to members. Ballots do so without a foreign key."""
-    own = [column for column in table.columns if column.references(members.c.id)]
-    return [*own, table.c.member_id] if table in (ballots, superseded) else own
+def list_member_columns(table: Table) -> list[Column[Any]]:
+    """Returns the table's columns that refer to members. In ballots, that column has no foreign key."""
+    columns = [column for column in table.columns if column.references(members.c.id)]
+    return [*columns, table.c.member_id] if table in (ballots, superseded) else columns
 
 
-def all_member_columns() -> list[Column[Any]]:
-    return [column for table in metadata.sorted_tables for column in member_columns(table)]
+def list_all_member_columns() -> list[Column[Any]]:
+    return [column for table in metadata.sorted_tables for column in list_member_columns(table)]

@@ -1,4 +1,11 @@
-"""Meetings with their sessions, sign-ups, attendance, agendas, decisions, actions and minutes."""
+"""The tables of meetings, with their sessions, attendance, agendas, decisions, action items and minutes.
+
+Two stored names mislead. The minutes of a meeting are in `notes` and `note_versions`, while the table
+`minutes` has the single decisions and notes from which they are written.
+
+The `day_…` tables record how things were at the time of a meeting, so that later changes do not alter its
+minutes.
+"""
 
 from __future__ import annotations
 
@@ -11,151 +18,185 @@ from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.meetings.minutes import ErasureScope
 from store.schema.types import (
-    Choice,
+    EnumText,
     Flag,
     Id,
     Json,
-    instant,
-    instant_if_any,
-    number,
+    id_column,
+    instant_column,
+    optional_instant_column,
     partial_index,
     table,
-    words,
+    text_column,
 )
 
 meetings = table(
     "meetings",
-    number(),
-    words("key"),
-    words("title"),
-    instant("starts_at"),
-    instant("ends_at"),
-    words("zone"),
+    id_column(),
+    text_column("key"),
+    text_column("title"),
+    instant_column("starts_at"),
+    instant_column("ends_at"),
+    text_column("zone"),
     Column("link", Text),
-    instant_if_any("dropped_at"),
+    optional_instant_column("dropped_at"),
     Column("place", Text),
     Column("chair", Text),
-    instant_if_any("adjourned_at"),
+    optional_instant_column("adjourned_at"),
     UniqueConstraint("key"),
     Index(None, "ends_at"),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""The meetings of the whole community.
+
+- `key` identifies a meeting, so that adding it twice creates only one.
+- `link` is the URL for taking part online, and `place` is where people meet in person.
+- `chair` is the name of the person who chairs it.
+- `dropped_at` is when it was cancelled, and `adjourned_at` is when the chair or the secretariat ended it.
+"""
 
 meeting_moves = table(
     "meeting_moves",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
-    instant("was"),
-    instant("becomes"),
+    instant_column("was"),
+    instant_column("becomes"),
     Column("member_id", Id, ForeignKey("members.id")),
-    instant("at"),
+    instant_column("at"),
 )
-"""`member_id` is null if a changed calendar has moved the meeting."""
+"""Changes of a meeting's start, from `was` to `becomes`.
+
+`member_id` is NULL if a change to the community's calendar has moved the meeting.
+"""
 
 meeting_changes = table(
     "meeting_changes",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
     Column("heard", Json, nullable=False),
-    instant_if_any("shown_at"),
-    numbered=True,
+    optional_instant_column("shown_at"),
+    never_reuse_ids=True,
 )
+"""Changes of a meeting, each of which is announced by one message in its channels.
+
+`heard` has the earlier values of the facts that have changed. While `shown_at` is NULL, further corrections
+are added to the same row.
+"""
 
 registrations = table(
     "registrations",
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
     Column("organisation_id", Id, ForeignKey("organisations.id"), primary_key=True),
-    words("attendance", Attendance),
+    text_column("attendance", Attendance),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
-    keyed=True,
+    instant_column("at"),
+    without_rowid=True,
 )
+"""Each organisation's answer to “Are you coming?”, and the member who gave it."""
 
 sign_ups = table(
     "sign_ups",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
-    words("attendance", Attendance),
+    text_column("attendance", Attendance),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
     Column("is_from_mark", Flag, nullable=False, server_default="0"),
     Index(None, "member_id", "meeting_id"),
 )
-"""Each person's own answer, and one that follows from a later mark of attendance.
+"""Each person's own answer to “Are you coming?”. If they have several rows, the latest counts.
 
-Merged members have several rows too. The latest counts.
+A row with `is_from_mark` is no answer, but follows from a later mark of attendance. Merging two members also
+leaves several rows.
 """
 
 guests = table(
     "guests",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
-    words("name"),
-    Column("presence", Choice(Presence)),
-    numbered=True,
+    text_column("name"),
+    Column("presence", EnumText(Presence)),
+    never_reuse_ids=True,
 )
-"""`name` is empty once it is erased. `presence` is null while a guest is only expected."""
+"""The guests of meetings. `name` is empty once it is erased. `presence` is NULL while a guest is expected."""
 
 backgrounds = table(
     "backgrounds",
     Column("about", Text, primary_key=True),
     Column("subject_id", Id, primary_key=True),
-    words("text"),
-    words("papers"),
+    text_column("text"),
+    text_column("papers"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
 )
-"""What to read about an agenda item, a vote or a meeting. `papers` has an address and a title per line."""
+"""The reading material for an agenda item, a vote or a meeting.
+
+`about` says which of these three `subject_id` refers to. `papers` has one title and URL per line.
+"""
 
 meeting_sites = table(
     "meeting_sites",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False),
-    words("name"),
-    words("zone"),
+    text_column("name"),
+    text_column("zone"),
     UniqueConstraint("meeting_id", "name"),
 )
+"""The venues of meetings, with their time zones."""
 
 sessions = table(
     "sessions",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
-    words("title"),
-    instant("starts_at"),
-    instant("ends_at"),
-    words("zone"),
+    text_column("title"),
+    instant_column("starts_at"),
+    instant_column("ends_at"),
+    text_column("zone"),
     Column("sites", Json, nullable=False),
-    words("uid"),
+    text_column("uid"),
     Column("revision", Integer, nullable=False),
-    instant("changed_at"),
-    instant_if_any("dropped_at"),
+    instant_column("changed_at"),
+    optional_instant_column("dropped_at"),
     UniqueConstraint("uid"),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""`sites` are ids. Cancelled sessions stay, because calendars still show them."""
+"""The sessions of meetings.
+
+`sites` has ids from `meeting_sites`, and is empty for all venues. Calendars identify a session by `uid` and
+`revision`. A cancelled session stays, with a `dropped_at`, because calendars still show it.
+"""
 
 phases = table(
     "phases",
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
     Column("phase", Text, primary_key=True),
-    instant("at"),
-    keyed=True,
+    instant_column("at"),
+    without_rowid=True,
 )
-"""Phases with a time of their own. All others are calculated from the meeting's date."""
+"""The times that somebody has set for a meeting's deadlines, such as the closing of its agenda.
+
+A phase without a row is calculated from the meeting's date.
+"""
 
 marks = table(
     "marks",
-    number(),
+    id_column(),
     Column("session_id", Id, ForeignKey("sessions.id"), nullable=False, index=True),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False),
-    words("presence", Presence),
+    text_column("presence", Presence),
     Column("member_id", Id, ForeignKey("members.id")),
     Column("said_by", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
     Column("has_left", Flag, nullable=False, server_default="0"),
 )
-"""Reported attendance. Rows never change, but discarding a correction of the minutes deletes its rows."""
+"""Marks of attendance: check-ins and roll-call entries for a session.
+
+`member_id` is the person who checked in, or NULL for a roll-call. `said_by` is the member who entered the
+mark. `has_left` says that they left early.
+
+Rows never change, but discarding a correction of the minutes deletes the rows that it added.
+"""
 
 
 notes = table(
@@ -163,23 +204,31 @@ notes = table(
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True, autoincrement=False),
     Column("year", Integer),
     Column("place", Integer),
-    instant_if_any("published_at"),
-    Column("erased", Choice(ErasureScope)),
+    optional_instant_column("published_at"),
+    Column("erased", EnumText(ErasureScope)),
     Column("says_representative", Flag),
     UniqueConstraint("year", "place"),
     CheckConstraint("(year IS NULL) = (place IS NULL)", name="number"),
 )
+"""The minutes of each meeting. Their text is in `note_versions`.
+
+- `year` and `place` are the number of published minutes. `place` counts within the year.
+- `erased` says what an erasure has changed in them since they were published.
+- `says_representative` says whether the public edition replaces a name with “a representative of” the
+  organisation.
+"""
 
 
 note_versions = table(
     "note_versions",
     Column("meeting_id", Id, ForeignKey("notes.meeting_id"), primary_key=True),
     Column("version", Integer, primary_key=True),
-    words("content"),
+    text_column("content"),
     Column("member_id", Id, ForeignKey("members.id")),
-    instant("at"),
-    keyed=True,
+    instant_column("at"),
+    without_rowid=True,
 )
+"""The versions of the minutes. `content` is JSON, and `member_id` is NULL for an automatic draft."""
 
 
 note_calls = table(
@@ -187,79 +236,98 @@ note_calls = table(
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True, autoincrement=False),
     Column("meeting_id", Id, ForeignKey("notes.meeting_id"), nullable=False, index=True),
 )
+"""The consensus calls on a meeting's minutes. Each of them is a vote."""
 
 
 agenda_items = table(
     "agenda_items",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
-    words("title"),
-    words("kind", ItemKind),
-    words("state", ItemState),
+    text_column("title"),
+    text_column("kind", ItemKind),
+    text_column("state", ItemState),
     Column("place", Integer, nullable=False),
-    instant("proposed_at"),
+    instant_column("proposed_at"),
     Column("member_id", Id, ForeignKey("members.id")),
     Column("group_id", Id, ForeignKey("groups.id")),
     Column("minutes", Integer),
-    words("source"),
-    instant_if_any("begun_at"),
+    text_column("source"),
+    optional_instant_column("begun_at"),
     Column("session_id", Id),
-    instant_if_any("placed_at"),
+    optional_instant_column("placed_at"),
     Column("usual", Text),
-    instant_if_any("timed_at"),
+    optional_instant_column("timed_at"),
     Column("series_id", Id),
     Index("uq_agenda_items_usual", "meeting_id", "usual", unique=True),
     Index("uq_agenda_items_series", "meeting_id", "series_id", unique=True),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""The items on the agendas of meetings.
+
+- `place` is the position on the agenda, and `minutes` is the planned duration.
+- `source` says what an automatically added item is about, such as a group or a vote. It is empty otherwise.
+- `usual` takes the place of `source` for the opening and for other business.
+- `placed_at` and `timed_at` say when a person last changed its position and its duration.
+- `series_id` refers to `item_series`.
+"""
 
 
-BY_ITSELF = text("source <> ''")
+HAS_SOURCE = text("source <> ''")
 partial_index(
-    "uq_agenda_items_source", agenda_items.c.meeting_id, agenda_items.c.source, unique=True, where=BY_ITSELF
+    "uq_agenda_items_source", agenda_items.c.meeting_id, agenda_items.c.source, unique=True, where=HAS_SOURCE
 )
 
 
 item_series = table(
     "item_series",
     Column("id", Id, primary_key=True, autoincrement=False),
-    words("title"),
-    words("kind", ItemKind),
+    text_column("title"),
+    text_column("kind", ItemKind),
     Column("minutes", Integer),
 )
-"""Items that repeat at every meeting. `id` is that of the first item. A series that stops is deleted."""
+"""Agenda items that repeat at every meeting.
+
+`id` is that of the first item, and `minutes` is the planned duration. A series that stops is deleted.
+"""
 
 
 agenda_freezes = table(
     "agenda_freezes",
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
-    instant("at"),
+    instant_column("at"),
     Column("member_id", Id, ForeignKey("members.id")),
-    keyed=True,
+    without_rowid=True,
 )
-"""Closed agendas. `member_id` is NULL if the meeting's phase closed it."""
+"""Closed agendas. `member_id` is NULL if the agenda closed automatically at its deadline."""
 
 
 minutes = table(
     "minutes",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False),
-    words("kind", EntryKind),
+    text_column("kind", EntryKind),
     Column("number", Integer, nullable=False),
-    words("text"),
+    text_column("text"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
     Column("item_id", Id, ForeignKey("agenda_items.id")),
     Column("markdown_from", Integer),
-    instant_if_any("saved_at"),
+    optional_instant_column("saved_at"),
     Column("hands", Text),
     Column("present", Integer),
     Column("quorum", Integer),
     Column("is_late", Flag),
     UniqueConstraint("meeting_id", "kind", "number"),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""Decisions of the room and points of discussion. `present`, `quorum` and `is_late` are a `Headcount`."""
+"""The decisions that a meeting took without a vote, and its notes on the discussion.
+
+- `number` counts the entries of one `kind` within the meeting.
+- `markdown_from` is the first version of the text that is Markdown.
+- `hands` is the show of hands, as the JSON of a `HandCount`.
+- `present` and `quorum` say how many voters were present and how many had to be. `is_late` says that the
+  decision was recorded after the meeting.
+"""
 
 
 minute_versions = table(
@@ -268,10 +336,11 @@ minute_versions = table(
     Column("version", Integer, primary_key=True),
     Column("text", Text, nullable=False),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
     Column("hands", Text),
-    keyed=True,
+    without_rowid=True,
 )
+"""The earlier texts of rows in `minutes`. `member_id` and `at` say who replaced each text, and when."""
 
 
 minute_texts = table(
@@ -280,61 +349,81 @@ minute_texts = table(
     Column("key", Text, primary_key=True),
     Column("language", Text, primary_key=True),
     Column("text", Text),
-    words("source"),
+    text_column("source"),
     Column("member_id", Id, ForeignKey("members.id")),
-    instant("at"),
+    instant_column("at"),
 )
+"""The secretariat's own wordings and translations of texts in the minutes.
+
+- `key` identifies the text, such as "report-7".
+- `language` is empty for a wording that applies in every language.
+- `text` is NULL after it was withdrawn.
+- `source` is, for a translation, the digest of the original.
+"""
 
 
 minuted_facts = table(
     "minuted_facts",
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
-    Column("kind", Choice(FactKind), primary_key=True),
+    Column("kind", EnumText(FactKind), primary_key=True),
     Column("key", Text, primary_key=True),
     Column("text", Text),
-    words("detail"),
+    text_column("detail"),
     Column("member_id", Id, ForeignKey("members.id")),
-    instant_if_any("due_at"),
+    optional_instant_column("due_at"),
 )
-"""The facts behind the latest version of unpublished minutes. `member_id` owns an action."""
+"""The facts as they were at the latest version of unpublished minutes, so that corrections can be found.
+
+`kind` determines what `key` and `detail` mean; see `FactKind`. For an action item, `member_id` is its owner.
+"""
 
 
 actions = table(
     "actions",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), index=True),
-    words("text"),
+    text_column("text"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
     Column("organisation_id", Id, ForeignKey("organisations.id")),
-    instant("due_at"),
+    instant_column("due_at"),
     Column("giver_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("given_at"),
-    instant_if_any("done_at"),
+    instant_column("given_at"),
+    optional_instant_column("done_at"),
     Column("done_by", Id, ForeignKey("members.id")),
     Column("group_id", Id),
     Column("item_id", Id),
-    instant_if_any("withdrawn_at"),
-    numbered=True,
+    optional_instant_column("withdrawn_at"),
+    never_reuse_ids=True,
 )
+"""Action items. `member_id` is the owner, and `giver_id` is the member who assigned it.
+
+`item_id` is the agenda item during which it was assigned.
+"""
 
 day_organisations = table(
     "day_organisations",
     Column("meeting_id", Id, ForeignKey("meetings.id"), primary_key=True),
     Column("organisation_id", Id, ForeignKey("organisations.id"), primary_key=True),
-    words("name"),
-    keyed=True,
+    text_column("name"),
+    without_rowid=True,
 )
-"""The members when a meeting ended. `name` is empty for a person's own membership."""
+"""The organisations that were members of the community when a meeting ended.
+
+`name` is empty for a person's own membership.
+"""
 
 day_people = table(
     "day_people",
-    number(),
+    id_column(),
     Column("meeting_id", Id, ForeignKey("meetings.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
     Column("organisation_id", Id, ForeignKey("organisations.id")),
     Column("role", Text),
 )
-"""Everybody's organisation when a meeting ended. Several roles or a merge give a person several rows."""
+"""Each person's organisation and community role when a meeting ended.
+
+A person has several rows if they had several roles, or after two members were merged.
+"""
 
 day_quorums = table(
     "day_quorums",
@@ -342,7 +431,10 @@ day_quorums = table(
     Column("quorum", Json, nullable=False),
     Column("non_voters", Json, nullable=False),
 )
-"""The rule for the quorum when a club's meeting began, and the ids of the organisations without a vote."""
+"""The quorum rule that applied when a club's meeting began.
+
+`non_voters` has the ids of the organisations without a vote.
+"""
 
 day_owners = table(
     "day_owners",
@@ -350,4 +442,7 @@ day_owners = table(
     Column("member_id", Id, ForeignKey("members.id")),
     Column("organisation_id", Id, ForeignKey("organisations.id")),
 )
-"""Who owned an action before it was handed over. `member_id` is null if an earlier release merged them."""
+"""The owner of an action item at the end of its meeting, if it has been reassigned since.
+
+`member_id` is NULL if an earlier release merged that member into another.
+"""

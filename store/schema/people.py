@@ -1,4 +1,9 @@
-"""Organisations, members, their identities, claims and delegations; the conversations they write in."""
+"""The tables of organisations, members, their accounts and voting rights, and of conversations.
+
+A member is a person, and an identity is one of their accounts. A tenant is a Slack workspace or a Teams
+tenant. A column `external` has the platform's own id, and `folded` has a text in the normalised form that is
+used for comparing.
+"""
 
 from __future__ import annotations
 
@@ -8,205 +13,243 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import Platform
 from store.schema.types import (
-    Choice,
+    EnumText,
     Flag,
     Id,
     Json,
-    instant,
-    instant_if_any,
-    number,
+    id_column,
+    instant_column,
+    optional_instant_column,
     partial_index,
     table,
-    words,
+    text_column,
 )
 
 organisations = table(
     "organisations",
-    number(),
-    words("name"),
-    words("folded"),
-    words("kind"),
+    id_column(),
+    text_column("name"),
+    text_column("folded"),
+    text_column("kind"),
     Column("votes", Flag, nullable=False),
     Column("parent_id", Id, ForeignKey("organisations.id"), index=True),
-    words("constituency"),
-    Column("unlisted", Choice(UnlistedReason)),
+    text_column("constituency"),
+    Column("unlisted", EnumText(UnlistedReason)),
     Column("former_names", Text),
     Column("class_word", Text),
     Column("person_id", Id, index=True),
     UniqueConstraint("folded"),
     CheckConstraint("votes IN (0, 1)", name="votes"),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""`unlisted` is NULL for members of the community. `former_names` has one name per line.
+"""Organisations. In a community of people, each person's membership is also a row here.
 
-`class_word` is what its list said instead of a class, if the secretariat had to choose one for that.
-
-`person_id` is the member whose own membership it is. It is no foreign key, because `members` refers back."""
+- `kind` is the slug of its class, and `votes` says whether it has a vote in the plenary.
+- `unlisted` says why it is not a member of the community. It is NULL for members.
+- `former_names` has one name per line.
+- `class_word` is the imported list's own word for the class, if the secretariat had to choose a class for it.
+- `person_id` is the person whose own membership this is. It has no foreign key, because `members` refers back
+  to this table.
+"""
 
 members = table(
     "members",
-    number(),
-    words("name"),
+    id_column(),
+    text_column("name"),
     Column("folded", Text, nullable=False, index=True),
-    words("language"),
-    words("zone"),
+    text_column("language"),
+    text_column("zone"),
     Column("organisation_id", Id, ForeignKey("organisations.id"), index=True),
-    words("mail"),
+    text_column("mail"),
     Column("folded_mail", Text, nullable=False, index=True),
     Column("hours_start", Integer, nullable=False),
     Column("hours_end", Integer, nullable=False),
-    instant_if_any("away_until"),
-    instant("added_at"),
+    optional_instant_column("away_until"),
+    instant_column("added_at"),
     Column("weekends", Flag),
-    instant_if_any("snoozed_until"),
+    optional_instant_column("snoozed_until"),
     Column("own", Text),
     Column("wants_fewer", Flag),
     Column("has_stopped_mail", Flag),
     Column("wants_invitations", Flag),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""Hours are minutes after midnight in the member's own zone; unset weekends are like any day.
+"""People.
 
-`own` names the columns that were set here, separated by commas: no platform changes them."""
+- `hours_start` and `hours_end` limit when they get messages, in minutes after midnight in their own zone.
+- `weekends` says whether messages may arrive at the weekend. NULL means that they may.
+- `own` names the columns that were set in Plenary, separated by commas. No platform overwrites these.
+- `wants_fewer` says that they get no messages that need no action from them.
+"""
 
 community_roles = table(
     "community_roles",
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True),
     Column("role", Text, primary_key=True, index=True),
-    keyed=True,
+    without_rowid=True,
 )
+"""The roles that members have in the whole community, such as secretary."""
 
 tenants = table(
     "tenants",
-    number(),
-    words("platform", Platform),
-    words("key"),
-    words("name"),
-    instant_if_any("admitted_at"),
+    id_column(),
+    text_column("platform", Platform),
+    text_column("key"),
+    text_column("name"),
+    optional_instant_column("admitted_at"),
     Column("organisation_id", Id, ForeignKey("organisations.id")),
     UniqueConstraint("platform", "key"),
 )
+"""Slack workspaces and Teams tenants. `admitted_at` is NULL until one is admitted to the community."""
 
 installations = table(
     "installations",
     Column("platform", Text, primary_key=True),
     Column("tenant", Text, primary_key=True),
-    words("app"),
-    words("name"),
-    words("installer"),
-    words("scopes"),
-    instant("installed_at"),
-    words("token"),
-    keyed=True,
+    text_column("app"),
+    text_column("name"),
+    text_column("installer"),
+    text_column("scopes"),
+    instant_column("installed_at"),
+    text_column("token"),
+    without_rowid=True,
 )
-"""Workspaces that installed our app. `token` is sealed, and empty after the app was removed."""
+"""The workspaces that have installed Plenary's app. `token` is encrypted, and empty after its removal."""
 
 conversations = table(
     "conversations",
-    number(),
-    words("platform"),
-    words("tenant"),
-    words("external"),
+    id_column(),
+    text_column("platform"),
+    text_column("tenant"),
+    text_column("external"),
     Column("personal", Flag, nullable=False),
-    words("reference"),
-    words("zone"),
+    text_column("reference"),
+    text_column("zone"),
     Column("follows", Id, ForeignKey("groups.id"), index=True),
     Column("languages", Json, nullable=False),
-    words("parked"),
+    text_column("parked"),
     UniqueConstraint("platform", "tenant", "external"),
     CheckConstraint("personal IN (0, 1)", name="personal"),
 )
-"""`external` is the platform's own id; `parked` says why nothing can be sent there, and is empty else."""
+"""Channels and private chats.
+
+- `personal` is true for a private chat with Plenary.
+- `reference` has the messenger's own details for reaching it.
+- `follows` is the group whose messages the channel gets.
+- `parked` says why nothing can be sent there, or is empty.
+"""
 
 rosters = table(
     "rosters",
     Column("conversation_id", Id, ForeignKey("conversations.id"), primary_key=True, autoincrement=False),
-    instant_if_any("read_at"),
-    instant("due_at"),
-    instant_if_any("lease_until"),
+    optional_instant_column("read_at"),
+    instant_column("due_at"),
+    optional_instant_column("lease_until"),
     Column("failures", Integer, nullable=False),
-    words("link"),
+    text_column("link"),
     Column("is_open", Flag, nullable=False),
-    words("parent"),
+    text_column("parent"),
     Column("name", Text),
     Column("lacks_profiles", Flag),
     Column("is_private", Flag, nullable=False, server_default="0"),
 )
-"""When we have read the members of a channel, and when we ask again."""
+"""When each channel's list of people was last read (`read_at`), and when to read it again (`due_at`).
+
+- `is_open` says that everybody in the workspace can open the channel.
+- `is_private` says that only invited people can read it.
+- `parent` is, in Teams, the id of the team whose members the channel may share.
+- `lacks_profiles` says that the profiles of some of its people have not been fetched yet.
+"""
 
 channel_members = table(
     "channel_members",
     Column("conversation_id", Id, ForeignKey("conversations.id"), primary_key=True),
     Column("hash", Text, primary_key=True),
     Column("profile", Json),
-    instant_if_any("looked_up_at"),
-    keyed=True,
+    optional_instant_column("looked_up_at"),
+    without_rowid=True,
 )
-"""Only a hash of each account's id, because many people in a channel never use Plenary.
+"""Who is in each channel.
 
-A club also keeps the `profile` of somebody who could be a member, until a secretary decides."""
+Only a hash of each account's id is stored, because many people in a channel never use Plenary. A club also
+keeps the `profile` of somebody who could become a member, until a secretary decides.
+"""
 
 left_out_accounts = table(
     "left_out_accounts",
     Column("hash", Text, primary_key=True),
     Column("is_erased", Flag, nullable=False),
-    instant("seen_at"),
-    keyed=True,
+    instant_column("seen_at"),
+    without_rowid=True,
 )
-"""Accounts that a club is not offered as members. `seen_at` says when they were last in a channel."""
+"""The accounts in a club's channels that are not suggested as new members, by the hash of their id.
+
+`is_erased` says that the reason is an erasure, and not a secretary's decision. `seen_at` says when the
+account was last in a channel.
+"""
 
 identities = table(
     "identities",
-    number(),
-    words("platform"),
-    words("tenant"),
-    words("external"),
+    id_column(),
+    text_column("platform"),
+    text_column("tenant"),
+    text_column("external"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    instant("last_used_at"),
+    instant_column("last_used_at"),
     Column("conversation_id", Id, ForeignKey("conversations.id")),
-    words("zone"),
-    words("locale"),
+    text_column("zone"),
+    text_column("locale"),
     Column("unreachable", Text),
     Column("name", Text),
     Column("mail", Text),
     Column("contact", Text),
     Column("closure", Text),
-    instant_if_any("check_at"),
+    optional_instant_column("check_at"),
     UniqueConstraint("platform", "tenant", "external"),
 )
-"""Zone, locale, name and mail are what the platform last said.
+"""The accounts of members.
 
-`unreachable` says why nothing can be sent to this account, until it is used again. `contact` is the
-messenger's note on how to open a private chat. `closure` is a `ClosureState`. `check_at` says when to ask the
-platform again whether the account is closed.
+- `zone`, `locale`, `name` and `mail` are what the platform last reported.
+- `unreachable` says why nothing can be sent to the account, until it is used again.
+- `contact` has the details that the messenger needs to open a private chat.
+- `closure` is a `ClosureState`: how an account that the platform has closed was dealt with.
+- `check_at` says when to ask the platform again whether the account is closed.
 """
 
 claims = table(
     "claims",
-    number(),
+    id_column(),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False, index=True),
-    instant("made_at"),
-    words("hints"),
+    instant_column("made_at"),
+    text_column("hints"),
     UniqueConstraint("member_id"),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""Members' unconfirmed statements that they work for an organisation.
 
-IN_FORCE = text("until IS NULL")
+`hints` has details of their account, such as the email domain, which prove nothing.
+"""
+
+IS_IN_FORCE = text("until IS NULL")
 
 delegations = table(
     "delegations",
-    number(),
+    id_column(),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    words("rank"),
+    text_column("rank"),
     Column("group_id", Id, ForeignKey("groups.id")),
-    instant("since"),
-    instant_if_any("until"),
-    words("reference"),
+    instant_column("since"),
+    optional_instant_column("until"),
+    text_column("reference"),
     CheckConstraint("rank IN ('delegate', 'alternate')", name="rank"),
 )
-"""One in force per organisation, rank, and group or plenary; ended ones stay."""
+"""Who may vote for an organisation, as its delegate or alternate (`rank`).
+
+`group_id` is NULL for the plenary, and `reference` is that of the authorisation letter. At most one row is in
+force for each organisation, rank, and group or plenary. Ended rows stay.
+"""
 
 partial_index(
     "uq_delegations_plenary",
@@ -226,85 +269,96 @@ partial_index(
 
 successions = table(
     "successions",
-    number(),
+    id_column(),
     Column("organisation_id", Id, ForeignKey("organisations.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    words("rank", Rank),
+    text_column("rank", Rank),
     Column("group_id", Id, ForeignKey("groups.id")),
-    instant("since"),
-    words("reference"),
+    instant_column("since"),
+    text_column("reference"),
 )
-"""People who were named as delegate or alternate and have no account yet. Until then the present one acts."""
+"""People who were appointed as delegate or alternate, but have no account yet.
+
+Until they have one, the current holder continues.
+"""
 
 feeds = table(
     "feeds",
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True, autoincrement=False),
-    words("hash"),
-    instant("since"),
+    text_column("hash"),
+    instant_column("since"),
     UniqueConstraint("hash"),
 )
-"""Members' private calendars, each under the hash of its secret."""
+"""Members' private calendar feeds. `hash` is the hash of the secret in the feed's URL."""
 
 calendar_entries = table(
     "calendar_entries",
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True),
     Column("uid", Text, primary_key=True),
     Column("group_id", Id, ForeignKey("groups.id")),
-    instant("starts_at"),
-    instant("ends_at"),
+    instant_column("starts_at"),
+    instant_column("ends_at"),
     Column("sequence", Integer, nullable=False),
-    words("digest"),
+    text_column("digest"),
     Column("is_asked", Flag, nullable=False),
-    instant_if_any("invite_at"),
-    keyed=True,
+    optional_instant_column("invite_at"),
+    without_rowid=True,
 )
-"""What each member was last mailed about a call or a session; see `CalendarEntry`."""
+"""The calendar invitation that each member was last sent for a call or a session; see `CalendarEntry`.
+
+- `digest` covers the time, place and link that were sent.
+- `is_asked` says that they asked for it, although they are not in the group or signed up.
+- `invite_at` is when to replace a plain calendar file with an invitation.
+"""
 
 
 mailboxes = table(
     "mailboxes",
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True),
-    words("address"),
-    words("asked"),
-    instant("asked_at"),
-    keyed=True,
+    text_column("address"),
+    text_column("asked"),
+    instant_column("asked_at"),
+    without_rowid=True,
 )
+"""Members' email addresses. `address` is verified, and `asked` is a new one that is not verified yet."""
 
 
 erasures = table(
     "erasures",
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True, autoincrement=False),
     Column("asked_by", Id, ForeignKey("members.id")),
-    instant("asked_at"),
-    instant("due_at"),
-    instant_if_any("done_at"),
+    instant_column("asked_at"),
+    instant_column("due_at"),
+    optional_instant_column("done_at"),
 )
 """Scheduled and finished erasures. `asked_by` is NULL if the member was inactive for too long."""
 
 
 reads = table(
     "reads",
-    number(),
-    instant("at"),
+    id_column(),
+    instant_column("at"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    words("subject"),
+    text_column("subject"),
     Index(None, "subject", "at"),
 )
+"""The log of who exported votes. `subject` says which votes, such as "meeting:3"."""
 
 codes = table(
     "codes",
     Column("hash", Text, primary_key=True),
-    words("kind"),
+    text_column("kind"),
     Column("payload", Json, nullable=False),
-    instant("expires_at"),
+    instant_column("expires_at"),
     Index(None, "expires_at"),
-    keyed=True,
+    without_rowid=True,
 )
+"""Single-use codes that sign somebody in or link an account, and web sessions. Only hashes are stored."""
 
 looks = table(
     "looks",
-    number(),
+    id_column(),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    instant("at"),
+    instant_column("at"),
 )
-"""When members last caught up. Merged members have several rows, and the latest counts."""
+"""When members last looked at what is new. Merged members have several rows, and the latest counts."""

@@ -1,82 +1,115 @@
-"""Events and their hash tree, answered requests, and epochs."""
+"""The tables of the record, of answered requests, and of restores.
+
+The record is the append-only log of events. Its entries are the leaves of a Merkle tree (RFC 6962), so that a
+later change to one of them can be detected.
+"""
 
 from __future__ import annotations
 
 from sqlalchemy import CheckConstraint, Column, ForeignKey, Index, Text, text
 
-from store.schema.types import Id, Json, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import (
+    Id,
+    Json,
+    id_column,
+    instant_column,
+    optional_instant_column,
+    partial_index,
+    table,
+    text_column,
+)
 
 # No foreign keys: events stay when the rows that they are about are deleted.
 events = table(
     "events",
-    number(),
-    instant("at"),
-    words("kind"),
-    words("subject"),
+    id_column(),
+    instant_column("at"),
+    text_column("kind"),
+    text_column("subject"),
     Column("actor_id", Id),
     Column("payload", Json, nullable=False),
-    words("nonce"),
+    text_column("nonce"),
     Column("number", Id),
     Column("canonical", Text),
     Column("leaf", Text),
 )
-"""Append-only. `number`, `canonical` and `leaf` (hexadecimal) are written once, by the sequencer."""
+"""The record's events. Rows are only appended. `subject` is a key such as "vote:12".
 
-NUMBERED = text("number IS NOT NULL")
-UNNUMBERED = text("number IS NULL")
-partial_index("uq_events_number", events.c.number, unique=True, where=NUMBERED)
-partial_index("ix_events_unnumbered", events.c.id, where=UNNUMBERED)
-# Of numbered events alone: what is written before the answer to a ballot stays as cheap as it was.
-partial_index("ix_events_subject_nonce", events.c.subject, events.c.nonce, where=NUMBERED)
-ERASURES = text("kind = 'entries-erased'")
-partial_index("ix_events_erasures", events.c.number, where=ERASURES)
+Three columns are NULL at first, and are written once, when the event is added to the tree:
+
+- `number` is its position in the record.
+- `canonical` is the text that is hashed.
+- `leaf` is that hash, in hexadecimal.
+"""
+
+IS_NUMBERED = text("number IS NOT NULL")
+IS_UNNUMBERED = text("number IS NULL")
+partial_index("uq_events_number", events.c.number, unique=True, where=IS_NUMBERED)
+partial_index("ix_events_unnumbered", events.c.id, where=IS_UNNUMBERED)
+# This index covers only numbered events, so that it does not slow down the insert that a voter waits for.
+partial_index("ix_events_subject_nonce", events.c.subject, events.c.nonce, where=IS_NUMBERED)
+IS_ERASURE = text("kind = 'entries-erased'")
+partial_index("ix_events_erasures", events.c.number, where=IS_ERASURE)
 
 quotes = table(
     "quotes",
     Column("digest", Text, primary_key=True),
-    words("salt"),
-    words("words"),
+    text_column("salt"),
+    text_column("words"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    keyed=True,
+    without_rowid=True,
 )
-"""Texts by members. Events contain only their salted digests, so these rows can be deleted."""
+"""Texts (`words`) that members wrote.
+
+Events contain only their salted digests, so these rows can be deleted.
+"""
 
 tree = table(
     "tree",
     Column("id", Id, primary_key=True, autoincrement=False),
     Column("size", Id, nullable=False),
-    words("hashes"),
+    text_column("hashes"),
     Column("key", Text),
     CheckConstraint("id = 1", name="one"),
 )
-"""The right edge of the RFC 6962 tree: the roots of its complete subtrees, largest first, in hexadecimal.
+"""The current state of the Merkle tree, in a single row.
 
-`key` is the public key under which the record is given out.
+- `size` is the number of leaves.
+- `hashes` is the tree's right edge: the roots of its complete subtrees, largest first, in hexadecimal.
+- `key` is the public key with which exports of the record are verified.
 """
 
 witnesses = table(
     "witnesses",
     Column("vote_id", Id, primary_key=True, autoincrement=False),
     Column("size", Id, nullable=False),
-    words("root"),
-    words("key"),
-    keyed=True,
+    text_column("root"),
+    text_column("key"),
+    without_rowid=True,
 )
-"""The tree once it held the close of a vote, as the vote's messages show it."""
+"""The size and root hash of the tree just after a vote closed, and the record's public key.
+
+The vote's messages show these values.
+"""
 
 requests = table(
     "requests",
     Column("id", Text, primary_key=True),
-    words("answer"),
-    instant("at"),
+    text_column("answer"),
+    instant_column("at"),
     Index(None, "at"),
 )
+"""The replies to recent requests, by idempotency key, so that a repeated request gets the same reply."""
 
 
 epochs = table(
     "epochs",
     Column("number", Id, primary_key=True, autoincrement=False),
-    instant("backed_up_at"),
-    instant_if_any("began_at"),
+    instant_column("backed_up_at"),
+    optional_instant_column("began_at"),
 )
-"""Epochs. A backup contains the epoch that begins with its restore. Until then nothing uses that database."""
+"""The periods in the life of the database. Each restore of a backup begins a new one.
+
+A backup contains a row without `began_at`, for the epoch that its restore will begin. Nothing uses a database
+that has such a row.
+"""

@@ -1,4 +1,4 @@
-"""Tokens and webhooks of other tools."""
+"""The tables of API tokens and webhooks, through which other tools connect to Plenary."""
 
 from __future__ import annotations
 
@@ -7,60 +7,84 @@ from sqlalchemy import Column, ForeignKey, Integer, Text, UniqueConstraint, text
 from bot.domain.tools.tokens import TokenScope
 from bot.domain.tools.webhooks import TOPIC_BY_EVENT
 from store.schema.record import events
-from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import (
+    Flag,
+    Id,
+    Json,
+    id_column,
+    instant_column,
+    optional_instant_column,
+    partial_index,
+    table,
+    text_column,
+)
 
 tokens = table(
     "tokens",
-    number(),
-    words("name"),
-    words("sees", TokenScope),
-    words("hash"),
+    id_column(),
+    text_column("name"),
+    text_column("sees", TokenScope),
+    text_column("hash"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("made_at"),
-    instant("ends_at"),
-    instant_if_any("used_at"),
+    instant_column("made_at"),
+    instant_column("ends_at"),
+    optional_instant_column("used_at"),
     Column("can_post", Flag, nullable=False, server_default="0"),
     UniqueConstraint("hash"),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""API tokens. `sees` is what a token may read, and `hash` is the hash of its secret.
+
+`member_id` is the member who is responsible for it.
+"""
 
 token_posts = table(
     "token_posts",
     Column("token_id", Id, primary_key=True, autoincrement=False),
     Column("key", Text, primary_key=True),
-    words("digest"),
-    words("subject"),
-    instant("at"),
+    text_column("digest"),
+    text_column("subject"),
+    instant_column("at"),
 )
-"""What each token has posted in the last day. Rows only expire, so `token_id` has no foreign key."""
+"""What each token has posted in the last day, so that a retry is recognised.
+
+`key` is the hash of the request's idempotency key, and `digest` is the hash of its route and body. `subject`
+is what was posted, such as "update:12". Rows only expire, so `token_id` has no foreign key.
+"""
 
 
 webhooks = table(
     "webhooks",
-    number(),
-    words("address"),
+    id_column(),
+    text_column("address"),
     Column("news", Json, nullable=False),
-    words("secret"),
+    text_column("secret"),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("made_at"),
+    instant_column("made_at"),
     Column("heard", Id, nullable=False),
-    instant_if_any("heard_at"),
-    instant_if_any("next_at"),
-    instant_if_any("lease_until"),
+    optional_instant_column("heard_at"),
+    optional_instant_column("next_at"),
+    optional_instant_column("lease_until"),
     Column("attempts", Integer, nullable=False),
-    words("trouble"),
-    instant_if_any("trouble_since"),
+    text_column("trouble"),
+    optional_instant_column("trouble_since"),
     UniqueConstraint("address"),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""`heard` is the number of the last entry in the record that the webhook has got or does not need. Without
-`next_at` the webhook is paused. The secret is sealed."""
+"""Webhooks.
+
+- `address` is the URL, and `news` lists the topics that it subscribes to.
+- `secret` signs the calls, and is stored encrypted.
+- `heard` is the number of the last entry in the record that it has received or does not need.
+- `heard_at` is when a call last succeeded, and `trouble` says why calls fail.
+- `next_at` is NULL while the webhook is paused.
+"""
 
 
-NEWS = text(f"kind IN {tuple(sorted(TOPIC_BY_EVENT))}")
-"""Entries that webhooks can get. A new kind needs a new index."""
-partial_index("ix_events_news_2", events.c.number, where=NEWS)
-partial_index(  # for the previous version
+IS_WEBHOOK_EVENT = text(f"kind IN {tuple(sorted(TOPIC_BY_EVENT))}")
+"""Matches the events that webhooks can receive. Adding a kind of event requires a new partial index."""
+partial_index("ix_events_news_2", events.c.number, where=IS_WEBHOOK_EVENT)
+partial_index(  # the previous release still uses this index
     "ix_events_news",
     events.c.number,
     where=text("kind IN ('note-published', 'vote-certified', 'vote-closed', 'vote-opened', 'webhook-tried')"),

@@ -1,4 +1,4 @@
-"""Column types that mean the same on SQLite and PostgreSQL, and short forms for tables and columns."""
+"""Column types that behave alike on SQLite and PostgreSQL, and helpers that define tables and columns."""
 
 from __future__ import annotations
 
@@ -28,23 +28,26 @@ EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 MICROSECOND = timedelta(microseconds=1)
 
 Id = BigInteger().with_variant(Integer, "sqlite")
-"""A numeric key. SQLite only numbers rows by itself if the column is INTEGER, which also has 64 bits."""
+"""A 64-bit integer, for ids.
+
+SQLite only generates ids for a column of type INTEGER, which has 64 bits there.
+"""
 
 
 class Instant(TypeDecorator[datetime]):
-    """An aware instant in UTC, stored as integer microseconds since the epoch."""
+    """A time-zone-aware `datetime`, stored as integer microseconds since 1970 and read in UTC."""
 
     impl = BigInteger().with_variant(Integer, "sqlite")
     cache_ok = True
 
     def bind_processor(self, dialect: Dialect) -> Callable[[datetime | None], int | None]:  # noqa: ARG002
-        return _microseconds
+        return _to_microseconds
 
     def result_processor(self, dialect: Dialect, coltype: object) -> Callable[[int | None], datetime | None]:  # noqa: ARG002
-        return _instant
+        return _from_microseconds
 
 
-def _microseconds(value: datetime | None) -> int | None:
+def _to_microseconds(value: datetime | None) -> int | None:
     """Converts an instant, and refuses one without a time zone."""
     if value is None:
         return None
@@ -53,7 +56,7 @@ def _microseconds(value: datetime | None) -> int | None:
     return (value - EPOCH) // MICROSECOND
 
 
-def _instant(value: int | None) -> datetime | None:
+def _from_microseconds(value: int | None) -> datetime | None:
     """Converts back without floating point, so that the time stays exact."""
     return None if value is None else EPOCH + value * MICROSECOND
 
@@ -71,8 +74,8 @@ class Flag(TypeDecorator[bool]):
         return lambda value: None if value is None else bool(value)
 
 
-class Choice(TypeDecorator[StrEnum]):
-    """One word of an enumeration, stored as text."""
+class EnumText(TypeDecorator[StrEnum]):
+    """A member of the enumeration `words`, stored as its text value."""
 
     impl = Text
     cache_ok = True
@@ -95,7 +98,7 @@ class Json(TypeDecorator[Any]):
     cache_ok = True
 
     def bind_processor(self, dialect: Dialect) -> Callable[[Any], str]:  # noqa: ARG002
-        return canonical
+        return to_canonical_json
 
     def result_processor(self, dialect: Dialect, coltype: object) -> Callable[[str | None], Any]:  # noqa: ARG002
         return _read_json
@@ -105,8 +108,8 @@ def _read_json(text: str | None) -> object:
     return None if text is None else json.loads(text)
 
 
-class Several(TypeDecorator[Collection[Any]]):
-    """All values of a parameter of `among`."""
+class ValueList(TypeDecorator[Collection[Any]]):
+    """The type of a parameter that is a collection: an array on PostgreSQL, and JSON on SQLite."""
 
     impl = NullType
     cache_ok = True
@@ -120,8 +123,8 @@ _encoder = json.JSONEncoder(
 )
 
 
-def canonical(value: Any) -> str:  # noqa: ANN401 - whatever JSON can say
-    """Canonical JSON: sorted keys, no spaces, only necessary escapes."""
+def to_canonical_json(value: Any) -> str:  # noqa: ANN401 - whatever JSON can say
+    """Returns canonical JSON: sorted keys, no spaces, and only the necessary escapes."""
     return _encoder.encode(value)
 
 
@@ -136,20 +139,22 @@ metadata = MetaData(
 )
 
 
-def table(name: str, *items: SchemaItem, keyed: bool = False, numbered: bool = False) -> Table:
-    """A table, strict on SQLite.
+def table(name: str, *items: SchemaItem, without_rowid: bool = False, never_reuse_ids: bool = False) -> Table:
+    """Defines a table, which is STRICT on SQLite. Both options affect only SQLite.
 
-    SQLite stores `keyed` rows in the index of their key. This suits few or short rows that are always found
-    by the whole key. Messages contain the numbers of a `numbered` table, so SQLite never uses a number again:
-    otherwise an old button could mean a new row.
+    `without_rowid` stores the rows in the index of their primary key. This suits few or short rows that are
+    always found by the whole key.
+
+    `never_reuse_ids` is for tables whose ids appear in messages. Otherwise an old button could refer to a new
+    row.
     """
     return Table(
         name,
         metadata,
         *items,
         sqlite_strict=True,
-        sqlite_with_rowid=not keyed,
-        sqlite_autoincrement=numbered,
+        sqlite_with_rowid=not without_rowid,
+        sqlite_autoincrement=never_reuse_ids,
     )
 
 
@@ -158,20 +163,21 @@ def partial_index(name: str, *columns: ColumnElement[Any], where: TextClause, un
     Index(name, *columns, unique=unique, sqlite_where=where, postgresql_where=where)
 
 
-def number() -> Column[int]:
+def id_column() -> Column[int]:
+    """Returns the primary key `id`, which the database generates."""
     return Column("id", Id, primary_key=True)
 
 
-def words(name: str, among: type[StrEnum] | None = None) -> Column[Any]:
-    """A text that is never NULL, but may be empty; or a word `among` those of an enumeration."""
-    return Column(name, Choice(among) if among else Text, nullable=False)
+def text_column(name: str, enum: type[StrEnum] | None = None) -> Column[Any]:
+    """Returns a text column that is never NULL, but may be empty. With `enum`, it holds a member of that."""
+    return Column(name, EnumText(enum) if enum else Text, nullable=False)
 
 
-def instant(name: str) -> Column[datetime]:
-    """A time that is never NULL."""
+def instant_column(name: str) -> Column[datetime]:
+    """Returns a column for a time that is never NULL."""
     return Column(name, Instant, nullable=False)
 
 
-def instant_if_any(name: str) -> Column[datetime | None]:
-    """A time that may be NULL."""
+def optional_instant_column(name: str) -> Column[datetime | None]:
+    """Returns a column for a time that may be NULL."""
     return Column(name, Instant)

@@ -1,4 +1,9 @@
-"""Votes, their frozen rolls, ballots and remarks, and quick polls. No column knows what a choice can be."""
+"""The tables of votes, with their rolls, ballots and remarks, and of polls.
+
+A vote's roll is the list of its voters, which is frozen when it opens. Each voter is a unit: an organisation
+("o12"), a seat ("s3") or a person ("m7"). `rank` says whether a ballot is from the unit's delegate or its
+alternate. The schema does not interpret a ballot's `choice`.
+"""
 
 from __future__ import annotations
 
@@ -15,42 +20,60 @@ from sqlalchemy import (
 )
 
 from bot.domain.votes.remarks import RemarkKind
-from store.schema.types import Flag, Id, Json, instant, instant_if_any, number, partial_index, table, words
+from store.schema.types import (
+    Flag,
+    Id,
+    Json,
+    id_column,
+    instant_column,
+    optional_instant_column,
+    partial_index,
+    table,
+    text_column,
+)
 
 # The rule is large, so it comes after the other columns: SQLite reads a row only as far as necessary.
-# `edition` counts how often a name was erased from the rule. `chose_close` says whether the mover chose the
-# close; it is NULL for drafts of 0.1.0.
 votes = table(
     "votes",
-    number(),
+    id_column(),
     Column("group_id", Id, ForeignKey("groups.id"), nullable=False, index=True),
     Column("mover_id", Id, ForeignKey("members.id"), nullable=False),
-    words("state"),
-    words("code"),
-    instant("drafted_at"),
-    instant_if_any("opens_at"),
-    instant("closes_at"),
-    instant_if_any("opened_at"),
-    instant_if_any("closed_at"),
+    text_column("state"),
+    text_column("code"),
+    instant_column("drafted_at"),
+    optional_instant_column("opens_at"),
+    instant_column("closes_at"),
+    optional_instant_column("opened_at"),
+    optional_instant_column("closed_at"),
     Column("meeting_id", Id, ForeignKey("meetings.id"), index=True),
     Column("result", Text),
-    words("root"),
-    words("rule"),
+    text_column("root"),
+    text_column("rule"),
     Column("stamp", Text),
     Column("edition", Integer),
     Column("chose_close", Flag),
     Column("item_id", Id),
     Index(None, "state", "closes_at"),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""Votes, from their draft onwards. `mover_id` is the member who proposed the vote.
+
+- `rule` has the question, the options and how the result is decided. `code` is its verification code.
+- `root` is the size and root hash of the record at the opening.
+- `stamp` is a random code on its buttons, which distinguishes it from an earlier vote with the same id.
+- `edition` counts how often a name was erased from the rule.
+- `chose_close` says whether the mover chose the deadline. It is NULL for drafts of release 0.1.0.
+- `item_id` is the agenda item during which it opened.
+"""
 
 rolls = table(
     "rolls",
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True),
     Column("unit", Text, primary_key=True),
-    words("name"),
-    keyed=True,
+    text_column("name"),
+    without_rowid=True,
 )
+"""The units that may vote in each vote, with their names."""
 
 # Only the roll has a foreign key, because PostgreSQL checks each one for every ballot. Members and identities
 # that have voted are never deleted.
@@ -59,74 +82,81 @@ ballots = table(
     Column("vote_id", Id, primary_key=True),
     Column("unit", Text, primary_key=True),
     Column("rank", Text, primary_key=True),
-    words("choice"),
+    text_column("choice"),
     Column("identity_id", Id, nullable=False),
     Column("member_id", Id, nullable=False),
-    instant("cast_at"),
-    instant_if_any("clicked_at"),
+    instant_column("cast_at"),
+    optional_instant_column("clicked_at"),
     Column("nonce", Text),
     ForeignKeyConstraint(["vote_id", "unit"], ["rolls.vote_id", "rolls.unit"]),
     Index(None, "member_id", "vote_id"),
     CheckConstraint("rank IN ('delegate', 'alternate')", name="rank"),
-    keyed=True,
+    without_rowid=True,
 )
+"""The current ballot of each unit and rank.
+
+`cast_at` is when it arrived, and `clicked_at` is when the button was pressed, by the platform's clock.
+`nonce` identifies its entry in the record, for the receipt.
+"""
 
 superseded = table(
     "superseded",
-    number(),
+    id_column(),
     Column("vote_id", Id, nullable=False),
-    words("unit"),
-    words("rank"),
-    words("choice"),
+    text_column("unit"),
+    text_column("rank"),
+    text_column("choice"),
     Column("identity_id", Id, nullable=False),
     Column("member_id", Id, nullable=False),
-    instant("cast_at"),
-    instant_if_any("clicked_at"),
+    instant_column("cast_at"),
+    optional_instant_column("clicked_at"),
     Column("nonce", Text),
     ForeignKeyConstraint(["vote_id", "unit"], ["rolls.vote_id", "rolls.unit"]),
     Index(None, "vote_id", "unit"),
     Index(None, "member_id", "vote_id"),
 )
+"""The ballots that a later ballot has replaced."""
 
 clicks = table(
     "clicks",
     Column("vote_id", Id, primary_key=True),
     Column("identity_id", Id, primary_key=True),
-    instant("clicked_at"),
-    keyed=True,
+    instant_column("clicked_at"),
+    without_rowid=True,
 )
-"""The latest click of an identity in a vote, by the platform's clock."""
+"""When each account last pressed a button in a vote, by the platform's clock."""
 
 recusals = table(
     "recusals",
     Column("vote_id", Id, primary_key=True),
     Column("unit", Text, primary_key=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
-    instant("at"),
+    instant_column("at"),
     ForeignKeyConstraint(["vote_id", "unit"], ["rolls.vote_id", "rolls.unit"]),
-    keyed=True,
+    without_rowid=True,
 )
+"""The units that have recused themselves from a vote because of a conflict of interest."""
 
 steps = table(
     "steps",
-    number(),
+    id_column(),
     Column("vote_id", Id, ForeignKey("votes.id"), nullable=False, index=True),
-    words("kind"),
-    instant("at"),
+    text_column("kind"),
+    instant_column("at"),
     Column("member_id", Id, ForeignKey("members.id")),
-    words("unit"),
-    words("reason"),
+    text_column("unit"),
+    text_column("reason"),
 )
-"""Steps of a vote with person and reason. `member_id` is NULL for automatic steps."""
+"""The history of each vote. `kind` is a `StepKind`, and `member_id` is NULL for automatic steps."""
 
 counted = table(
     "counted",
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True),
     Column("choice", Text, primary_key=True),
     Column("number", Integer, nullable=False),
-    keyed=True,
+    without_rowid=True,
 )
-"""The counts of a sealed vote: each and how many units made it.
+"""The tally of a sealed (secret) vote: each choice, and the `number` of units that made it.
 
 The rows are in the order of the choices, so that they do not show who voted first.
 """
@@ -136,43 +166,46 @@ reruns = table(
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True),
     Column("rerun_id", Id, ForeignKey("votes.id"), nullable=False),
     UniqueConstraint("rerun_id"),
-    keyed=True,
+    without_rowid=True,
 )
-"""Votes and their reruns, at most one each."""
+"""Links a vote to the vote that repeats it. A vote has at most one rerun."""
 
 lots = table(
     "lots",
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True),
     Column("committed", Id, nullable=False),
     Column("entered", Id),
-    keyed=True,
+    without_rowid=True,
 )
-"""The number committed for a lot at the opening, secret until the close, and the number entered later."""
+"""The two numbers that determine a vote's random draw.
+
+`committed` is fixed when the vote opens, and is secret until it closes. `entered` is entered later.
+"""
 
 subjects = table(
     "subjects",
     Column("vote_id", Id, ForeignKey("votes.id"), primary_key=True),
     Column("subject", Text, nullable=False, index=True),
     Column("kept_over", Integer),
-    keyed=True,
+    without_rowid=True,
 )
-"""The subject of an endorsement ("output:3:2"), to find its votes.
+"""What each endorsement vote is about, such as "output:3:2" for version 2 of output 3.
 
-`kept_over` is the version that was the newest when somebody chose to keep this one.
+`kept_over` is the version that was the newest when somebody chose to keep the vote on this one.
 """
 
 remarks = table(
     "remarks",
-    number(),
+    id_column(),
     Column("vote_id", Id, ForeignKey("votes.id"), index=True),
-    words("kind", RemarkKind),
+    text_column("kind", RemarkKind),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     Column("organisation_id", Id, ForeignKey("organisations.id")),
-    words("text"),
-    instant("at"),
-    instant_if_any("edited_at"),
-    instant_if_any("withdrawn_at"),
-    words("hidden"),
+    text_column("text"),
+    instant_column("at"),
+    optional_instant_column("edited_at"),
+    optional_instant_column("withdrawn_at"),
+    text_column("hidden"),
     Column("unit", Text),
     Column("rank", Text),
     Column("choice", Text),
@@ -184,42 +217,54 @@ remarks = table(
     CheckConstraint("(vote_id IS NULL) <> (update_id IS NULL)", name="one_subject"),
     UniqueConstraint("vote_id", "unit", "rank"),
     UniqueConstraint("conversation_id", "message"),
-    numbered=True,
+    never_reuse_ids=True,
 )
-"""Remarks about a vote, and replies to an update. Reasons have the unit, rank and choice of their ballot. A
-remark from a thread has its conversation and message. Earlier versions stored plain text.
-`is_deleted` says that it is withdrawn only because that message was deleted.
+"""Comments on a vote, reasons for ballots, and replies to an update.
+
+- `hidden` is the reason why the remark was hidden, or "".
+- `unit`, `rank` and `choice` are set for a reason, and are those of its ballot.
+- `conversation_id` and `message` are set for a remark that was written in a thread.
+- `is_markdown` is not set for the plain text that earlier releases stored.
+- `is_deleted` says that the remark is withdrawn only because its chat message was deleted.
 """
 
 
-REMOVED_REMARK = text("withdrawn_at IS NOT NULL OR hidden <> ''")
-partial_index("ix_remarks_removed", remarks.c.id, remarks.c.hidden, where=REMOVED_REMARK)
+IS_REMOVED_REMARK = text("withdrawn_at IS NOT NULL OR hidden <> ''")
+partial_index("ix_remarks_removed", remarks.c.id, remarks.c.hidden, where=IS_REMOVED_REMARK)
 
 quick_polls = table(
     "quick_polls",
-    number(),
+    id_column(),
     Column("conversation_id", Id, ForeignKey("conversations.id"), nullable=False, index=True),
     Column("member_id", Id, ForeignKey("members.id"), nullable=False, index=True),
-    words("question"),
+    text_column("question"),
     Column("options", Json, nullable=False),
     Column("several", Flag, nullable=False),
     Column("anonymous", Flag, nullable=False),
     Column("dates", Flag, nullable=False),
-    instant("opened_at"),
-    instant("closes_at"),
-    instant_if_any("closed_at"),
+    instant_column("opened_at"),
+    instant_column("closes_at"),
+    optional_instant_column("closed_at"),
     Column("group_id", Id, index=True),
     Column("most_choices", Integer),
-    instant_if_any("withdrawn_at"),
+    optional_instant_column("withdrawn_at"),
     Column("rewordings", Integer, nullable=False, server_default="0"),
     Column("allows_additions", Flag, nullable=False, server_default="0"),
     Column("is_closed_by_secretary", Flag, nullable=False, server_default="0"),
     Column("via", Text),
-    numbered=True,
+    never_reuse_ids=True,
 )
+"""Polls. Unlike a vote, a poll decides nothing and has no roll.
 
-REMOVED_POLL = text("withdrawn_at IS NOT NULL")
-partial_index("ix_quick_polls_removed", quick_polls.c.id, where=REMOVED_POLL)
+- `several` says that a person may choose several options, and `most_choices` limits how many.
+- `dates` says that the options are times.
+- `withdrawn_at` is when the poll was deleted.
+- `rewordings` counts the edits that have changed what its buttons mean.
+- `via` is the name of the API token that posted it.
+"""
+
+IS_REMOVED_POLL = text("withdrawn_at IS NOT NULL")
+partial_index("ix_quick_polls_removed", quick_polls.c.id, where=IS_REMOVED_POLL)
 
 
 quick_answers = table(
@@ -227,17 +272,18 @@ quick_answers = table(
     Column("poll_id", Id, ForeignKey("quick_polls.id"), primary_key=True),
     Column("member_id", Id, ForeignKey("members.id"), primary_key=True, index=True),
     Column("choices", Json, nullable=False),
-    instant("at"),
+    instant_column("at"),
     Index("ix_quick_answers_choices", "poll_id", "choices", "member_id"),
-    keyed=True,
+    without_rowid=True,
 )
+"""The options that each member has chosen in a poll."""
 
 quick_additions = table(
     "quick_additions",
     Column("poll_id", Id, ForeignKey("quick_polls.id"), primary_key=True),
     Column("option", Integer, primary_key=True),
     Column("member_id", Id, ForeignKey("members.id"), index=True),
-    keyed=True,
+    without_rowid=True,
 )
 """The options that somebody other than the author has added. An anonymous poll does not store who."""
 
@@ -246,9 +292,10 @@ quick_counts = table(
     Column("poll_id", Id, ForeignKey("quick_polls.id"), primary_key=True),
     Column("option", Integer, primary_key=True),
     Column("people", Integer, nullable=False),
-    keyed=True,
+    without_rowid=True,
 )
-"""Running counts of an open poll; option 0 counts everybody who has answered.
+"""Running totals of an open poll, by option. Option 0 counts everybody who has answered.
 
-The answers are the truth. They are counted instead if a poll is closed or has no rows here.
+This is only a cache of `quick_answers`. The answers are counted instead if a poll is closed or has no rows
+here.
 """

@@ -1,9 +1,15 @@
 """SQLAlchemy statements that are compiled once and run on the driver's cursor, which is much faster.
 
-Prepare only what a hall presses at once (a ballot, a check-in, a sign-up, and the request under them), and
-queries that run in a loop: over people, organisations, groups or votes, or while the server waits for work.
-Sent cards are drawn again in such a loop. `Sql.rows_by` needs no statement of its own. Write every other
-statement into the method that uses it. If many cards call it, mark it as `remembered`.
+To prepare a statement, write a function without parameters that builds it, and pass that function to a method
+such as `Sql.rows`. Prepare only these:
+
+- Statements for buttons that a full conference hall presses at once: a ballot, a check-in, a sign-up, and the
+  handling of the request itself.
+- Queries that run in a loop: over people, organisations, groups or votes, or while the server waits for work.
+  Sent cards are rendered again in such a loop.
+
+`Sql.rows_by` needs no statement of its own. Write every other statement into the method that uses it. If many
+cards call that method, mark it with `cached_read`.
 """
 
 from __future__ import annotations
@@ -21,22 +27,26 @@ from sqlalchemy.sql.selectable import ReturnsRows
 
 from store.schema import metadata
 
-Build = Callable[[], ClauseElement]
+StatementBuilder = Callable[[], ClauseElement]
 """A function that always builds the same statement, with named `bindparam`s."""
-Coder = Callable[[Any], Any]
+Converter = Callable[[Any], Any]
 """Converts one value for the database, or from it."""
 
 
 @lru_cache(4096)
 def list_tables(statement: str) -> tuple[str, ...]:
-    """The tables that a statement names. A change names the table that it writes first."""
+    """Returns the tables that an SQL text names, in order.
+
+    For a write, the first is the one that it changes.
+    """
     return tuple(dict.fromkeys(word for word in re.findall(r"\w+", statement) if word in metadata.tables))
 
 
 class Prepared:
-    """A statement in the form that the driver takes.
+    """A compiled statement, with the conversions for its parameters and its rows.
 
-    Values pass through the types of the columns, so the result is the same as with Core's own execution.
+    Values pass through the types of their columns, so the result is the same as with SQLAlchemy's own
+    execution.
     """
 
     def __init__(self, statement: ClauseElement, dialect: Dialect) -> None:
@@ -48,60 +58,66 @@ class Prepared:
         names = list((compiled.positiontup if compiled.positional else compiled.params) or ())
         constants = {name: value for name, value in compiled.params.items() if value is not None}
         self.names = tuple(name for name in names if name not in constants)
-        """the parameters that a caller gives"""
+        """The names of the parameters that the caller must supply."""
         self._constants = constants
-        self._order = names if compiled.positional else None
-        encoders = [_encoder(compiled.binds[name], dialect) for name in names]
-        places: Iterable[Any] = range(len(names)) if compiled.positional else names
-        self._encoders = [(place, encode) for place, encode in zip(places, encoders, strict=True) if encode]
+        self._positional_names = names if compiled.positional else None
+        """The parameters' names in order, or None if the driver takes them by name."""
+        encoders = [_find_encoder(compiled.binds[name], dialect) for name in names]
+        # A parameter's key is its index or its name, depending on the driver.
+        keys: Iterable[Any] = range(len(names)) if compiled.positional else names
+        self._encoders = [(key, encode) for key, encode in zip(keys, encoders, strict=True) if encode]
         columns = list(statement.exported_columns) if isinstance(statement, ReturnsRows) else []
-        row = cast("Any", namedtuple)("Row", [column.key for column in columns])  # noqa: PYI024 - a statement's names
-        self._row = partial(tuple.__new__, row)
-        decoders = ((at, _decoder(column, dialect)) for at, column in enumerate(columns))
-        self._decoders = [(at, decode) for at, decode in decoders if decode]
+        row_class = cast("Any", namedtuple)("Row", [column.key for column in columns])  # noqa: PYI024 - a statement's names
+        self._make_row = partial(tuple.__new__, row_class)
+        decoders = ((index, _find_decoder(column, dialect)) for index, column in enumerate(columns))
+        self._decoders = [(index, decode) for index, decode in decoders if decode]
 
-    def parameters(self, given: Mapping[str, Any]) -> Any:  # noqa: ANN401 - what the driver takes
-        """The driver's parameters, in order or by name."""
+    def parameters(self, arguments: Mapping[str, Any]) -> Any:  # noqa: ANN401 - what the driver takes
+        """Converts the values to the driver's parameters, which are a list or a dict."""
         if self._constants:
-            given = {**self._constants, **given}
-        values: Any = dict(given) if self._order is None else list(map(given.__getitem__, self._order))
-        for place, encode in self._encoders:
-            values[place] = encode(values[place])
+            arguments = {**self._constants, **arguments}
+        values: Any = (
+            dict(arguments)
+            if self._positional_names is None
+            else list(map(arguments.__getitem__, self._positional_names))
+        )
+        for key, encode in self._encoders:
+            values[key] = encode(values[key])
         return values
 
-    def rows(self, fetched: Sequence[Sequence[Any]]) -> list[Any]:
-        """The driver's rows as named tuples of Python values. NULL is None, whatever the column's type."""
+    def decode_rows(self, raw_rows: Sequence[Sequence[Any]]) -> list[Any]:
+        """Converts the driver's rows to named tuples of Python values. NULL is None for every type."""
         if not self._decoders:
-            return list(map(self._row, fetched))
-        decoded = []
-        for row in fetched:
+            return list(map(self._make_row, raw_rows))
+        decoded_rows = []
+        for row in raw_rows:
             values = list(row)
-            for at, decode in self._decoders:
-                if values[at] is not None:
-                    values[at] = decode(values[at])
-            decoded.append(self._row(values))
-        return decoded
+            for index, decode in self._decoders:
+                if values[index] is not None:
+                    values[index] = decode(values[index])
+            decoded_rows.append(self._make_row(values))
+        return decoded_rows
 
 
-def _decoder(column: Any, dialect: Dialect) -> Coder | None:  # noqa: ANN401 - any column
-    """Converts stored values of this column; None if they need no conversion."""
-    decode: Coder | None = column.type.dialect_impl(dialect).result_processor(dialect, None)
+def _find_decoder(column: Any, dialect: Dialect) -> Converter | None:  # noqa: ANN401 - any column
+    """Returns the function that converts this column's stored values, or None if they need none."""
+    decode: Converter | None = column.type.dialect_impl(dialect).result_processor(dialect, None)
     return decode
 
 
-class Statements(dict[Build, Prepared]):
+class StatementCache(dict[StatementBuilder, Prepared]):
     """The prepared statements of one dialect, each compiled at its first use."""
 
     def __init__(self, dialect: Dialect) -> None:
         super().__init__()
         self._dialect = dialect
 
-    def __missing__(self, build: Build) -> Prepared:
+    def __missing__(self, build: StatementBuilder) -> Prepared:
         """Compiles a statement. If two threads do so at once, either result is right."""
         prepared = self[build] = Prepared(build(), self._dialect)
         return prepared
 
 
-def _encoder(bind: BindParameter[Any], dialect: Dialect) -> Coder | None:
-    """Converts values of this parameter; None if they need no conversion."""
+def _find_encoder(bind: BindParameter[Any], dialect: Dialect) -> Converter | None:
+    """Returns the function that converts this parameter's values, or None if they need none."""
     return bind.type.dialect_impl(dialect).bind_processor(dialect)

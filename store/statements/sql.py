@@ -1,4 +1,11 @@
-"""Running statements in a transaction, and its clock."""
+"""Runs the statements of one transaction, and tracks its time and the tables that it reads and writes.
+
+Every `tx.NOUN` has this `Sql` object as `self._sql`. Methods with a `build` parameter run a prepared
+statement, which is compiled once (see `store.statements.prepared`). Most others go through SQLAlchemy.
+
+The tracking keeps sent messages up to date. The tables that a card has read are its "sources". The tables
+that a transaction has written go into the write log, and the cards that have read them are rendered again.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +30,7 @@ from sqlalchemy.ext.compiler import compiles
 
 from bot.ports import WouldWrite
 from store.schema.types import Instant
-from store.statements.prepared import Build, Statements, list_tables
+from store.statements.prepared import StatementBuilder, StatementCache, list_tables
 from store.statements.queries import (
     build_insert,
     build_insert_if_new,
@@ -40,11 +47,15 @@ from store.statements.watched_time import unwatch_time, watch_time
 T = TypeVar("T")
 
 Clock = Callable[[datetime], datetime]
-"""Returns the current time for a clock's reading in UTC. Only the demo and tests change it."""
+"""Converts the real time in UTC to Plenary's time. The two differ only in the demo and in tests."""
 
 
 Source = str | timedelta | None
-"""A table that was read, or the time after which the clock changes the result; None if that is unknown."""
+"""Something that a result depends on.
+
+It is the name of a table, or the duration after which the clock will change the result. None means that the
+result depends on the clock in an unknown way.
+"""
 
 
 class Strand(Protocol):
@@ -59,14 +70,15 @@ class Strand(Protocol):
 class Sql:
     """Runs statements in one transaction: prepared ones on the driver's cursor, all others with SQLAlchemy.
 
-    `reading` is this machine's time, for SQLite, which has no clock. In a batch, prepared statements run
-    through the `strand`.
+    `reading` is this machine's current time, for SQLite, which has no clock of its own. Without it, the
+    database is asked. `snapshot` says that the transaction is read-only. In a batch of jobs that share a
+    PostgreSQL transaction, prepared statements run through the job's `strand`.
     """
 
     def __init__(
         self,
         connection: Connection,
-        statements: Statements,
+        statements: StatementCache,
         clock: Clock,
         *,
         reading: datetime | None = None,
@@ -79,178 +91,193 @@ class Sql:
         self._statements = statements
         self._clock = clock
         self.is_postgres = connection.dialect.name == "postgresql"
-        """whether other transactions may write at the same time"""
-        self._fixed = reading is not None
+        """Whether the database is PostgreSQL, where other transactions may write at the same time."""
+        self._has_fixed_time = reading is not None
         self._now = clock(reading) if reading else None
         self.snapshot = snapshot
-        """whether this transaction only reads"""
+        """Whether this transaction only reads."""
         self.may_write = True
+        """If this is False, every write raises `WouldWrite`, which ends a dry run."""
         self.takes_locks = not snapshot
         self.changes = 0
-        """how many statements have tried to change something"""
+        """The number of statements that have tried to write something."""
         self.sources: set[Source] = set()
-        """what it has read; with the clock only after `watch_clock`"""
-        self.written: set[str] = set()
-        """the tables that it has changed"""
+        """What the transaction has read. Uses of the clock are included only after `watch_clock`."""
+        self.written_tables: set[str] = set()
+        """The tables that the transaction has changed."""
         self.subjects: set[str] = set()
-        """the keys of the things and people that its changes are about"""
-        self._read: dict[Hashable, tuple[Any, set[Source]]] = {}
-        """what `remember` has read, and from which sources"""
-        self._whole: dict[Build, Mapping[Any, list[Any]]] = {}
-        """rows that `read_all` has read, by value"""
+        """The keys of the things and people that its changes are about, such as "vote:12"."""
+        self._cache: dict[Hashable, tuple[Any, set[Source]]] = {}
+        """The results of `read_cached`, each with its sources."""
+        self._preloaded: dict[StatementBuilder, Mapping[Any, list[Any]]] = {}
+        """The rows that `preload` has read, by query and then by the value of its parameter."""
 
     @property
     def now(self) -> datetime:
         """The time of this transaction, read at the first use and again after `reset_now`."""
         if self._now is None:
-            self._now = self._clock(self.rows(_reading)[0].now)
+            self._now = self._clock(self.rows(_select_now)[0].now)
         return self._now
 
     def watch_clock(self) -> datetime:
-        """Makes each use of `now` a source. Returns the plain time."""
+        """Starts to record each use of `now` in `sources`. Returns the time as a plain `datetime`."""
         now = self.now
-        self._now = watch_time(now, lambda lasts: self.sources.add(lasts))  # noqa: PLW0108 - `trace` replaces the set
-        self._read.clear()
+        self._now = watch_time(now, lambda valid_for: self.sources.add(valid_for))  # noqa: PLW0108 - `trace` replaces the set
+        self._cache.clear()
         return now
 
     def reset_now(self, reading: datetime | None = None) -> None:
-        """Resets the time after waiting for a lock; `reading` is the database's time since then, if known."""
-        if not self._fixed:
+        """Refreshes `now` after a wait for a lock. It does nothing on SQLite.
+
+        `reading` is the database's time after the wait, if the caller has it. Otherwise the next use of `now`
+        asks.
+        """
+        if not self._has_fixed_time:
             self._now = self._clock(reading) if reading else None
 
-    def rows(self, build: Build, **values: Any) -> list[Any]:  # noqa: ANN401 - columns of any type
-        """Runs a prepared query, and remembers its rows."""
-        if whole := self._whole.get(build):
+    def rows(self, build: StatementBuilder, **values: Any) -> list[Any]:  # noqa: ANN401 - columns of any type
+        """Returns the rows of a prepared query, from the cache if possible."""
+        if preloaded := self._preloaded.get(build):
             (value,) = values.values()
             self.sources.update(self._statements[build].tables)
-            return whole.get(value, [])
-        return self.remember((build, *values.items()), lambda: self._query(build, values))
+            return preloaded.get(value, [])
+        return self.read_cached((build, *values.items()), lambda: self._query(build, values))
 
-    def row(self, build: Build, **values: Any) -> Any:  # noqa: ANN401 - a row, or None
-        """The first row of a prepared query, if there is one."""
+    def row(self, build: StatementBuilder, **values: Any) -> Any:  # noqa: ANN401 - a row, or None
+        """Returns the first row of a prepared query, or None."""
         rows = self.rows(build, **values)
         return rows[0] if rows else None
 
     def rows_by(self, column: Column[Any], value: object) -> list[Any]:
-        """The rows that have a value in a column, in the order of their key."""
+        """Returns the rows whose `column` equals `value`, ordered by primary key."""
         return self.rows(prepare_list(column), value=value)
 
-    def rows_since(self, build: Build, column: str, since: datetime, **values: Any) -> list[Any]:  # noqa: ANN401
-        """Runs a prepared query that leaves out the rows whose `column` is before its parameter “since”.
+    def rows_since(self, build: StatementBuilder, column: str, since: datetime, **values: Any) -> list[Any]:  # noqa: ANN401
+        """Runs a prepared query that omits the rows whose `column` is before its parameter `since`.
 
-        The comparison here tells a sent card when a row drops out, which the one in SQL cannot.
+        The comparison is repeated in Python, where `watch_clock` can see it. That is how a sent card learns
+        when a row will drop out of the result.
         """
         rows = self.rows(build, since=unwatch_time(since), **values)
         return [row for row in rows if getattr(row, column) >= since]
 
-    def _query(self, build: Build, values: Mapping[str, Any]) -> list[Any]:
+    def _query(self, build: StatementBuilder, values: Mapping[str, Any]) -> list[Any]:
         prepared = self._statements[build]
         self.sources.update(prepared.tables)
-        return prepared.rows(self._cursor.execute(prepared.text, prepared.parameters(values)).fetchall())
+        return prepared.decode_rows(
+            self._cursor.execute(prepared.text, prepared.parameters(values)).fetchall()
+        )
 
-    def read_all(self, build: Build, everything: Select[Any], column: str) -> None:
-        """On a snapshot, reads the rows of a prepared query for all values at once.
+    def preload(self, build: StatementBuilder, unfiltered: Select[Any], column: str) -> None:
+        """Reads the results of a prepared query for all values of its only parameter at once.
 
-        The query has one parameter. `everything` is the same query without it, and `column` has its value.
+        `rows` then answers that query from memory. `unfiltered` is the same query without the parameter, and
+        `column` is the column that the parameter is compared with. This does nothing outside a snapshot.
         """
-        if self.snapshot and build not in self._whole:
+        if self.snapshot and build not in self._preloaded:
             rows: dict[Any, list[Any]] = defaultdict(list)
-            for row in self.execute(everything):
+            for row in self.execute(unfiltered):
                 rows[getattr(row, column)].append(row)
-            self._whole[build] = rows
+            self._preloaded[build] = rows
 
-    def remember(self, key: Hashable, read: Callable[[], T]) -> T:
-        """What `read` returns. It is read once, and again after a change in this transaction.
+    def read_cached(self, key: Hashable, read: Callable[[], T]) -> T:
+        """Returns the result of `read`, and caches it under `key` until this transaction writes something.
 
-        PostgreSQL also shows what others have committed since, unless this is a snapshot.
+        On PostgreSQL only a snapshot caches, because other transactions must see what has been committed in
+        the meantime.
         """
         if self.is_postgres and not self.snapshot:
             return read()
-        if key not in self._read:
-            self._read[key] = self.trace(read)
+        if key not in self._cache:
+            self._cache[key] = self.trace(read)
         value: T
-        value, sources = self._read[key]
+        value, sources = self._cache[key]
         self.sources |= sources
         return value
 
     def trace(self, read: Callable[[], T]) -> tuple[T, set[Source]]:
-        """What `read` returns, and the sources that it has read."""
-        outer = self.sources
-        inner: set[Source] = set()
-        self.sources = inner
+        """Calls `read`, and returns its result and its sources. They also count as sources of the caller."""
+        outer_sources = self.sources
+        inner_sources: set[Source] = set()
+        self.sources = inner_sources
         try:
-            return read(), inner
+            return read(), inner_sources
         finally:
-            outer |= inner
-            self.sources = outer
+            outer_sources |= inner_sources
+            self.sources = outer_sources
 
     @contextmanager
-    def unnoticed(self) -> Iterator[None]:
-        """For frequent changes of a column that no card or reminder depends on. They are not logged."""
-        before = {*self.written}
-        yield
-        self.written = before
+    def without_write_log(self) -> Iterator[None]:
+        """Keeps the block's writes out of the write log.
 
-    @contextmanager
-    def within(self, table: Table, part: str | int) -> Iterator[None]:
-        """Declares that a block reads or writes only one part of a table, which is noted as "table:part".
-
-        A card that reads one part is not drawn again when another part is written.
+        Use it for frequent changes of a column that no card or reminder depends on.
         """
-        sources = self.sources
-        written = self.written
-        self.sources, self.written = set(), set()
+        before = {*self.written_tables}
+        yield
+        self.written_tables = before
+
+    @contextmanager
+    def limit_to_part(self, table: Table, part: str | int) -> Iterator[None]:
+        """Declares that the block reads or writes only one part of a table, which is recorded as
+        "table:part".
+
+        A card that reads one part is not rendered again when another part is written.
+        """
+        outer_sources = self.sources
+        outer_written = self.written_tables
+        self.sources, self.written_tables = set(), set()
         try:
             yield
         finally:
-            narrow = f"{table.name}:{part}"
-            sources.update(narrow if source == table.name else source for source in self.sources)
-            written.update(narrow if name == table.name else name for name in self.written)
-            self.sources, self.written = sources, written
+            part_name = f"{table.name}:{part}"
+            outer_sources.update(part_name if source == table.name else source for source in self.sources)
+            outer_written.update(part_name if name == table.name else name for name in self.written_tables)
+            self.sources, self.written_tables = outer_sources, outer_written
 
     def claim(self, *key: Hashable) -> None:
-        """Keeps other jobs of the same batch from using `key`. Call this before locking its row.
+        """Reserves `key` among the jobs of a batch. Call this before locking the row that the key stands for.
 
-        Locks only stop other transactions, and a batch shares one.
+        Locks only stop other transactions, and the jobs of a batch share one. If another job has the key,
+        this job is stopped and runs again in the next batch. Outside a batch this does nothing.
         """
         if self._strand:
             self._strand.claim(key)
 
-    def lock(self, build: Build, **values: Any) -> None:  # noqa: ANN401 - columns of any type
+    def lock(self, build: StatementBuilder, **values: Any) -> None:  # noqa: ANN401 - columns of any type
         """Runs a prepared query for its locks. SQLite needs none, because it has one writer."""
         if self.is_postgres and self.takes_locks:
             self.rows(build, **values)
 
     def lock_rows(self, query: Select[Any], *, key_share: bool = False) -> Result[Any]:
-        """Runs a query and locks its rows. A snapshot takes no lock, so a command can be tried out on it."""
+        """Runs a query and locks its rows. A snapshot takes no lock, so that a dry run can use it."""
         return self.execute(query.with_for_update(key_share=key_share) if self.takes_locks else query)
 
     def _begin_change(self) -> None:
         if not self.may_write:
             raise WouldWrite
         self.changes += 1
-        self._read.clear()
+        self._cache.clear()
 
-    def run(self, build: Build, /, **values: Any) -> int:  # noqa: ANN401 - columns of any type
-        """Runs a prepared change and returns the number of rows."""
+    def run_prepared(self, build: StatementBuilder, /, **values: Any) -> int:  # noqa: ANN401 - columns of any type
+        """Runs a prepared INSERT, UPDATE or DELETE, and returns the number of affected rows."""
         self._begin_change()
         prepared = self._statements[build]
-        touched: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
-        if touched:
-            self.written.add(prepared.tables[0])
-        return touched
+        row_count: int = self._cursor.execute(prepared.text, prepared.parameters(values)).rowcount
+        if row_count:
+            self.written_tables.add(prepared.tables[0])
+        return row_count
 
-    def run_each(self, build: Build, several: Sequence[Mapping[str, Any]]) -> None:
-        """Runs a prepared change for each set of values. This does not work in a batch."""
+    def run_prepared_many(self, build: StatementBuilder, value_sets: Sequence[Mapping[str, Any]]) -> None:
+        """Runs a prepared write once for each set of values. This does not work in a batch."""
         self._begin_change()
         prepared = self._statements[build]
         cursor = self._connection.connection.cursor()
-        cursor.executemany(prepared.text, [prepared.parameters(values) for values in several])
-        if several:
-            self.written.add(prepared.tables[0])
+        cursor.executemany(prepared.text, [prepared.parameters(values) for values in value_sets])
+        if value_sets:
+            self.written_tables.add(prepared.tables[0])
 
     def execute(self, statement: Executable, parameters: Any = None) -> Result[Any]:  # noqa: ANN401 - Core's own
-        """Runs a statement with SQLAlchemy."""
+        """Runs a statement with SQLAlchemy, and records the tables that it reads or writes."""
         if not statement.is_select:
             self._begin_change()
             if self._strand:
@@ -260,47 +287,50 @@ class Sql:
         if statement.is_select:
             self.sources.update(tables)
         elif result.returns_rows or result.rowcount:
-            self.written.update(tables[:1])
+            self.written_tables.update(tables[:1])
         return result
 
     def find(self, table: Table, row_id: int, read: Callable[[Any], T]) -> T | None:
-        """Reads the row with this number, if there is one."""
+        """Returns the row with this id, converted by `read`, or None."""
         row = self.row(prepare_find(table), id=row_id)
         return None if row is None else read(row)
 
     def insert(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
-        """Adds a row of plain values."""
+        """Inserts a row. The values must be plain values, not SQL expressions."""
         self.execute(build_insert(table, *values), values)
 
     def insert_prepared(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
-        """The same for a row that a whole hall adds at once."""
-        self.run(prepare_insert(table, *values), **values)
+        """Like `insert`, but prepared, for rows that many people add at the same moment."""
+        self.run_prepared(prepare_insert(table, *values), **values)
 
-    def add(self, table: Table, /, **values: Any) -> Any:  # noqa: ANN401 - columns of any type, and a row
-        """Adds a row and returns it, with its number."""
+    def insert_returning(self, table: Table, /, **values: Any) -> Any:  # noqa: ANN401 - columns of any type, and a row
+        """Inserts a row and returns it, with its new id."""
         return self.execute(build_returning_insert(table, *values), values).one()
 
     def insert_if_new(self, table: Table, /, **values: Any) -> None:  # noqa: ANN401 - columns of any type
-        """Adds a row, unless there is one with the same key."""
+        """Inserts a row, unless there is one with the same key."""
         self.execute(build_insert_if_new(table, *values), values)
 
     def upsert(self, table: Table, key: Sequence[str], /, **values: Any) -> None:  # noqa: ANN401 - see above
-        """Adds a row, or replaces the values of the one with the same key."""
+        """Inserts a row, or updates the row that has the same `key` columns."""
         self.execute(build_upsert(table, tuple(key), *values), values)
 
     def update(self, table: Table, row_id: int, /, **values: Any) -> None:  # noqa: ANN401 - see above
-        """Changes the row with this number."""
+        """Updates the row with this id."""
         self.execute(update_row(table, row_id).values(values))
 
-    def lease(self, table: Table, rows: Sequence[Any], time: timedelta) -> datetime:
-        """Keeps other senders from these rows until the returned instant, and counts the attempt."""
-        until = self.now + time
+    def lease(self, table: Table, rows: Sequence[Any], duration: timedelta) -> datetime:
+        """Reserves the rows for the caller for `duration`, and counts an attempt.
+
+        Returns when the lease ends.
+        """
+        until = self.now + duration
         if rows:
-            self.run(prepare_lease(table), leased=[row.id for row in rows], until=until)
+            self.run_prepared(prepare_lease(table), leased=[row.id for row in rows], until=until)
         return until
 
-    def change(self, statement: Executable, parameters: Any = None) -> int:  # noqa: ANN401 - Core's own
-        """Runs an INSERT, UPDATE or DELETE with SQLAlchemy and returns the number of rows."""
+    def execute_write(self, statement: Executable, parameters: Any = None) -> int:  # noqa: ANN401 - Core's own
+        """Runs an INSERT, UPDATE or DELETE with SQLAlchemy, and returns the number of affected rows."""
         result = self.execute(statement, parameters)
         if not isinstance(result, CursorResult):
             raise TypeError("not a change")
@@ -308,7 +338,7 @@ class Sql:
 
 
 class DatabaseNow(FunctionElement[datetime]):
-    """The database's clock at this row, not at the start of the transaction; NULL on SQLite."""
+    """The database's time when it evaluates this row, not when the transaction began. NULL on SQLite."""
 
     name = "database_now"
     type = Instant()
@@ -316,14 +346,14 @@ class DatabaseNow(FunctionElement[datetime]):
 
 
 @compiles(DatabaseNow, "postgresql")
-def _clock_timestamp(element: object, compiler: object, **options: object) -> str:  # noqa: ARG001 - SQLAlchemy's signature
+def _compile_for_postgres(element: object, compiler: object, **options: object) -> str:  # noqa: ARG001 - SQLAlchemy's signature
     return "CAST(EXTRACT(EPOCH FROM clock_timestamp()) * 1000000 AS BIGINT)"
 
 
 @compiles(DatabaseNow, "sqlite")
-def _none(element: object, compiler: object, **options: object) -> str:  # noqa: ARG001 - SQLAlchemy's signature
+def _compile_for_sqlite(element: object, compiler: object, **options: object) -> str:  # noqa: ARG001 - SQLAlchemy's signature
     return "NULL"
 
 
-def _reading() -> Select[Any]:
+def _select_now() -> Select[Any]:
     return select(DatabaseNow().label("now"))

@@ -1,4 +1,7 @@
-"""What all subjects of the store share."""
+"""The base class of the parts of a transaction, such as `tx.votes`, and their shared helpers.
+
+Each part has the queries about one subject, and is defined in the file of that name (`store/votes.py`).
+"""
 
 from __future__ import annotations
 
@@ -16,30 +19,30 @@ T = TypeVar("T")
 S = TypeVar("S", bound="Subject")
 P = ParamSpec("P")
 
-Read = Callable[[Any], T]
+RowReader = Callable[[Any], T]
 """Turns a row into a value."""
 
 
-def name_connection(connection: Connection) -> dict[str, str]:
-    """The parameters for `via_parameters`."""
+def connection_parameters(connection: Connection) -> dict[str, str]:
+    """Returns a connection's platform and tenant as parameters for `matches_connection_parameters`."""
     platform, tenant = connection
     return {"platform": platform.value, "tenant": tenant}
 
 
 class Subject:
-    """What a transaction can do about one subject."""
+    """The queries and writes of one `tx.NOUN`. The `read` parameter of its helpers converts a row."""
 
     def __init__(self, sql: Sql) -> None:
         self._sql = sql
 
-    def _list(self, read: Read[T], query: Executable) -> list[T]:
+    def _list(self, read: RowReader[T], query: Executable) -> list[T]:
         return [read(row) for row in self._sql.execute(query)]
 
-    def _list_by(self, read: Read[T], column: Column[Any], value: object) -> list[T]:
-        """Reads the rows that have a value in a column, in the order of their key."""
+    def _list_by(self, read: RowReader[T], column: Column[Any], value: object) -> list[T]:
+        """Returns the rows whose `column` equals `value`, converted by `read` and ordered by primary key."""
         return list(map(read, self._sql.rows_by(column, value)))
 
-    def _first(self, read: Read[T], query: Executable) -> T | None:
+    def _first(self, read: RowReader[T], query: Executable) -> T | None:
         row = self._sql.execute(query).first()
         return None if row is None else read(row)
 
@@ -48,19 +51,22 @@ class Subject:
         return self._sql.execute(query.limit(1)).first() is not None
 
 
-def remembered(read: Callable[Concatenate[S, P], T]) -> Callable[Concatenate[S, P], T]:
-    """For what many cards read in one transaction; see `Sql.remember`. Callers must not change the result."""
+def cached_read(read: Callable[Concatenate[S, P], T]) -> Callable[Concatenate[S, P], T]:
+    """Caches a method's result within the transaction, until its next write; see `Sql.read_cached`.
+
+    Use it for data that many cards read. Callers must not modify the result.
+    """
 
     @wraps(read)
-    def recall(subject: S, /, *args: P.args, **named: P.kwargs) -> T:
-        key = (read, *args, *named.items())
-        return subject._sql.remember(key, lambda: read(subject, *args, **named))  # noqa: SLF001 - its method
+    def wrapper(subject: S, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        key = (read, *args, *kwargs.items())
+        return subject._sql.read_cached(key, lambda: read(subject, *args, **kwargs))  # noqa: SLF001 - its method
 
-    return recall
+    return wrapper
 
 
-class NamedSubject(Subject):
-    """A subject with names from the community's file."""
+class CommunitySubject(Subject):
+    """A subject that needs the community file, for example for the names of groups."""
 
     def __init__(self, sql: Sql, community: Callable[[], Community]) -> None:
         super().__init__(sql)

@@ -1,7 +1,10 @@
-"""The time for a card that is drawn again. It reports when the clock will change that card.
+"""A `datetime` that records how it is used, to find out when the passing of time will change a card.
 
-It cannot see a comparison in SQL, so a query for cards takes the time through `Sql.rows_since`. The crowd
-reports every use that it cannot follow.
+While a sent card is rendered again, `tx.now` is such a watched time. If the card evaluates
+`tx.now < vote.closes_at`, it reports the time until that deadline, and is rendered again then.
+
+It cannot see a comparison in SQL, so a query for cards must pass the time through `Sql.rows_since`. The
+simulation in `tests/crowd/` reports every use that it cannot follow.
 """
 
 from __future__ import annotations
@@ -10,21 +13,25 @@ from collections.abc import Callable
 from datetime import UTC, datetime, time, timedelta, tzinfo
 from typing import Any
 
-Report = Callable[[timedelta | None], None]
-"""Takes the time for which a result will stay the same, or None if that is unknown."""
+ReportValidity = Callable[[timedelta | None], None]
+"""Is called with the duration for which a result will stay the same, or None if that is unknown."""
 
 
-def watch_time(at: datetime, report: Report) -> datetime:
+def watch_time(at: datetime, report: ReportValidity) -> datetime:
+    """Returns a copy of `at` that calls `report` when it is used."""
     watched = _WatchedTime.combine(datetime.date(at), datetime.timetz(at))
     watched._report = report  # noqa: SLF001 - this is its constructor
     return watched
 
 
 def unwatch_time(at: datetime) -> datetime:
+    """Returns a plain copy of `at`, without reporting a use."""
     return datetime.combine(datetime.date(at), datetime.timetz(at))
 
 
 def _watch_comparison(compare: Callable[[datetime, Any], bool]) -> Callable[[Any, Any], bool]:
+    """Wraps a comparison so that it reports the time until the other instant, unless that has passed."""
+
     def compare_and_report(watched: _WatchedTime, other: datetime) -> bool:
         if type(other) is datetime and datetime.__le__(watched, other):
             watched._report(datetime.__sub__(other, watched))  # noqa: SLF001 - this is its method
@@ -34,9 +41,14 @@ def _watch_comparison(compare: Callable[[datetime, Any], bool]) -> Callable[[Any
 
 
 class _WatchedTime(datetime):
-    """A comparison holds until the other instant, and a local day until midnight. Other uses are unknown."""
+    """A time that reports how long each result that is derived from it stays valid.
 
-    _report: Report
+    A comparison is valid until the other instant, and a local time until midnight, on the assumption that
+    only its date is used. Adding a duration gives another watched time. Every other use reports None, for
+    unknown.
+    """
+
+    _report: ReportValidity
 
     __lt__ = _watch_comparison(datetime.__lt__)
     __le__ = _watch_comparison(datetime.__le__)
@@ -49,10 +61,10 @@ class _WatchedTime(datetime):
     __radd__ = __add__
 
     def __sub__(self, other: Any) -> Any:  # noqa: ANN401 - a span or an instant
-        return self + -other if isinstance(other, timedelta) else self._use() - other
+        return self + -other if isinstance(other, timedelta) else self._report_unknown_use() - other
 
     def __rsub__(self, other: Any) -> Any:  # noqa: ANN401 - an instant, and the span since
-        return other - self._use()
+        return other - self._report_unknown_use()
 
     def astimezone(self, tz: tzinfo | None = None) -> Any:  # noqa: ANN401 - a plain one
         local = unwatch_time(self).astimezone(tz)
@@ -61,16 +73,19 @@ class _WatchedTime(datetime):
         return local
 
     def __getattribute__(self, name: str) -> Any:  # noqa: ANN401 - any attribute
-        is_own = name.startswith("_") or name == "astimezone"
-        return super().__getattribute__(name) if is_own else getattr(self._use(), name)
+        is_handled_here = name.startswith("_") or name == "astimezone"
+        return (
+            super().__getattribute__(name) if is_handled_here else getattr(self._report_unknown_use(), name)
+        )
 
     def __hash__(self) -> int:
-        """A cache would hide the comparisons of its function."""
-        return hash(self._use())
+        """Reports an unknown use, because a cache that has the time as its key would hide the comparisons."""
+        return hash(self._report_unknown_use())
 
     def __repr__(self) -> str:
-        return repr(self._use())
+        return repr(self._report_unknown_use())
 
-    def _use(self) -> datetime:
+    def _report_unknown_use(self) -> datetime:
+        """Reports a use whose validity is unknown, and returns the plain time."""
         self._report(None)
         return unwatch_time(self)

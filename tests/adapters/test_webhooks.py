@@ -52,7 +52,7 @@ class Tools:
         def logged(tx: Transaction) -> None:
             for kind in kinds:
                 tx.log.append(kind, subject, {})
-            tx.log.sequence(1000)
+            tx.log.number_events(1000)
 
         self.office.do(logged)
 

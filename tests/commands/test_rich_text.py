@@ -163,7 +163,7 @@ def test_a_question_has_title_and_address_whichever_the_line_shows(hall: Office,
 def test_the_links_of_a_group_get_their_titles(hall: Office) -> None:
     write(hall, f"links training {LINK}\n[example.org/a/lo…](https://example.org/a/long)")
 
-    links = hall.do(lambda tx: tx.groups.links(find_group(tx).id))
+    links = hall.do(lambda tx: tx.groups.list_links(find_group(tx).id))
     assert [(link.title, link.url) for link in links] == [
         (TITLE, ADDRESS),
         ("example.org", "https://example.org/a/long"),

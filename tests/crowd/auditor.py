@@ -273,7 +273,7 @@ def _read_call(auditor: _Auditor, number: int) -> Places:
     page = auditor.open(f"/calls/{number}")
     yield "page", _describe_time(_find(f"<({_MINUTE})", page), cancelled=page.startswith("Cancelled"))
     yield from _read_invitations(auditor, call)
-    coming = auditor.read(lambda tx: tx.calls.list_coming([call.group_id]))
+    coming = auditor.read(lambda tx: tx.calls.list_upcoming([call.group_id]))
     if call in coming[:MOST_LISTED]:
         card = auditor.ask_chat("calls", auditor.read(lambda tx: tx.groups.get(call.group_id).slug))
         first = {"hour": _find(r"\A.*(\d\d:\d\d)", card)}
@@ -352,7 +352,7 @@ def _read_sent_results(auditor: _Auditor, vote: Vote, options: list[str], shown:
     """The minutes and mails that were written after the vote's last change."""
     number = vote.id
     is_election = auditor.read(lambda tx: tx.elections.of_vote(number)) is not None
-    is_about_minutes = auditor.read(lambda tx: tx.minutes.find_by_call(number)) is not None
+    is_about_minutes = auditor.read(lambda tx: tx.minutes.find_by_consensus_call(number)) is not None
     in_mail = shown - {"turnout"}
     if is_election:  # a winner may have changed their name since
         in_mail -= {"winners"}

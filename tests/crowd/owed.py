@@ -55,7 +55,7 @@ class Owed:
 
 def list_owed(tx: Transaction, member_ids: set[int]) -> list[Owed]:
     """What these members are owed as things are now."""
-    accepts_messages = tx.accounts.check_reach(member_ids)
+    accepts_messages = tx.accounts.map_reachability(member_ids)
     readers = {
         member.id: member
         for member in tx.people.list_by_ids(member_ids)

@@ -177,7 +177,7 @@ def change_day_in_chat(lead: Sitting) -> None:
 
 def wait_for_meeting(lead: Sitting) -> None:
     community = lead.crowd.world
-    meeting = community.read(lambda tx: tx.meetings.next())
+    meeting = community.read(lambda tx: tx.meetings.current_or_next())
     community.pass_time(meeting.starts_at)
 
 

@@ -35,7 +35,7 @@ def test_the_private_announcement_says_nothing_that_an_answer_changes(harbour: H
 
 
 def test_an_answer_has_no_button_for_which_its_reader_has_no_right(harbour: Harbour) -> None:
-    harbour.do(lambda tx: tx.people.grant(add_person(tx, "chair", None).id, "chair"))
+    harbour.do(lambda tx: tx.people.grant_role(add_person(tx, "chair", None).id, "chair"))
 
     for name, commands in (("c", ["nominate"]), ("chair", [])):
         answer = as_card(harbour.asks(name, *split_command("election 1")).view)

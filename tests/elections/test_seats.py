@@ -145,7 +145,7 @@ def test_terms_begin_with_the_meeting_and_end_with_another_wherever_it_moves(fou
     assert harbour.election(election).state is ElectionState.SETTLED
     assert "elected (" in harbour.says("b", f"election {election}")
     assert harbour.seats() == {}
-    meeting = expect(harbour.do(lambda tx: tx.meetings.next()))
+    meeting = expect(harbour.do(lambda tx: tx.meetings.current_or_next()))
     moved = (meeting.starts_at + timedelta(days=7)).strftime("%Y-%m-%d %H:%M")
     assert "moved" in harbour.confirms("clerk", f"meeting {meeting.id} date {moved} UTC").casefold()
 

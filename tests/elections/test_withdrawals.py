@@ -48,7 +48,7 @@ def check_record(harbour: Harbour) -> str:
     def write(tx: Transaction) -> files.Files:
         return files.write_record(tx, expect(files.find_scope(tx, "community")), SIGNER.public_key)
 
-    harbour.do(lambda tx: tx.log.sequence(1000))
+    harbour.do(lambda tx: tx.log.number_events(1000))
     record, votes = verify.check(dict(files.sign_files(harbour.do(write), SIGNER)))
     assert record.wrong == []
     return "; ".join(words for vote in votes for words in vote.found)

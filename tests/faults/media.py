@@ -120,7 +120,7 @@ class Slack:
         return Reader(f"Reader {number}", IdentityKey(Platform.SLACK, team, account), "", due_at)
 
     def introduce(self, tx: Transaction, reader: Reader, member: Member) -> None:
-        tx.accounts.introduce(reader.key, member.id, Hints())
+        tx.accounts.add(reader.key, member.id, Hints())
 
     def blow(self, dice: random.Random) -> None:
         team = dice.choice(self.teams)
@@ -181,10 +181,10 @@ class Teams:
 
     def introduce(self, tx: Transaction, reader: Reader, member: Member) -> None:
         teams = self.standin
-        tx.accounts.introduce(reader.key, member.id, Hints())
+        tx.accounts.add(reader.key, member.id, Hints())
         known = Reference(teams.service_url, reader.where, PERSONAL, teams.app.mri, teams.tenant).dump()
         home = ConversationKey(Platform.TEAMS, teams.tenant, reader.where, personal=True)
-        tx.accounts.meet(reader.key, home, Hints(zone="UTC", reference=known))
+        tx.accounts.record_use(reader.key, home, Hints(zone="UTC", reference=known))
 
     def blow(self, dice: random.Random) -> None:
         how = dice.choice(("429", "500", *["500 after", "drop after"] * 3, *ON_TEAMS))
@@ -249,7 +249,7 @@ class Mail(MailHost):
         return Reader(name, IdentityKey(Platform.WEB, "web", f"browser{number}"), to, due_at)
 
     def introduce(self, tx: Transaction, reader: Reader, member: Member) -> None:
-        tx.accounts.introduce(reader.key, member.id, Hints())
+        tx.accounts.add(reader.key, member.id, Hints())
         tx.mailboxes.confirm(member.id, reader.where)
 
     def blow(self, dice: random.Random) -> None:

@@ -43,7 +43,7 @@ def joinable(timely: Timely) -> Timely:
     timely.appoints("ana")
     timely.says("clerk", "role training lead as lead")
     key = IdentityKey(Platform.WEB, "web", "nadia")
-    timely.do(lambda tx: tx.accounts.introduce(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))
+    timely.do(lambda tx: tx.accounts.add(key, tx.people.add("Nadia", "en", "UTC").id, Hints()))
     return timely
 
 

@@ -171,7 +171,7 @@ def test_it_is_nobodys_news(club: ChatClub) -> None:
 
 def test_a_secretary_without_an_organisation_can_announce_and_withdraw(tmp_path: Path) -> None:
     with Office(tmp_path) as office:
-        office.do(lambda tx: tx.people.grant(add_person(tx, "Sol", None).id, "secretary"))
+        office.do(lambda tx: tx.people.grant_role(add_person(tx, "Sol", None).id, "secretary"))
 
         assert "Announcement sent to Training" in office.confirms("Sol", f"announce training: {NEWS}")
         assert not office.do(lambda tx: tx.updates.has_written(find_group(tx).id, office.home(tx).id, NOW))

@@ -79,7 +79,7 @@ def test_a_channel_shows_it_once(club: ChatClub) -> None:
 )
 def test_only_a_secretary_plans_or_changes_it(choir: ChatClub, name: str, line: str) -> None:
     def list_calls() -> object:
-        return choir.do(lambda tx: tx.calls.list_coming([tx.groups.plenary.id]))
+        return choir.do(lambda tx: tx.calls.list_upcoming([tx.groups.plenary.id]))
 
     before = list_calls()
 
@@ -148,7 +148,7 @@ def test_everybody_hears_of_a_change(choir: ChatClub, line: str, places: list[st
     (change,) = receive(choir, "09-01 10:00")
     assert "Changed: Rehearsal" in change
     assert words in change
-    assert [call.place for call in choir.do(lambda tx: tx.calls.list_rest(1))][:3] == places
+    assert [call.place for call in choir.do(lambda tx: tx.calls.list_remaining_in_series(1))][:3] == places
 
 
 def test_another_event_does_not_replace_a_cancelled_one(choir: ChatClub) -> None:

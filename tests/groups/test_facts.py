@@ -35,7 +35,7 @@ def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch
     said = room.office.do(lambda tx: repr(render_last_step(tx, training, WORDS("en"))))
 
     assert said.count("This group has ") == 1, "it has a lead, but no focal point"
-    assert room.office.do(lambda tx: tx.memberships.count_represented(training.id)) == 1
+    assert room.office.do(lambda tx: tx.memberships.count_organisations(training.id)) == 1
 
 
 def test_votes_do_not_wait_for_a_look_at_who_takes_part(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -52,7 +52,7 @@ def list_readers(room: Room, kind: str) -> list[str]:
 
     def read(tx: Transaction) -> list[str]:
         people = (tx.people.find_by_name(name)[0] for name in ("lead", "ana", "bob", "eve", "clerk"))
-        return [m.name for m in people for p in tx.deliveries.list_waiting_for(m.id) if p.prompt.kind == kind]
+        return [m.name for m in people for p in tx.deliveries.list_pending_for(m.id) if p.prompt.kind == kind]
 
     return room.office.do(read)
 
@@ -449,7 +449,7 @@ def test_reports_and_drafts_are_in_my_data_and_lose_the_name_of_somebody_who_is_
     assert "Thank Zanele" in list_own("lead")["updates"]
     assert "twice" in list_own("lead")["report_drafts"]
 
-    room.office.do(lambda tx: tx.erasures.request(members["Zanele Dube"].id, members["lead"].id, tx.now))
+    room.office.do(lambda tx: tx.erasures.schedule(members["Zanele Dube"].id, members["lead"].id, tx.now))
     room.office.forget()
 
     assert "update_drafts" not in list_own("Zanele Dube")

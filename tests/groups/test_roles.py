@@ -138,7 +138,7 @@ def test_an_open_vote_keeps_its_roll_and_ballots_but_takes_no_new_one(club: Club
 
     assert "cannot vote" in club.says("kim", "vote 1 no")
     club.open_motion("jo", "woodwork “Buy a saw?”")
-    turnouts = club.do(lambda tx: [tx.ballots.turnout(number) for number in (1, 2)])
+    turnouts = club.do(lambda tx: [tx.ballots.count_turnout(number) for number in (1, 2)])
     assert [(one.eligible, one.cast) for one in turnouts] == [(3, 1), (2, 0)]
 
 

@@ -50,7 +50,7 @@ def organisations(office: Office, meeting: Meeting) -> Mapping[str, int]:
     def added(tx: Transaction) -> dict[str, int]:
         for name in ("Harbour, Aid and Co", "Ridge Relief"):
             tx.organisations.add(name, "ngo", votes=True)
-        known = {o.name: o.id for o in tx.organisations.all()}
+        known = {o.name: o.id for o in tx.organisations.all_listed()}
         tx.sign_ups.register(1, known["Ridge Relief"], Attendance.ONLINE, 1)
         return known
 

@@ -32,7 +32,7 @@ def post(tmp_path: Path) -> Iterator[MailOffice]:
         office.reader("mia")
         for name in ("lea", "sam"):
             office.chatter(name)
-        office.do(lambda tx: tx.people.grant(tx.people.find_by_name("lea")[0].id, "secretary"))
+        office.do(lambda tx: tx.people.grant_role(tx.people.find_by_name("lea")[0].id, "secretary"))
         office.joins("lea", Role.LEAD)
         office.joins("mia", Role.REPRESENTATIVE)
         office.joins("sam", Role.REPRESENTATIVE)
@@ -215,7 +215,7 @@ def test_a_press_invites_somebody_who_has_not_signed_up(post: MailOffice) -> Non
 
 def test_without_an_address_the_press_gives_the_file(post: MailOffice) -> None:
     def forget(tx: Transaction) -> None:
-        tx.mailboxes.forget(tx.people.find_by_name("sam")[0].id)
+        tx.mailboxes.delete(tx.people.find_by_name("sam")[0].id)
 
     post.does("lea", PLAN)
     post.do(forget)

@@ -57,8 +57,8 @@ def start(tx: Transaction, text: str) -> None:
 
 
 def read_state(tx: Transaction) -> object:
-    sessions = [tx.sessions.of_meeting(meeting.id, dropped=True) for meeting in tx.meetings.all()]
-    return tx.meetings.read_by_key(), sessions, tx.meetings.moves_since(tx.now - timedelta(days=99))
+    sessions = [tx.sessions.of_meeting(meeting.id, with_cancelled=True) for meeting in tx.meetings.all()]
+    return tx.meetings.map_by_key(), sessions, tx.meetings.list_moves_since(tx.now - timedelta(days=99))
 
 
 def restart(club: Office, text: str) -> list[str]:
@@ -98,7 +98,7 @@ def test_length_days_and_name_follow_too(club: Office) -> None:
 
     assert restart(club, longer) == THURSDAYS
 
-    meeting = expect(club.do(lambda tx: tx.meetings.next()))
+    meeting = expect(club.do(lambda tx: tx.meetings.current_or_next()))
     assert (meeting.title, f"{meeting.ends_at:%d %H}") == ("Club night 2026-10", "09 21")
     restart(club, FILE)
     assert [f"{one.ends_at:%d %H}" for one in club.do(lambda tx: tx.sessions.of_meeting(1))] == ["08 20"]
@@ -217,7 +217,7 @@ def test_replicas_that_start_together_move_each_meeting_once(database_url: str, 
 
         office._runner.run(start_together())
 
-        assert len(office.do(lambda tx: tx.meetings.moves_since(tx.now - timedelta(days=1)))) == 2
+        assert len(office.do(lambda tx: tx.meetings.list_moves_since(tx.now - timedelta(days=1)))) == 2
 
 
 def test_the_check_names_keys_and_meetings_and_changes_nothing(club: Office) -> None:

@@ -87,7 +87,7 @@ def test_only_members_read_who_chairs(autumn: Office) -> None:
 def test_an_erasure_takes_the_name_of_the_chair(autumn: Office) -> None:
     chair = autumn.member("Omar Haddad")
 
-    autumn.do(lambda tx: tx.erasures.request(chair.id, chair.id, tx.now))
+    autumn.do(lambda tx: tx.erasures.schedule(chair.id, chair.id, tx.now))
     autumn.forget()
 
     assert "Haddad" not in read(autumn).chair

@@ -138,7 +138,7 @@ def test_an_apology_never_signs_an_organisation_off(office: Office, meeting: Mee
 def test_a_sign_up_for_a_colleague_is_not_that_of_the_secretary(office: Office, meeting: Meeting) -> None:
     office.member("Sue", "secretary")
     office.member("Nora")
-    office.do(lambda tx: tx.sign_ups.drop(1, office.home(tx).id))
+    office.do(lambda tx: tx.sign_ups.delete_registration(1, office.home(tx).id))
 
     office.does("Sue", "enter-sign-up 1 Nora")
 
@@ -190,7 +190,7 @@ def test_erasing_somebody_who_apologised_is_no_correction(held: HeldMeeting) -> 
     held.circulate()
     minutes = held.note()
 
-    held.office.do(lambda tx: tx.erasures.request(tx.people.find_by_name("Dede")[0].id, 1, tx.now))
+    held.office.do(lambda tx: tx.erasures.schedule(tx.people.find_by_name("Dede")[0].id, 1, tx.now))
     held.office.forget()
 
     assert held.office.do(lambda tx: list_differences(tx, minutes)) == []

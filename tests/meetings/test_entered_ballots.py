@@ -276,7 +276,7 @@ def test_entering_the_same_ballot_again_changes_nothing(club: Makers) -> None:
     for _ in range(2):
         assert "Ballot entered for Maud: Yes" in club.does("Sam", "ballot 1 Maud yes")
 
-    assert club.do(lambda tx: tx.ballots.count_written(1)) == 1
+    assert club.do(lambda tx: tx.ballots.count_including_superseded(1)) == 1
 
 
 def test_a_secret_vote_points_to_the_manual(club: Makers) -> None:

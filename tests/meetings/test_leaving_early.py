@@ -133,7 +133,7 @@ def test_an_open_vote_keeps_her_and_her_ballot_does_not_bring_her_back(
 
     club.does("Cleo", "vote 1 yes")
 
-    assert club.do(lambda tx: tx.ballots.turnout(1).cast) == 1
+    assert club.do(lambda tx: tx.ballots.count_turnout(1).cast) == 1
     assert club.do(lambda tx: find_circumstances(tx, read_vote(tx, 1)).present) == 5
     assert "Send the question to 4 voters?" in club.says("Sam", "ask the room “Buy a drill?”")
     assert "Remove from attendance" not in list_labels(club.types("Sam", "attendance 1 Cleo absent"))

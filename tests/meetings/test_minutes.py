@@ -498,7 +498,7 @@ def test_an_upgrade_finds_the_minutes_that_an_earlier_erasure_has_changed(
     def upgrade(tx: Transaction) -> None:
         if erased:
             (beni,) = tx.people.find_by_name("Beni")
-            tx.erasures.request(beni.id, beni.id, tx.now)
+            tx.erasures.schedule(beni.id, beni.id, tx.now)
             tx.erasures.erase(beni.id, "Former member")
         connection = tx.minutes._sql._connection
         connection.exec_driver_sql("ALTER TABLE notes DROP COLUMN erased")
@@ -516,7 +516,7 @@ def test_the_minutes_name_the_organisation_of_somebody_who_has_only_an_address(m
     assert "Beni (Beni Aid)" in read(minuted.edition())
 
     minuted.office.do(
-        lambda tx: tx.people.correct(tx.people.find_by_name("Beni")[0].id, name="b@example.org")
+        lambda tx: tx.people.override_profile(tx.people.find_by_name("Beni")[0].id, name="b@example.org")
     )
 
     text = read(minuted.edition())

@@ -50,7 +50,7 @@ def test_the_voters_of_the_call_can_outvote_an_objection(held: HeldMeeting) -> N
     items = held.office.do(lambda tx: list_agenda_items(tx, held.first))
     held.says("Dede", f"object {call} We were online.")
     held.says("clerk", f"move {call}")
-    motion = expect(held.office.do(lambda tx: tx.vote_history.rerun_as(call)))
+    motion = expect(held.office.do(lambda tx: tx.vote_history.find_rerun_id(call)))
 
     held.office.does("clerk", f"open {motion}")
     for name in ("Alba", "Beni", "Cora"):
@@ -84,7 +84,7 @@ def test_the_call_itself_offers_only_an_objector_to_withdraw(held: HeldMeeting) 
 def test_minutes_that_nobody_could_agree_to_are_not_offered_to_be_sent_round(minuted: HeldMeeting) -> None:
     def sign_off(tx: Transaction) -> None:
         for registration in tx.sign_ups.registrations(1):
-            tx.sign_ups.drop(1, registration.organisation_id)
+            tx.sign_ups.delete_registration(1, registration.organisation_id)
 
     minuted.passes(days=5)
     minuted.office.do(sign_off)

@@ -143,7 +143,7 @@ def test_corrections_after_the_agreement_start_a_new_round(held: HeldMeeting) ->
 def test_the_wording_of_an_earlier_release_outlasts_corrections_and_publishing(held: HeldMeeting) -> None:
     held.circulate()
     earlier = held.note().latest.content.replace("Reported by", "Told by").replace("Passed", "Carried")
-    held.office.do(lambda tx: tx.minutes.add(1, earlier, None))
+    held.office.do(lambda tx: tx.minutes.add_version(1, earlier, None))
     assert "Nothing has changed" in held.says("clerk", "note 1 draft")
 
     correct(held, "correct-discussion 1.1 Petrol is dear.", "note 1 draft")

@@ -195,7 +195,7 @@ def test_the_president_of_that_day_chairs_and_not_her_successor(evening: Evening
     def elect(name: str) -> None:
         evening.do(lambda tx: tx.seats.fill("head", tx.people.find_by_name(name)[0].id))
 
-    evening.do(lambda tx: tx.seats.add_office("head", "President", tx.groups.plenary.id))
+    evening.do(lambda tx: tx.seats.add_office_seat("head", "President", tx.groups.plenary.id))
     elect("Ana")
     evening.reach(1)
     evening.mark("Sam", "Ana", "Ben")

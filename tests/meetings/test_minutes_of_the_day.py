@@ -86,7 +86,7 @@ def test_a_voter_who_changes_their_ballot_at_home_has_still_been_there(office: O
     office.now = held.first.ends_at + 2 * HOUR
     held.says("Dede", "vote 1 no")
 
-    assert [ballot.cast_at for ballot in office.do(lambda tx: tx.ballots.current_ballots(1))] == [office.now]
+    assert [ballot.cast_at for ballot in office.do(lambda tx: tx.ballots.list_current(1))] == [office.now]
     assert "4 of 5 organisations" in draft(held)
 
 

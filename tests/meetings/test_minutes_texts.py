@@ -208,7 +208,7 @@ def test_an_erased_name_leaves_the_wordings_and_translations(minuted: HeldMeetin
     save(minuted, open_editor(minuted, "Training"), {"report": "Fay Byrne has left."})
     save(minuted, open_translation(minuted, "Training"), {"report": "Fay Byrne est partie."})
 
-    minuted.office.do(lambda tx: tx.erasures.request(fay.id, fay.id, tx.now))
+    minuted.office.do(lambda tx: tx.erasures.schedule(fay.id, fay.id, tx.now))
     minuted.office.forget()
 
     texts = minuted.office.do(lambda tx: tx.minute_texts.of_meeting(1))

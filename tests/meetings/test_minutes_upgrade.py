@@ -27,7 +27,9 @@ def store(
     corrections = {
         key: write_plain_part(content.find_drafted(*key)).replace(*change) for key, change in changes.items()
     }
-    held.office.do(lambda tx: tx.minutes.add(1, replace(content, corrections=corrections).to_json(), None))
+    held.office.do(
+        lambda tx: tx.minutes.add_version(1, replace(content, corrections=corrections).to_json(), None)
+    )
 
 
 def read_unmarked(held: HeldMeeting) -> Content:

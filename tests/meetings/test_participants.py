@@ -43,7 +43,7 @@ def test_a_mistaken_mark_neither_makes_an_apology_nor_loses_one(tmp_path: Path) 
         club.does("Ana", "attend 1 no")
         club.now = club.meeting.starts_at
         club.does("Sam", "attendance 1 Ana, Ben, Sam in")
-        club.do(lambda tx: tx.attendance.keep_first(1, 0))
+        club.do(lambda tx: tx.attendance.delete_after_first(1, 0))
         club.does("Sam", "attendance 1 Ana, Ben, Sam absent")
 
         assert list_rows(club) == [

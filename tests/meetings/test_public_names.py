@@ -24,10 +24,10 @@ def hold_meeting(tx: Transaction) -> None:
     for name in ("Jose Diaz", "Ana Reyes López"):
         add_person(tx, name, harbour)
     add_person(tx, "Una Stray", None)
-    tx.people.grant(add_person(tx, "Ingrid Berg", harbour).id, "chair")
-    tx.people.grant(add_person(tx, "Sol Vega", None).id, "secretary")
+    tx.people.grant_role(add_person(tx, "Ingrid Berg", harbour).id, "chair")
+    tx.people.grant_role(add_person(tx, "Sol Vega", None).id, "secretary")
     tx.meetings.add("Spring", tx.now - DAY, tx.now - DAY + HOUR, "UTC", "spring")
-    tx.days.keep_ended()
+    tx.days.snapshot_ended_meetings()
     tx.people.set(tx.people.find_by_name("Bo Lind")[0].id, organisation_id=harbour)
 
 

@@ -73,7 +73,7 @@ def test_the_record_has_the_new_close(hall: HeldMeeting) -> None:
     office, signer = hall.office, hall.office.seals.signer
     office.confirms("chair", "close 1 Time is short.")
     hall.passes(minutes=1)
-    office.do(lambda tx: tx.log.sequence(1000))
+    office.do(lambda tx: tx.log.number_events(1000))
 
     written = office.do(
         lambda tx: files.write_record(tx, expect(files.find_scope(tx, "vote", 1)), signer.public_key)

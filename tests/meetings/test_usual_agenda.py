@@ -124,7 +124,7 @@ def test_next_skips_what_members_have_proposed_and_nobody_has_accepted(planned: 
 def test_an_untouched_agenda_of_an_earlier_version_gets_the_usual_lengths(room: Room) -> None:
     def suggest(tx: Transaction) -> None:
         training = find_group(tx, "training").id
-        tx.agenda.suggest(1, Source(SourceKind.GROUP, training), ItemKind.INFORMATION, training)
+        tx.agenda.add_automatic(1, Source(SourceKind.GROUP, training), ItemKind.INFORMATION, training)
         plan_agenda(tx, room.first)
 
     room.office.do(suggest)

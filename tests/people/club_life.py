@@ -149,7 +149,7 @@ class LivelyClub(Club):
         self.waits(6.2)
 
     def _find_election_vote(self) -> int:
-        return self.do(lambda tx: tx.elections.votes(1)[0].vote_id)
+        return self.do(lambda tx: tx.elections.list_votes(1)[0].vote_id)
 
     def _hold_meeting(self) -> None:
         self.acts(MEMBER, "attend 1 in")
@@ -200,7 +200,7 @@ def _write_file(folder: Path) -> str:
 def _open_channels(tx: Transaction, language: str) -> None:
     for slug in (group.slug for group in tx.groups.all() if group.kind is not GroupKind.ADVISORY):
         channel = ConversationKey(Platform.WEB, "web", slug, personal=False)
-        tx.accounts.meet(IdentityKey(Platform.WEB, "web", SECRETARY), channel, Hints(reference="there"))
+        tx.accounts.record_use(IdentityKey(Platform.WEB, "web", SECRETARY), channel, Hints(reference="there"))
         tx.conversations.follow(
             expect(tx.conversations.get(channel)).id, find_group(tx, slug).id, (language,)
         )

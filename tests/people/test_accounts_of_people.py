@@ -28,7 +28,7 @@ def find_member(club: Club, user: str) -> Member:
 
 
 def count_members(club: Club) -> int:
-    return len(club.do(lambda tx: tx.organisations.all()))
+    return len(club.do(lambda tx: tx.organisations.all_listed()))
 
 
 def link(club: Club) -> Member:
@@ -83,7 +83,7 @@ def test_an_invitation_makes_one_member(club: Club, is_listed: bool, is_guest: b
     answer = club.writes("U1", "link ABCDE-FGHJK", may_be_guest=is_guest)  # type: ignore[arg-type]
 
     assert "have accepted the invitation" in answer
-    (own,) = club.do(lambda tx: tx.organisations.all())
+    (own,) = club.do(lambda tx: tx.organisations.all_listed())
     assert (find_member(club, "U1").organisation_id, own.name) == (own.id, "Ana Reyes")
 
 

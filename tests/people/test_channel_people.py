@@ -54,7 +54,7 @@ class NewClub(Office):
 
     @staticmethod
     def _follow(tx: Transaction) -> None:
-        tx.accounts.meet(IdentityKey(*HERE, "Sam"), CHANNEL, Hints())
+        tx.accounts.record_use(IdentityKey(*HERE, "Sam"), CHANNEL, Hints())
         tx.conversations.follow(expect(tx.conversations.get(CHANNEL)).id, tx.groups.plenary.id, ("en",))
 
     def list_offered(self, **span: float) -> list[str]:

@@ -258,7 +258,7 @@ def test_without_a_mail_server_a_code_lets_the_person_in(tmp_path: Path) -> None
 def test_somebody_with_another_way_in_goes_on_voting_and_can_stay(scene: Scene, way: str) -> None:
     if way == "chat":
         teams = IdentityKey(Platform.TEAMS, "tenant", "ivy")
-        scene.office.do(lambda tx: tx.accounts.introduce(teams, scene.ivy.id, Hints()))
+        scene.office.do(lambda tx: tx.accounts.add(teams, scene.ivy.id, Hints()))
     else:
         scene.office.do(lambda tx: tx.mailboxes.confirm(scene.ivy.id, ADDRESS))
     scene.close()
@@ -272,7 +272,7 @@ def test_somebody_with_another_way_in_goes_on_voting_and_can_stay(scene: Scene, 
 
 def test_two_closed_accounts_of_one_person_are_one_question(scene: Scene) -> None:
     teams = IdentityKey(Platform.TEAMS, "tenant", "ivy")
-    scene.office.do(lambda tx: tx.accounts.introduce(teams, scene.ivy.id, Hints()))
+    scene.office.do(lambda tx: tx.accounts.add(teams, scene.ivy.id, Hints()))
     scene.close()
     scene.office.now += timedelta(hours=1)
 
@@ -327,7 +327,7 @@ def test_the_only_secretary_is_signed_out_and_a_successor_finds_the_question(sce
 
     assert not scene.is_signed_in(token)
     assert scene.list_questions() == []
-    scene.office.do(lambda tx: tx.people.grant(scene.ivy.id, "secretary"))
+    scene.office.do(lambda tx: tx.people.grant_role(scene.ivy.id, "secretary"))
     assert "Has Sam left?" in scene.office.says("Ivy", "desk")
 
 

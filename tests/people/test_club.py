@@ -187,4 +187,4 @@ def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(c
 
     assert "The vote has been proposed for the agenda of Autumn meeting." in answer
     assert "All 3 members can vote. Voting will be open until" in answer
-    assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.next())) == []
+    assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.current_or_next())) == []

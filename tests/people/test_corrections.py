@@ -53,7 +53,7 @@ def test_whoever_an_earlier_version_called_by_an_id_is_called_so_no_more(admitte
     def as_it_was(tx: Transaction) -> None:
         for user in ("U0OLD", "U0OLD2"):
             member = tx.people.add(user, "fr", tx.community.zone)
-            tx.accounts.introduce(IdentityKey(Platform.SLACK, "T1", user), member.id, Hints())
+            tx.accounts.add(IdentityKey(Platform.SLACK, "T1", user), member.id, Hints())
 
     admitted.do(as_it_was)
     assert "Ana Reyes" in admitted.writes("U0OLD", name="Ana Reyes")

@@ -15,7 +15,7 @@ from tests.store.scene import branch
 
 
 def _listed(directory: Timely) -> list[str]:
-    return directory.do(lambda tx: [one.name for one in tx.organisations.all()])
+    return directory.do(lambda tx: [one.name for one in tx.organisations.all_listed()])
 
 
 def _names_unlisted(directory: Timely, user: str, name: str) -> Card:
@@ -164,7 +164,7 @@ def test_an_action_names_its_last_owner_until_they_are_erased(directory: Timely)
     directory.says("clerk", "left bo yes")
     assert "no owner (bo has left)" in directory.reads("clerk", "actions")
 
-    directory.do(lambda tx: tx.erasures.request(owner.id, owner.id, tx.now))
+    directory.do(lambda tx: tx.erasures.schedule(owner.id, owner.id, tx.now))
     directory.forget()
 
     assert "no owner, due" in directory.reads("clerk", "actions")
@@ -179,7 +179,7 @@ def test_the_person_for_whom_an_organisation_is_added_votes_for_it(staffed: Offi
 
     staffed.says("nadia", f"vote {number} yes")
 
-    assert staffed.do(lambda tx: tx.ballots.turnout(number)).cast == 1
+    assert staffed.do(lambda tx: tx.ballots.count_turnout(number)).cast == 1
 
 
 def test_a_secretary_who_ends_their_own_membership_is_not_led_to_the_list(directory: Timely) -> None:

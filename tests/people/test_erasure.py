@@ -35,7 +35,7 @@ def add_people(office: Office) -> None:
         office.says(name, f"update training “{name} has counted the tents of {GONE[number - 1]}.”")
         office.says(PEOPLE[0], f"role training {name} as observer")
         office.says(PEOPLE[0], f"motion training “Does {name} lead the workshop?” closes in 5d")
-    office.do(lambda tx: tx.log.sequence(10_000))
+    office.do(lambda tx: tx.log.number_events(10_000))
 
 
 def written(url: str) -> str:

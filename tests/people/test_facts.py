@@ -61,7 +61,7 @@ def test_accounts_in_an_organisations_own_workspace_are_told_from_all_others(off
         home = office.home(tx).id
         for tenant, owner in (("T-OWN", home), ("T-OTHER", None)):
             tx.tenants.admit(Platform.SLACK, tenant, owner)
-            tx.accounts.introduce(IdentityKey(Platform.SLACK, tenant, "U1"), ana.id, Hints())
+            tx.accounts.add(IdentityKey(Platform.SLACK, tenant, "U1"), ana.id, Hints())
         accounts = tx.accounts.of_member(ana.id)
 
         assert len(accounts) == 3

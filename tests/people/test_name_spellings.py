@@ -23,7 +23,7 @@ from bot.domain.people.retention import ERASURE_DELAY
 from bot.ports import Transaction
 from store import mentions
 from store.schema import metadata
-from store.schema.inventory import HOLDINGS
+from store.schema.inventory import INVENTORY
 from store.schema.types import Json
 from tests.rigs.any_rows import add_row
 from tests.rigs.office import Office
@@ -147,7 +147,7 @@ def erase(office: Office, name: str) -> None:
 def list_columns() -> Iterator[Column[Any]]:
     """Every column with people's words. `tests/store/test_inventory.py` checks that none is missing."""
     for table in metadata.sorted_tables:
-        holding = HOLDINGS[table.name]
+        holding = INVENTORY[table.name]
         if table.name not in (
             "members",
             "identities",
@@ -163,7 +163,7 @@ def list_columns() -> Iterator[Column[Any]]:
 def test_no_column_keeps_a_spelling(
     database_url: str, tmp_path: Path, seed: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(mentions, "AT_ONCE", 2)
+    monkeypatch.setattr(mentions, "BATCH_SIZE", 2)
     dice = random.Random(seed)
     name = dice.choice(NAMES)
     # The tests below have the texts that are deleted or need a shape.

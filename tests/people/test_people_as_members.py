@@ -61,7 +61,7 @@ def open_vote(club: Club) -> int:
 
 
 def count_ballots(club: Office, number: int) -> int:
-    return club.do(lambda tx: tx.ballots.turnout(number)).cast
+    return club.do(lambda tx: tx.ballots.count_turnout(number)).cast
 
 
 def test_colleagues_join_and_vote_at_once_and_each_has_one_vote(club: Club) -> None:
@@ -176,7 +176,7 @@ def test_an_invited_person_who_then_writes_in_slack_has_one_vote(club: Club) -> 
 
     club.writes("U1", "join woodwork", name="Mia Park", mail="mia@example.org")
 
-    assert len(club.do(lambda tx: tx.organisations.all())) == 2
+    assert len(club.do(lambda tx: tx.organisations.all_listed())) == 2
 
 
 def test_somebody_who_has_left_is_no_member_until_they_are_confirmed_again(club: Club) -> None:
@@ -260,7 +260,7 @@ def test_before_the_first_vote_the_members_can_change_and_keep_their_groups(club
     join(club, "Ana")
 
     load(club, OF_ORGANISATIONS)
-    assert club.do(lambda tx: tx.organisations.all()) == []
+    assert club.do(lambda tx: tx.organisations.all_listed()) == []
     club.says("clerk", "add organisation “Atlas Aid” as member")
     club.writes("Ana", "organisation Atlas Aid", name="Ana")
     club.does("clerk", "confirm Ana")

@@ -99,7 +99,12 @@ def test_somebody_on_the_list_is_recognised_when_they_write(staffed: Office) -> 
 def test_the_same_list_again_changes_nothing(staffed: Office) -> None:
     def read_state(tx: Transaction) -> object:
         lists = tx.people_lists
-        return lists.list_everybody(), lists.list_memberships(), tx.groups.all(), tx.organisations.all()
+        return (
+            lists.list_everybody(),
+            lists.list_memberships(),
+            tx.groups.all(),
+            tx.organisations.all_listed(),
+        )
 
     load(staffed, TEAM)
     before = staffed.do(read_state)
@@ -239,7 +244,7 @@ def test_a_name_that_is_nearly_another_is_asked_about(
     staffed: Office, lines: str, name: str, other: str, is_same: bool
 ) -> None:
     def count_named(tx: Transaction) -> int:
-        every = (*tx.organisations.all(), *tx.people_lists.list_everybody())
+        every = (*tx.organisations.all_listed(), *tx.people_lists.list_everybody())
         return [*(one.name for one in every), *(group.name_in("en") for group in tx.groups.all())].count(name)
 
     load(staffed, LIST)
@@ -265,7 +270,7 @@ def test_a_club_enrols_the_people_of_a_list_and_speaks_only_of_people(club: Club
 
     assert {"woodwork lead", "woodwork representative"} <= list_roles(club, "Ada")
     assert "pottery representative" in list_roles(club, "Ben")
-    assert club.do(lambda tx: sorted(own.name for own in tx.organisations.all())) == [
+    assert club.do(lambda tx: sorted(own.name for own in tx.organisations.all_listed())) == [
         "Ada Alder",
         "Ben Birch",
         "clerk",
@@ -282,7 +287,7 @@ def test_somebody_who_has_left_a_club_stays_out(club: Club) -> None:
     club.does("clerk", "left “Ada Alder”")
 
     assert "`Ada Alder` has left" in load(club, "Name\nAda Alder")
-    assert club.do(lambda tx: [own.name for own in tx.organisations.all()]) == ["clerk"]
+    assert club.do(lambda tx: [own.name for own in tx.organisations.all_listed()]) == ["clerk"]
 
 
 def test_an_observer_whom_a_list_names_as_lead_is_no_observer_any_more(club: Club) -> None:

@@ -23,7 +23,7 @@ def test_what_a_channel_without_our_app_would_show_waits_until_somebody_writes_t
 
         office.do(lambda tx: leave_conversation(tx, ANN, CHANNEL))
 
-        assert not office.do(lambda tx: tx.slots.has_waiting(HERE))
+        assert not office.do(lambda tx: tx.slots.has_due(HERE))
         assert [parked.reason for parked in office.do(lambda tx: tx.slots.list_parked())] == [REMOVED]
         office.gets(Request("2", ANN, CHANNEL, "help", Args()))
-        assert office.do(lambda tx: tx.slots.has_waiting(HERE))
+        assert office.do(lambda tx: tx.slots.has_due(HERE))

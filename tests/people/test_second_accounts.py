@@ -260,7 +260,7 @@ def test_a_member_gets_three_emails_at_most_and_then_the_secretariat_decides(pos
 
 
 def _make_first_secretary(tx: Transaction) -> None:
-    tx.people.grant(find_mei(tx).id, "secretary")
+    tx.people.grant_role(find_mei(tx).id, "secretary")
     tx.people.set(find_mei(tx).id, organisation_id=None)
 
 
@@ -269,14 +269,14 @@ def _give_tenant_away(tx: Transaction) -> None:
 
 
 def _drop_proof(tx: Transaction) -> None:
-    tx.mailboxes.forget(find_mei(tx).id)
+    tx.mailboxes.delete(find_mei(tx).id)
     tx.people.set(find_mei(tx).id, mail=ADDRESS)
 
 
 OBSTACLES: dict[str, Callable[[Transaction], object]] = {
-    "secretary": lambda tx: tx.people.grant(find_mei(tx).id, "secretary"),
+    "secretary": lambda tx: tx.people.grant_role(find_mei(tx).id, "secretary"),
     "secretary without an organisation": _make_first_secretary,
-    "chair": lambda tx: tx.people.grant(find_mei(tx).id, "chair"),
+    "chair": lambda tx: tx.people.grant_role(find_mei(tx).id, "chair"),
     "tenant of another organisation": _give_tenant_away,
     "address not proven": _drop_proof,
 }
@@ -376,12 +376,12 @@ def test_in_a_club_she_is_a_member_at_once_and_gets_the_offer_too(tmp_path: Path
         assert LINKED in account.says(get_code(post, account))
 
         assert account.member == post.do(find_mei)
-        assert len(post.do(lambda tx: tx.organisations.all())) == 2
+        assert len(post.do(lambda tx: tx.organisations.all_listed())) == 2
         assert OFFER not in account.says("home")
 
 
 def _found_club(tx: Transaction) -> None:
     sol = enrol(tx, add_person(tx, "sol", None))
-    tx.people.grant(sol.id, "secretary")
+    tx.people.grant_role(sol.id, "secretary")
     mei = enrol(tx, add_person(tx, "mei", None))
     tx.mailboxes.confirm(mei.id, ADDRESS)

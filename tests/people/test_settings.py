@@ -13,7 +13,7 @@ from tests.rigs.timely import Timely
 
 
 def read_ana(office: Office) -> Member:
-    return office.do(lambda tx: tx.people.find_by_address("secret@example.org")[0])
+    return office.do(lambda tx: tx.people.find_by_email("secret@example.org")[0])
 
 
 @pytest.mark.parametrize(
@@ -96,7 +96,12 @@ def test_a_planned_absence_is_changed_in_its_form(directory: Timely) -> None:
 
     save(directory, "ana", form, since="")
 
-    assert len(directory.do(lambda tx: tx.absences.list_ahead(tx.people.find_by_name("ana")[0].id))) == 1
+    assert (
+        len(
+            directory.do(lambda tx: tx.absences.list_current_and_planned(tx.people.find_by_name("ana")[0].id))
+        )
+        == 1
+    )
     assert read_ana(directory).find_absence_end(directory.now)
 
 

@@ -178,5 +178,5 @@ def test_the_first_steps_offer_to_show_the_meetings_in_a_channel_until_one_does(
 
     club.presses("sol", club.chats("sol", "", "C1"), "Link this channel to meetings", "C1")
 
-    assert len(club.do(lambda tx: tx.conversations.followers(tx.groups.plenary.id))) == 1
+    assert len(club.do(lambda tx: tx.conversations.list_followers(tx.groups.plenary.id))) == 1
     assert "receive meeting announcements in" not in club.writes("sol", "")

@@ -65,7 +65,7 @@ def test_a_seat_keeps_its_holder_until_the_new_one_has_come(delegated: Office) -
 
 def test_whoever_left_and_is_invited_again_is_the_same_person(delegated: Office) -> None:
     def find(tx: Transaction) -> list[Member]:
-        return list(tx.people.find_by_address("ben@example.org"))
+        return list(tx.people.find_by_email("ben@example.org"))
 
     enter(delegated, invite(delegated, "Ben Okoro ben@example.org"))
     (before,) = delegated.do(find)
@@ -105,5 +105,5 @@ def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(delegated:
     assert len(asked) == 1
     delegated.says("clerk", f"same #{asked[0].subject_id} as #{asked[0].data} yes")
 
-    (ben,) = delegated.do(lambda tx: tx.people.find_by_address("ben@example.org"))
+    (ben,) = delegated.do(lambda tx: tx.people.find_by_email("ben@example.org"))
     assert delegated.do(lambda tx: tx.delegations.of_member(ben.id))

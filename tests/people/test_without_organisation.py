@@ -21,7 +21,7 @@ def council(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Office]:
     with Office(tmp_path, str(file)) as office:
         for name in ("clerk", "sam", "ana"):
             office.do(lambda tx, name=name: add_person(tx, name, None))
-        office.do(lambda tx: tx.people.grant(tx.people.find_by_name("clerk")[0].id, "secretary"))
+        office.do(lambda tx: tx.people.grant_role(tx.people.find_by_name("clerk")[0].id, "secretary"))
         office.says("clerk", "seat speaker sam")
         office.says("clerk", "seat councillor-1 ana")
         yield office
@@ -32,7 +32,7 @@ def test_a_councillor_without_an_organisation_votes(council: Office) -> None:
 
     council.says("ana", f"vote {number} yes")
 
-    assert council.do(lambda tx: tx.ballots.turnout(number)).cast == 1
+    assert council.do(lambda tx: tx.ballots.count_turnout(number)).cast == 1
 
 
 def test_somebody_whose_seat_is_vacated_no_longer_votes(council: Office) -> None:
@@ -41,7 +41,7 @@ def test_somebody_whose_seat_is_vacated_no_longer_votes(council: Office) -> None
 
     council.says("ana", f"vote {number} yes")
 
-    assert council.do(lambda tx: tx.ballots.turnout(number)).cast == 0
+    assert council.do(lambda tx: tx.ballots.count_turnout(number)).cast == 0
 
 
 @pytest.mark.slow

@@ -99,7 +99,7 @@ class World:
     def ask_for_channel(self, *, is_allowed: bool) -> tuple[int, str]:
         here = ConversationKey(Platform.TEAMS, "tenant", "19:training", personal=False)
         ben = IdentityKey(Platform.WEB, "web", "Ben")
-        self.tx.accounts.meet(ben, here, Hints())
+        self.tx.accounts.record_use(ben, here, Hints())
         channel = expect(self.tx.conversations.get(here)).id
         self.tx.conversations.follow(channel, self.group.id if is_allowed else None, ())
         return self.group.id, ChannelRequest(
@@ -116,7 +116,7 @@ class World:
     def date_poll(self) -> int:
         dates = [(self.tx.now + days * DAY).isoformat() for days in (7, 8)]
         here = ConversationKey(Platform.WEB, "web", "Ben", personal=True)
-        self.tx.accounts.meet(IdentityKey(Platform.WEB, "web", "Ben"), here, Hints())
+        self.tx.accounts.record_use(IdentityKey(Platform.WEB, "web", "Ben"), here, Hints())
         place = expect(self.tx.conversations.get(here)).id
         asked: dict[str, Any] = {"conversation_id": place, "dates": True, "group_id": self.group.id}
         return self.tx.quick_polls.add(self.ben.id, "Next call?", dates, self.tx.now + DAY, **asked).id
@@ -128,12 +128,12 @@ class World:
 
     def forgetting(self) -> int:
         """Ben asks to erase Ana at the end of the next meeting."""
-        self.tx.erasures.request(self.ana.id, self.ben.id, self.meeting.starts_at)
+        self.tx.erasures.schedule(self.ana.id, self.ben.id, self.meeting.starts_at)
         return self.ana.id
 
     def leave_file(self) -> int:
         attach_file(self.tx, "meeting:1", "tents.pdf", "Ben")
-        self.tx.erasures.request(self.ben.id, self.ben.id, self.tx.now)
+        self.tx.erasures.schedule(self.ben.id, self.ben.id, self.tx.now)
         self.tx.erasures.erase(self.ben.id, "Former member")
         return self.ben.id
 
@@ -159,7 +159,7 @@ class World:
 
     def counted_late(self) -> int:
         number = self.vote(VoteState.CLOSED, result=Result.PASSED)
-        self.tx.votes.extend(number, self.tx.now - DAY)
+        self.tx.votes.set_deadline(number, self.tx.now - DAY)
         return number
 
     def certified(self, *steps: StepKind) -> int:
@@ -169,7 +169,7 @@ class World:
     def announced(self, routine: Routine, subject_id: int) -> tuple[int, str]:
         source = community.find("logistics")[0]
         self.tx.load_community(described(source), source)
-        self.tx.routine.announce(routine, subject_id, subject_id)
+        self.tx.routine.save_notice(routine, subject_id, subject_id)
         return subject_id, str(subject_id)
 
     def restored(self, state: VoteState) -> int:
@@ -186,7 +186,7 @@ class World:
         assert rules
         asked = (("en", "Who?"),)
         closes_at = tx.now + DAY
-        made = tx.elections.call(
+        made = tx.elections.add(
             seat.group_id, [seat.slug], profile.slug, rules, asked, self.ana.id, closes_at, None
         )
         tx.elections.set_state(made.id, state)
@@ -199,7 +199,7 @@ class World:
 
     def second_account(self) -> tuple[int, str]:
         newcomer = self.tx.people.add("Ben in Teams", "en", "UTC")
-        self.tx.accounts.introduce(IdentityKey(Platform.TEAMS, "tenant", "ben"), newcomer.id, Hints())
+        self.tx.accounts.add(IdentityKey(Platform.TEAMS, "tenant", "ben"), newcomer.id, Hints())
         for member in (newcomer, self.ben):
             self.tx.people.set(member.id, mail="ben@example.org")
         return newcomer.id, str(self.ben.id)
@@ -214,7 +214,7 @@ class World:
         made = self.tx.elections.nominate(
             self.election(state), self.ana.id, self.home.id, self.ben.id, consent
         )
-        self.tx.elections.change(made.id, seat=seat)
+        self.tx.elections.change_candidate(made.id, seat=seat)
         return made.id
 
     def seat(self, **days: float) -> int:
@@ -242,7 +242,7 @@ class World:
         return self.meeting.id
 
     def coming(self) -> int:
-        self.tx.sign_ups.answer(self.meeting.id, self.home.id, Attendance.ONLINE, self.ana.id)
+        self.tx.sign_ups.set_answer(self.meeting.id, self.home.id, Attendance.ONLINE, self.ana.id)
         return self.meeting.id
 
     def enter_answer(self) -> tuple[int, str]:
@@ -288,14 +288,14 @@ class World:
         return self.group.id
 
     def dropped(self) -> int:
-        self.tx.meetings.drop(self.meeting.id)
+        self.tx.meetings.cancel(self.meeting.id)
         return self.meeting.id
 
     def note(self, **call: Any) -> int:
         """The note of the meeting. With a `call` it has been sent to the members."""
         draft_minutes(self.tx, self.meeting, WORDS, None)
         if call:
-            self.tx.minutes.add_call(self.meeting.id, self.vote(VoteState.OPEN, **call))
+            self.tx.minutes.add_consensus_call(self.meeting.id, self.vote(VoteState.OPEN, **call))
         return self.meeting.id
 
     def comment_on_note(self) -> int:
@@ -305,7 +305,7 @@ class World:
     def answer_objection(self, *later: StepKind) -> int:
         """The call about the minutes, after corrections that answer Ana's objection."""
         call = self.vote(VoteState.OPEN, StepKind.OBJECTED, StepKind.ANSWERED, *later, **CALL)
-        self.tx.minutes.add_call(self.note(), call)
+        self.tx.minutes.add_consensus_call(self.note(), call)
         return call
 
     def past_note(self) -> int:
@@ -364,7 +364,7 @@ class World:
 
     def closed(self) -> int:
         account = IdentityKey(*HERE, "UBEN")
-        self.tx.accounts.introduce(account, self.ben.id, Hints())
+        self.tx.accounts.add(account, self.ben.id, Hints())
         self.tx.accounts.close(account)
         return self.ben.id
 

@@ -47,7 +47,7 @@ class Prompted(Office):
                 tx.delegations.appoint(own.id, member.id, Rank(rank), None)
                 tx.memberships.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
             for role in roles:
-                tx.people.grant(member.id, role) if role == "secretary" else tx.memberships.join(
+                tx.people.grant_role(member.id, role) if role == "secretary" else tx.memberships.join(
                     training.id, member.id, own.id, Role(role)
                 )
             return member.id
@@ -107,7 +107,9 @@ class Coming(Prompted):
             keep_agenda_open(tx, meeting)
             plan_meeting(tx, meeting)
             channel = ConversationKey(Platform.WEB, "web", "general", personal=False)
-            tx.accounts.meet(IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there"))
+            tx.accounts.record_use(
+                IdentityKey(Platform.WEB, "web", "clerk"), channel, Hints(reference="there")
+            )
             known = expect(tx.conversations.get(channel))
             tx.conversations.follow(known.id, tx.groups.plenary.id, ("en",))
 

@@ -152,7 +152,7 @@ def test_a_channels_messages_follow_its_new_language(asked: Coming) -> None:
     asked.until(BEGINS + 20 * DAY)
 
     def choose_french(tx: Transaction) -> None:
-        (channel,) = tx.conversations.followers(tx.groups.plenary.id)
+        (channel,) = tx.conversations.list_followers(tx.groups.plenary.id)
         tx.conversations.follow(channel.id, channel.follows, ("fr",))
 
     asked.do(choose_french)

@@ -136,7 +136,9 @@ def test_the_minutes_go_to_everybody_whom_no_channel_reaches(coming: Coming) -> 
     coming.do(lambda tx: add_person(tx, "stranger", None))
     rule = coming.do(lambda tx: next(rule for rule in tx.community.prompts if rule.about == "minutes"))
     coming.do(
-        lambda tx: tx.conversations.follow(tx.conversations.followers(tx.groups.plenary.id)[0].id, None, ())
+        lambda tx: tx.conversations.follow(
+            tx.conversations.list_followers(tx.groups.plenary.id)[0].id, None, ()
+        )
     )
     schedule = Schedule(rule, MinutesPublished, Deadline(1, BEGINS, BEGINS + DAY), ())
 
@@ -158,7 +160,7 @@ class Inviting(Coming):
 
         def add_listed(tx: Transaction) -> None:
             lio = tx.people.add("Lio", "en", "UTC")
-            tx.people.set(lio.id, organisation_id=tx.organisations.all()[0].id, mail="lio@example.org")
+            tx.people.set(lio.id, organisation_id=tx.organisations.all_listed()[0].id, mail="lio@example.org")
 
         self.do(add_listed)
 
@@ -199,12 +201,12 @@ def test_the_fresh_invitation_works_once_and_leads_to_the_meeting(inviting: Invi
 
     assert inviting.follows(mail) == (True, "/meetings/1")
     assert not inviting.follows(mail)[0]
-    assert inviting.do(lambda tx: tx.mailboxes.get(tx.people.find_by_address(AMINA)[0].id).address) == AMINA
+    assert inviting.do(lambda tx: tx.mailboxes.get(tx.people.find_by_email(AMINA)[0].id).address) == AMINA
 
 
 def test_only_a_whole_email_that_has_gone_out_counts_as_mailed(inviting: Inviting) -> None:
     def find_mail_times(tx: Transaction) -> Mapping[int, datetime]:
-        return tx.messages.find_mail_times(SignUpReminder.list_names(), 1)
+        return tx.messages.map_last_email_times(SignUpReminder.list_names(), 1)
 
     bo = find_id(inviting, "bo")
     inviting.do(lambda tx: tx.mailboxes.confirm(bo, "bo@example.org"))

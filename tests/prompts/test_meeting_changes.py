@@ -241,7 +241,7 @@ def test_a_message_that_an_earlier_version_planned_is_sent(coming: Coming, kind:
         (al,) = tx.people.find_by_name("al")
         tx.meetings.add_move(1, BEGINS - DAY, BEGINS, al.id)
         if kind == "meeting-dropped":
-            tx.meetings.drop(1)
+            tx.meetings.cancel(1)
         tx.deliveries.plan([Prompt("old", kind, 1, tx.now, BEGINS, (BEGINS - HOUR).isoformat(), al.id)])
 
     coming.do(plan)

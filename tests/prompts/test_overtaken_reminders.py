@@ -52,10 +52,10 @@ def list_words(card: Card) -> list[Element]:
 def send_reminder(tx: Transaction, office: Office, name: str) -> tuple[Prompt, Card]:
     (ana,) = tx.people.find_by_name("Ana")
     (ben,) = tx.people.find_by_name("Ben")
-    meeting = expect(tx.meetings.next())
+    meeting = expect(tx.meetings.current_or_next())
     about = HAPPENS[name](World(tx, office.home(tx), ana, ben, find_group(tx), meeting))
     subject, data = about if isinstance(about, tuple) else (about, "")
-    tx.people.grant(ana.id, "secretary")
+    tx.people.grant_role(ana.id, "secretary")
     reader_id = ben.id if name == "group-vote" else ana.id  # Ana would get her ballot
     prompt = Prompt("1", name, subject, tx.now, meeting.starts_at, data, reader_id)
     card = expect(render_prompt(tx, prompt, tx.people.member(reader_id), WORDS("en"), URL))

@@ -14,7 +14,7 @@ from bot.meetings.calendar_invitations import list_invitations
 from bot.ports import Transaction
 from bot.prompts import planning
 from bot.service.scheduling.planner import MAX_DEBOUNCE_SECONDS, MIN_DEBOUNCE_SECONDS
-from store.reminder_sources import NEVER_READ
+from store.reminder_sources import UNREAD_TABLES
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming, Prompted
 
 PROPOSAL = {
@@ -192,4 +192,4 @@ def test_planning_reads_no_table_whose_writes_are_ignored(coming: Coming) -> Non
         coming.outage(days=1)
 
     assert "sign_ups" in sources
-    assert sources & NEVER_READ == set()
+    assert sources & UNREAD_TABLES == set()

@@ -48,7 +48,9 @@ def test_an_empty_community_begins_with_its_people_unless_they_are_in_its_worksp
     file.write_text(f"community: river\nname: River\nmembers: {members}\ngroups: {groups}\n")
     with Office(tmp_path, str(file)) as office:
         office.do(
-            lambda tx: [tx.organisations.unlist(o.id, UnlistedReason.ENDED) for o in tx.organisations.all()]
+            lambda tx: [
+                tx.organisations.unlist(o.id, UnlistedReason.ENDED) for o in tx.organisations.all_listed()
+            ]
         )
         if has_workspace:
             office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))

@@ -98,7 +98,7 @@ class WebWorld:
         add_delegate(tx, NAMES["left"], "Sahel Freight", "ngo")
         add_delegate(tx, NAMES["colleague"], "Andes Supply", "ngo")
         for role, office in (("chair", "chair"), ("secretary", "secretary"), ("left", "secretary")):
-            tx.people.grant(_find_person(tx, role).id, office)
+            tx.people.grant_role(_find_person(tx, role).id, office)
         for role in NAMES:
             tx.people.set(_find_person(tx, role).id, mail=f"{role}@mail.example.org")
         _join(tx, "lead", Role.LEAD)
@@ -135,7 +135,7 @@ class WebWorld:
         for role in ("group-member", "colleague"):
             self._say(role, f"nominate 1 “{NAMES[role]}”")
         self._wait(days=9)
-        vote = self.office.do(lambda tx: tx.elections.votes(1)[0].vote_id)
+        vote = self.office.do(lambda tx: tx.elections.list_votes(1)[0].vote_id)
         self._say("chair", f"open {vote}")
         self._wait(days=2)
         for role in VOTERS:
@@ -320,7 +320,7 @@ class WebWorld:
     def _plan_meeting(self, place: str, title: str, days: int = 1) -> int:
         day = self.office.now + timedelta(days=days)
         self._say("secretary", f"meeting new “{title}” date {day:%Y-%m-%d} 14:00")
-        number = self.office.do(lambda tx: expect(tx.meetings.next()).id)
+        number = self.office.do(lambda tx: expect(tx.meetings.current_or_next()).id)
         for role in VOTERS:
             self._say(role, f"attend {number} in")
         self.places[place] = str(number)

@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import Column, ColumnElement, Table, Text, select
 
-from store.schema.types import Choice, Flag, Instant, Json
+from store.schema.types import EnumText, Flag, Instant, Json
 from store.schema.votes import remarks
 from store.statements.sql import Sql
 
@@ -33,7 +33,7 @@ def _make_value(sql: Sql, column: Column[Any]) -> object:
             add_row(sql, key.column.table)
         return sql.execute(select(key.column).order_by(key.column)).scalars().first()
     match column.type:
-        case Choice():
+        case EnumText():
             return next(iter(column.type.words))
         case Instant():
             return sql.now

@@ -22,7 +22,7 @@ class Club(Office):
         def add(tx: Transaction) -> Member:
             member = enrol(tx, add_person(tx, name, None))
             for role in roles:
-                tx.people.grant(member.id, role)
+                tx.people.grant_role(member.id, role)
             return tx.people.member(member.id)
 
         return self.do(add)

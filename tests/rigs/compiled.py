@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from sqlalchemy import Dialect, Engine
 
-from store.statements.prepared import Statements
+from store.statements.prepared import StatementCache
 
 
 class Compiled(dict[Hashable, Any]):
@@ -28,13 +28,13 @@ class Compiled(dict[Hashable, Any]):
 def share(patch: pytest.MonkeyPatch) -> None:
     """Lets all engines and stores of this process share compiled statements."""
     compiled = cache(lambda _: Compiled())
-    prepared: dict[type[Dialect], Statements] = {}
+    prepared: dict[type[Dialect], StatementCache] = {}
 
     def created(engine: Engine) -> None:
         engine.update_execution_options(compiled_cache=compiled(type(engine.dialect)))
 
-    def statements(dialect: Dialect) -> Statements:
-        return prepared.setdefault(type(dialect), Statements(dialect))
+    def statements(dialect: Dialect) -> StatementCache:
+        return prepared.setdefault(type(dialect), StatementCache(dialect))
 
     patch.setattr(Dialect, "engine_created", created)
-    patch.setattr("store.transaction.Statements", statements)
+    patch.setattr("store.transaction.StatementCache", statements)

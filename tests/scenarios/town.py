@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from store.rosters import LEASE as ROSTER_LEASE
+from store.rosters import LEASE_DURATION as ROSTER_LEASE
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.digest import digests
 from tests.rigs.finding import code_in, find_in

@@ -41,4 +41,4 @@ class Scene:
         self.database._loop.run(self.sender.send(outgoing, self.claimed))
 
     def troubles(self) -> list[str]:
-        return [queue.trouble for queue in self.database.read(lambda tx: tx.senders.queues())]
+        return [queue.trouble for queue in self.database.read(lambda tx: tx.senders.list_queues())]

@@ -75,11 +75,11 @@ class Town(Office):
             own = tx.organisations.add(f"Organisation {number}", tx.community.kinds[0].slug, votes=True)
             member = tx.people.add(f"Voter {number}", "en", "UTC")
             tx.people.set(member.id, organisation_id=own.id)
-            tx.accounts.introduce(IdentityKey(*HERE, f"U{number}"), member.id, Hints())
+            tx.accounts.add(IdentityKey(*HERE, f"U{number}"), member.id, Hints())
             tx.delegations.appoint(own.id, member.id, Rank.DELEGATE, None)
             tx.memberships.join(training.id, member.id, own.id, Role.REPRESENTATIVE, founder=True)
         channel = ConversationKey(*HERE, "C1", personal=False)
-        tx.accounts.meet(IdentityKey(*HERE, "U0"), channel, Hints())
+        tx.accounts.record_use(IdentityKey(*HERE, "U0"), channel, Hints())
         known = expect(tx.conversations.get(channel))
         tx.conversations.follow(known.id, training.id, ("en",))
 

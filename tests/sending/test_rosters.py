@@ -64,7 +64,7 @@ class Followed(Office):
 
     @staticmethod
     def _follow(tx: Transaction) -> None:
-        tx.accounts.meet(IdentityKey(*HERE, "ana"), CHANNEL, Hints())
+        tx.accounts.record_use(IdentityKey(*HERE, "ana"), CHANNEL, Hints())
         channel = tx.conversations.get(CHANNEL)
         assert channel
         tx.conversations.follow(channel.id, find_group(tx).id, ("en",))
@@ -110,7 +110,7 @@ def test_ten_thousand_are_read_once_although_the_platform_asks_for_a_pause(offic
 
     assert office.list_outside() == {"ana", "ben"}
     assert office.slack.pages == 51
-    office.do(lambda tx: [*map(tx.rosters.hasten, tx.rosters.list_affected(CHANNEL))])
+    office.do(lambda tx: [*map(tx.rosters.refresh_soon, tx.rosters.list_affected(CHANNEL))])
     office.list_outside(minutes=9)
     assert office.slack.pages == 51
     office.list_outside(minutes=1)
@@ -121,9 +121,7 @@ def test_an_account_that_comes_later_is_recognised_without_asking(office: Follow
     office.ticks()
     (eva,) = office.do(lambda tx: tx.people.find_by_name("eva"))
 
-    office.do(
-        lambda tx: tx.accounts.introduce(IdentityKey(Platform.SLACK, "T2", "stranger"), eva.id, Hints())
-    )
+    office.do(lambda tx: tx.accounts.add(IdentityKey(Platform.SLACK, "T2", "stranger"), eva.id, Hints()))
 
     assert office.do(_list_outside) == set()
 
@@ -217,7 +215,7 @@ def test_only_a_reading_with_news_makes_sent_messages_outdated(
     def read(tx: Transaction, entrance: ChannelAccess, users: list[str]) -> set[str]:
         (lease,) = tx.rosters.claim(HERE)
         tx.rosters.save(lease, entrance, users)
-        return {*tx._sql.written}
+        return {*tx._sql.written_tables}
 
     assert "rosters" in office.do(lambda tx: read(tx, ChannelAccess(), ["ana"]))
     office.now += ROSTER_REFRESH_INTERVAL
@@ -235,7 +233,7 @@ def test_people_see_their_entry_and_it_goes_with_an_erasure_or_with_unfollow(off
 
     assert count_entries(ben) == 1
     office.do(lambda tx: tx.erasures.erase(ben, "Former member"))
-    office.do(lambda tx: tx.accounts.introduce(IdentityKey(*HERE, "ben"), ana, Hints()))
+    office.do(lambda tx: tx.accounts.add(IdentityKey(*HERE, "ben"), ana, Hints()))
     assert count_entries(ana) == 1
     office.chats("ana", "unfollow training", "C1")
     assert count_entries(ana) == 0

@@ -43,7 +43,7 @@ class Watched(Coming):
         self.rest()
 
     def _follow(self, tx: Transaction) -> None:
-        (channel,) = tx.conversations.followers(tx.groups.plenary.id)
+        (channel,) = tx.conversations.list_followers(tx.groups.plenary.id)
         tx.conversations.follow(channel.id, find_group(tx).id, ("en",))
 
     def rest(self, **span: float) -> None:

@@ -36,14 +36,14 @@ def test_the_same_user_id_in_another_tenant_is_somebody_else(database: Database)
 def test_introducing_somebody_makes_the_tenant_wait_for_admission(database: Database) -> None:
     database.run(lambda tx: person(tx, "Ann"))
 
-    (tenant,) = database.read(lambda tx: tx.tenants.list_waiting())
+    (tenant,) = database.read(lambda tx: tx.tenants.list_pending())
 
     assert (tenant.platform, tenant.key, tenant.admitted_at) == (Platform.SLACK, "T1", None)
 
 
 def noted(tx: Transaction, conversation: ConversationKey, hints: Hints) -> bool:
     """Stores a request by Ann. Returns whether anything about her had changed."""
-    met = expect(tx.accounts.meet(account("Ann"), conversation, hints))
+    met = expect(tx.accounts.record_use(account("Ann"), conversation, hints))
     assert met.member == tx.people.member(met.identity.member_id)
     return met.has_changed
 
@@ -122,7 +122,7 @@ def test_a_channel_is_no_home_and_keeps_its_first_zone(database: Database) -> No
 
 
 def test_identities_come_with_the_last_used_first(database: Database, ann: Member) -> None:
-    database.run(lambda tx: tx.accounts.introduce(account("Ann", Platform.TEAMS), ann.id, Hints()))
+    database.run(lambda tx: tx.accounts.add(account("Ann", Platform.TEAMS), ann.id, Hints()))
     database.now = START + DAY
     database.run(lambda tx: noted(tx, private("Ann"), Hints()))
 

@@ -25,8 +25,8 @@ def test_items_come_in_their_order_and_one_a_source(database: Database, ann: Mem
     def proposed(tx: Transaction) -> None:
         tx.agenda.propose(glm.id, "Fleet", ItemKind.DISCUSSION, ann.id, group_id(tx), 20)
         for _ in range(2):
-            tx.agenda.suggest(glm.id, UPDATES, ItemKind.INFORMATION, group_id(tx))
-        tx.agenda.suggest(other.id, UPDATES, ItemKind.INFORMATION)
+            tx.agenda.add_automatic(glm.id, UPDATES, ItemKind.INFORMATION, group_id(tx))
+        tx.agenda.add_automatic(other.id, UPDATES, ItemKind.INFORMATION)
 
     database.run(proposed)
     fleet, updates = database.read(lambda tx: tx.agenda.of_meeting(glm.id))
@@ -85,14 +85,14 @@ def test_entries_are_numbered_in_their_meeting_and_keep_what_they_said(database:
 
     assert (corrected.text, corrected.version, corrected.member_id) == ("We meet in Nairobi.", 2, ann.id)
     assert (again.number, again.version) == (1, 3)
-    assert database.read(lambda tx: tx.decisions.earlier_wordings(first.id)) == [
+    assert database.read(lambda tx: tx.decisions.list_earlier_texts(first.id)) == [
         TextVersion(1, "We meet in Rome.", bob.id, START + DAY),
         TextVersion(2, "We meet in Nairobi.", bob.id, START + DAY),
     ]
     assert database.read(lambda tx: tx.decisions.get(glm.id, EntryKind.DECISION, 1)) == again
     assert database.read(lambda tx: tx.decisions.get(glm.id, EntryKind.DECISION, 3)) is None
-    assert database.read(lambda tx: tx.decisions.since(START)) == [again]
-    assert len(database.read(lambda tx: tx.decisions.since(START - DAY))) == 3
+    assert database.read(lambda tx: tx.decisions.list_changed_since(START)) == [again]
+    assert len(database.read(lambda tx: tx.decisions.list_changed_since(START - DAY))) == 3
 
 
 def test_an_action_is_open_until_it_is_done(database: Database, harbour: Organisation) -> None:
@@ -109,7 +109,7 @@ def test_an_action_is_open_until_it_is_done(database: Database, harbour: Organis
     assert (late.organisation_id, late.given_at, late.done_at) == (harbour.id, START, None)
     assert database.read(lambda tx: tx.actions.list_open()) == [soon, late]
     assert database.read(lambda tx: tx.actions.of_meeting(glm.id)) == [late, soon]
-    assert database.read(lambda tx: tx.actions.changed_since(START)) == []
+    assert database.read(lambda tx: tx.actions.list_changed_since(START)) == []
 
     database.now = START + DAY
     done = [
@@ -121,7 +121,7 @@ def test_an_action_is_open_until_it_is_done(database: Database, harbour: Organis
     assert done == [True, False]
     assert (closed.done_at, closed.done_by) == (START + DAY, ann.id)
     assert database.read(lambda tx: tx.actions.list_open()) == [late]
-    assert database.read(lambda tx: tx.actions.changed_since(START)) == [closed]
+    assert database.read(lambda tx: tx.actions.list_changed_since(START)) == [closed]
 
 
 def test_an_open_action_is_carried_over_to_later_meetings_until_it_is_done(database: Database) -> None:
@@ -152,22 +152,22 @@ def test_an_open_action_is_carried_over_to_later_meetings_until_it_is_done(datab
 
 def test_a_member_has_caught_up_until_their_last_look(database: Database) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
-    assert database.read(lambda tx: tx.last_visits.last_at(ann.id)) is None
+    assert database.read(lambda tx: tx.last_visits.get(ann.id)) is None
 
     for day in range(3):
         database.now = START + day * DAY
-        database.run(lambda tx: tx.last_visits.set_now(ann.id))
+        database.run(lambda tx: tx.last_visits.record_visit(ann.id))
 
-    assert database.read(lambda tx: tx.last_visits.last_at(ann.id)) == START + 2 * DAY
-    assert database.read(lambda tx: tx.last_visits.last_at(bob.id)) is None
+    assert database.read(lambda tx: tx.last_visits.get(ann.id)) == START + 2 * DAY
+    assert database.read(lambda tx: tx.last_visits.get(bob.id)) is None
 
 
 def test_one_who_was_two_members_has_caught_up_until_the_later_look(database: Database) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
-    database.run(lambda tx: tx.last_visits.set_now(bob.id))
+    database.run(lambda tx: tx.last_visits.record_visit(bob.id))
     database.now = START + DAY
-    database.run(lambda tx: tx.last_visits.set_now(ann.id))
+    database.run(lambda tx: tx.last_visits.record_visit(ann.id))
 
     database.run(lambda tx: tx.merge_members(bob.id, ann.id))
 
-    assert database.read(lambda tx: tx.last_visits.last_at(ann.id)) == START + DAY
+    assert database.read(lambda tx: tx.last_visits.get(ann.id)) == START + DAY

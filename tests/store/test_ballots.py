@@ -38,9 +38,9 @@ def test_a_recused_unit_has_no_ballot_and_is_told_apart(database: Database) -> N
     for _ in range(2):
         database.run(lambda tx: tx.ballots.recuse(vote.id, unit, identity(tx, "Ana").member_id))
 
-    assert database.read(lambda tx: tx.ballots.recused_units(vote.id)) == {unit}
-    assert database.read(lambda tx: tx.ballots.current_ballots(vote.id)) == []
-    turnout = database.read(lambda tx: tx.ballots.turnout(vote.id))
+    assert database.read(lambda tx: tx.ballots.list_recused_units(vote.id)) == {unit}
+    assert database.read(lambda tx: tx.ballots.list_current(vote.id)) == []
+    turnout = database.read(lambda tx: tx.ballots.count_turnout(vote.id))
     assert (turnout.cast, turnout.eligible, turnout.recused) == (0, 1, 1)
     facts = database.run(lambda tx: facts_for(tx, vote.id, "Ana"))
     assert facts.is_recused
@@ -54,13 +54,13 @@ def test_what_is_left_of_a_sealed_vote_is_who_voted_and_how_often_each_choice(da
         database.run(lambda tx, choice=choice: cast(tx, vote.id, "Ana", choice))
     database.run(lambda tx: cast(tx, vote.id, "Bo", "sealed-3"))
 
-    database.run(lambda tx: tx.ballots.unseal(vote.id, {"yes": 1, "no": 1}))
+    database.run(lambda tx: tx.ballots.replace_sealed_with_counts(vote.id, {"yes": 1, "no": 1}))
 
-    assert database.read(lambda tx: tx.ballots.unnamed_counts(vote.id)) == {"no": 1, "yes": 1}
-    assert list(database.read(lambda tx: tx.ballots.unnamed_counts(vote.id))) == ["no", "yes"]
-    ballots = database.read(lambda tx: tx.ballots.current_ballots(vote.id))
+    assert database.read(lambda tx: tx.ballots.get_sealed_counts(vote.id)) == {"no": 1, "yes": 1}
+    assert list(database.read(lambda tx: tx.ballots.get_sealed_counts(vote.id))) == ["no", "yes"]
+    ballots = database.read(lambda tx: tx.ballots.list_current(vote.id))
     assert [(ballot.choice, ballot.rank) for ballot in ballots] == [("", Rank.DELEGATE)] * 2
-    assert database.read(lambda tx: tx.ballots.turnout(vote.id)).cast == 2
+    assert database.read(lambda tx: tx.ballots.count_turnout(vote.id)).cast == 2
 
 
 def test_turnout_counts_units_with_a_ballot_of_any_rank(database: Database) -> None:
@@ -72,9 +72,9 @@ def test_turnout_counts_units_with_a_ballot_of_any_rank(database: Database) -> N
     for name in ("Ann", "Alt", "Bob"):
         database.run(lambda tx, n=name: cast(tx, vote.id, n))
 
-    assert database.read(lambda tx: tx.ballots.turnout(vote.id)) == Turnout(cast=2, eligible=3)
-    assert database.read(lambda tx: tx.ballots.units_that_voted(vote.id)) == {u.id for u in units}
-    assert [(b.unit, b.rank) for b in database.read(lambda tx: tx.ballots.current_ballots(vote.id))] == [
+    assert database.read(lambda tx: tx.ballots.count_turnout(vote.id)) == Turnout(cast=2, eligible=3)
+    assert database.read(lambda tx: tx.ballots.list_units_that_voted(vote.id)) == {u.id for u in units}
+    assert [(b.unit, b.rank) for b in database.read(lambda tx: tx.ballots.list_current(vote.id))] == [
         (units[0].id, Rank.ALTERNATE),
         (units[0].id, Rank.DELEGATE),
         (units[1].id, Rank.ALTERNATE),

@@ -43,7 +43,7 @@ def superseded(database: Database, vote: Vote, found: CastingFacts) -> list[str]
     """The replaced choices that the member has cast for their unit."""
     assert found.unit is not None
     unit = found.unit.id
-    replaced = database.read(lambda tx: tx.casting.replaced_ballots(vote.id, unit, found.identity_id))
+    replaced = database.read(lambda tx: tx.casting.list_superseded(vote.id, unit, found.identity_id))
     return [ballot.choice for ballot in replaced]
 
 
@@ -73,7 +73,7 @@ def test_a_ballot_stands_until_the_next_supersedes_it(database: Database, motion
     assert (found.current.choice, found.current.cast_at) == ("yes", START + 2 * SECOND)
     assert superseded(database, motion, found) == ["no", "yes"]
     assert found.last_click == START + 2 * SECOND
-    assert database.read(lambda tx: tx.ballots.current_ballots(motion.id)) == [found.current]
+    assert database.read(lambda tx: tx.ballots.list_current(motion.id)) == [found.current]
 
 
 def test_delegate_and_alternate_each_have_a_ballot(database: Database, motion: Vote) -> None:
@@ -87,7 +87,7 @@ def test_delegate_and_alternate_each_have_a_ballot(database: Database, motion: V
     assert found.rank is Rank.ALTERNATE
     assert found.current is not None
     assert found.current.choice == "no"
-    assert {b.choice for b in database.read(lambda tx: tx.ballots.current_ballots(motion.id))} == {
+    assert {b.choice for b in database.read(lambda tx: tx.ballots.list_current(motion.id))} == {
         "yes",
         "no",
     }
@@ -104,15 +104,13 @@ def test_while_the_delegate_is_away_the_alternate_replaces_their_ballot(
     assert found.rank is Rank.DELEGATE
     assert found.current is not None
     assert found.current.choice == "yes"
-    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
+    (ballot,) = database.read(lambda tx: tx.ballots.list_current(motion.id))
     assert ballot.choice == "no"
 
 
 def test_superseded_ballots_of_others_are_not_this_identitys(database: Database, motion: Vote) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann"))
-    teams = database.run(
-        lambda tx: tx.accounts.introduce(account("Ann", Platform.TEAMS), ann.member_id, Hints())
-    )
+    teams = database.run(lambda tx: tx.accounts.add(account("Ann", Platform.TEAMS), ann.member_id, Hints()))
     database.run(lambda tx: cast(tx, motion.id, "Ann", "yes", tx.now))
     database.run(lambda tx: cast(tx, motion.id, "Ann", "no", tx.now))
 
@@ -237,7 +235,7 @@ def test_the_statement_itself_refuses_a_ballot_at_the_close_or_later(
     with pytest.raises(RuntimeError, match="takes no ballots"):
         database.run(lambda tx: cast(tx, motion.id, "Ann"))
 
-    assert database.read(lambda tx: tx.ballots.current_ballots(motion.id)) == []
+    assert database.read(lambda tx: tx.ballots.list_current(motion.id)) == []
 
 
 @on_both
@@ -248,7 +246,7 @@ def test_the_statement_itself_refuses_a_ballot_after_an_early_close(database: Da
     with pytest.raises(RuntimeError, match="takes no ballots"):
         database.run(lambda tx: cast(tx, motion.id, "Ann", "no"))
 
-    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
+    (ballot,) = database.read(lambda tx: tx.ballots.list_current(motion.id))
     assert ballot.choice == "yes"
     assert superseded(database, motion, facts(database, motion, "Ann")) == []
 
@@ -258,7 +256,7 @@ def test_the_last_microsecond_before_the_close_counts(database: Database, motion
 
     database.run(lambda tx: cast(tx, motion.id, "Ann"))
 
-    assert len(database.read(lambda tx: tx.ballots.current_ballots(motion.id))) == 1
+    assert len(database.read(lambda tx: tx.ballots.list_current(motion.id))) == 1
 
 
 def test_the_database_itself_refuses_a_unit_that_is_not_on_the_roll(database: Database, motion: Vote) -> None:
@@ -287,5 +285,5 @@ def test_of_two_ballots_after_one_look_the_first_is_kept(database: Database, mot
 def test_a_choice_is_any_value(database: Database, motion: Vote) -> None:
     database.run(lambda tx: cast(tx, motion.id, "Ann", "A > C = D > B ‘é’ \U0001f5f3"))
 
-    (ballot,) = database.read(lambda tx: tx.ballots.current_ballots(motion.id))
+    (ballot,) = database.read(lambda tx: tx.ballots.list_current(motion.id))
     assert ballot.choice == "A > C = D > B ‘é’ \U0001f5f3"

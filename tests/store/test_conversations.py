@@ -22,7 +22,7 @@ NOW = ConversationKey(Platform.SLACK, "T1", "C1", personal=False)
 
 def _written_in(tx: Transaction, here: ConversationKey) -> int:
     """The id of a conversation in which Ann has written."""
-    tx.accounts.meet(account("Ann"), here, Hints())
+    tx.accounts.record_use(account("Ann"), here, Hints())
     return expect(tx.conversations.get(here)).id
 
 
@@ -42,10 +42,10 @@ def test_a_conversation_goes_on_under_its_new_id(database: Database, heard_late:
     if heard_late:
         database.run(lambda tx: _shows(tx, NOW, "vote:2", "C1:18.5"))
 
-    database.run(lambda tx: tx.conversations.move(BEFORE, "C1"))
+    database.run(lambda tx: tx.conversations.change_external_id(BEFORE, "C1"))
 
     def looked(tx: Transaction) -> None:
-        (following,) = tx.conversations.followers(group_id(tx))
+        (following,) = tx.conversations.list_followers(group_id(tx))
         assert (following.key, following.languages) == (NOW, ("en",))
         assert tx.conversations.get(BEFORE) is None
         assert tx.slots.find_key(NOW, "C1:17.5") == "vote:1"
@@ -65,7 +65,7 @@ def test_a_change_that_was_refused_under_the_old_id_is_made_under_the_new_one(
 
     steps: list[Callable[[Transaction], None]] = [
         lambda tx: tx.slots.park(under_way, "channel_not_found"),
-        lambda tx: tx.conversations.move(BEFORE, "C1"),
+        lambda tx: tx.conversations.change_external_id(BEFORE, "C1"),
     ]
     for step in reversed(steps) if heard_first else steps:
         database.run(step)
@@ -78,7 +78,7 @@ def test_a_conversation_of_which_nothing_is_known_changes_nothing(database: Data
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: _written_in(tx, NOW))
 
-    database.run(lambda tx: tx.conversations.move(BEFORE, "C1"))
+    database.run(lambda tx: tx.conversations.change_external_id(BEFORE, "C1"))
 
     assert database.read(lambda tx: tx.conversations.get(NOW)) is not None
 
@@ -88,11 +88,11 @@ def test_a_conversation_follows_a_group_until_it_does_not(database: Database, tr
     channel = database.run(lambda tx: _written_in(tx, NOW))
 
     database.run(lambda tx: tx.conversations.follow(channel, training, ("fr", "en")))
-    (follower,) = database.read(lambda tx: tx.conversations.followers(training))
+    (follower,) = database.read(lambda tx: tx.conversations.list_followers(training))
     database.run(lambda tx: tx.conversations.follow(channel, None, ()))
 
     assert (follower.id, follower.follows, follower.languages) == (channel, training, ("fr", "en"))
-    assert database.read(lambda tx: tx.conversations.followers(training)) == []
+    assert database.read(lambda tx: tx.conversations.list_followers(training)) == []
 
 
 def test_a_message_that_is_recorded_while_its_channel_gets_a_new_id_can_be_edited(postgres: Database) -> None:
@@ -108,7 +108,7 @@ def test_a_message_that_is_recorded_while_its_channel_gets_a_new_id_can_be_edite
 
     def move(tx: Transaction) -> None:
         assert is_recorded.wait(PATIENCE)
-        tx.conversations.move(BEFORE, "C1")
+        tx.conversations.change_external_id(BEFORE, "C1")
 
     async def run_both() -> None:
         await asyncio.gather(postgres.store.run(record), postgres.store.run(move))

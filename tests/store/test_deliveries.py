@@ -60,7 +60,7 @@ def test_only_coming_prompts_with_the_key_are_taken_back(database: Database) -> 
     others = [prompt("a_b:due"), prompt("a_b:coming", due=SECOND), prompt("a-b:coming", due=SECOND)]
     database.run(lambda tx: tx.deliveries.plan(others))
 
-    database.run(lambda tx: tx.deliveries.take_back_coming("vote", key_start="a_b:"))
+    database.run(lambda tx: tx.deliveries.delete_not_yet_due("vote", key_prefix="a_b:"))
 
     database.now = START + SECOND
     assert {d.prompt.key for d in claim_prompts(database)} == {"a_b:postponed", "a_b:due", "a-b:coming"}
@@ -79,7 +79,7 @@ def test_a_lost_sender_leaves_a_second_attempt(database: Database) -> None:
 def test_a_postponed_prompt_comes_again_as_often_as_it_was_tried(database: Database) -> None:
     database.run(lambda tx: tx.deliveries.plan([prompt()]))
     (delivery,) = claim_prompts(database)
-    database.run(lambda tx: tx.deliveries.retry(delivery, START + SECOND, tried=False))
+    database.run(lambda tx: tx.deliveries.retry(delivery, START + SECOND, was_tried=False))
     assert claim_prompts(database) == []
     database.now = START + SECOND
     (again,) = claim_prompts(database)
@@ -114,7 +114,7 @@ def test_what_became_of_each_prompt_is_known_by_subject_and_by_reader(database: 
     database.run(lambda tx: tx.deliveries.park(stuck, "blocked"))
 
     about = database.read(lambda tx: tx.deliveries.list_about((prompt().kind,), prompt().subject_id))
-    waiting = database.read(lambda tx: tx.deliveries.list_waiting_for(ann.id))
+    waiting = database.read(lambda tx: tx.deliveries.list_pending_for(ann.id))
 
     assert about == [
         PlannedPrompt(prompt("sent", ann.id), PromptState.SENT, START),

@@ -11,7 +11,7 @@ from tests.store.scene import Database
 def _fill(tx: Transaction) -> None:
     names = ("Zb Relief", "Zé 100% Aid", "Z c Freight")
     rows = [OrganisationRow(name, "ngo", True, delegate=f"Aïssa {n}") for n, name in enumerate(names)]
-    first, *_ = tx.organisations.add_all(rows, "en", "UTC")
+    first, *_ = tx.organisations.import_all(rows, "en", "UTC")
     tx.organisations.rename(tx.organisations.get(first), "Zb Harbour")
 
 

@@ -64,16 +64,18 @@ def test_candidates_come_as_they_were_nominated_with_their_seconders(database: D
     assert (one.member_id, one.nominator_id, one.consent, one.place, one.seat) == (
         ann.id, bob.id, Consent.ASKED, None, "",
     )  # fmt: skip
-    database.run(lambda tx: tx.elections.change(one.id, statement="I will.", consent=Consent.DECLINED.value))
-    database.run(lambda tx: tx.elections.change(two.id, key="a", place=1, seat="ngo-1"))
+    database.run(
+        lambda tx: tx.elections.change_candidate(one.id, statement="I will.", consent=Consent.DECLINED.value)
+    )
+    database.run(lambda tx: tx.elections.change_candidate(two.id, key="a", place=1, seat="ngo-1"))
 
-    assert database.read(lambda tx: tx.elections.candidates(election.id)) == [
+    assert database.read(lambda tx: tx.elections.list_candidates(election.id)) == [
         replace(one, statement="I will.", consent=Consent.DECLINED),
         replace(two, key="a", place=1, seat="ngo-1", seconders=(other.id,)),
     ]
-    assert database.read(lambda tx: tx.elections.candidate(two.id)).seat == "ngo-1"
+    assert database.read(lambda tx: tx.elections.get_candidate(two.id)).seat == "ngo-1"
     with pytest.raises(LookupError):
-        database.read(lambda tx: tx.elections.candidate(99))
+        database.read(lambda tx: tx.elections.get_candidate(99))
 
 
 def test_a_vote_that_runs_another_again_is_of_its_election(database: Database) -> None:
@@ -85,9 +87,9 @@ def test_a_vote_that_runs_another_again_is_of_its_election(database: Database) -
     first, again, third, alien = (database.run(draft).id for _ in range(4))
     database.run(lambda tx: tx.elections.add_vote(election.id, first))
     database.run(lambda tx: tx.elections.add_vote(election.id, third, candidate.id))
-    database.run(lambda tx: tx.vote_history.run_again(first, again))
+    database.run(lambda tx: tx.vote_history.add_rerun(first, again))
 
     found = [database.read(lambda tx, n=n: tx.elections.of_vote(n)) for n in (first, again, third, alien)]
     assert found == [election, election, election, None]
-    votes = database.read(lambda tx: tx.elections.votes(election.id))
+    votes = database.read(lambda tx: tx.elections.list_votes(election.id))
     assert [(vote.vote_id, vote.candidate_id) for vote in votes] == [(first, None), (third, candidate.id)]

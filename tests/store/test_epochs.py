@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from bot.ports import Transaction
-from store.epochs import SKIPPED_NUMBERS
+from store.epochs import MIN_SKIPPED_IDS
 from tests.store.scene import DAY, START, Database, draft, on_both, organisation, person
 
 
 def test_a_new_database_has_no_life_and_has_given_nothing(database: Database) -> None:
-    reached = database.read(lambda tx: tx.epochs.read_progress())
+    reached = database.read(lambda tx: tx.epochs.read_high_water_mark())
 
     assert (reached.life_id, reached.entry_count, reached.last_entry_at) == ("", 0, None)
     assert set(reached.highest_ids.values()) <= {0}
@@ -19,15 +19,15 @@ def test_its_life_lasts_until_it_is_restored(database: Database) -> None:
         tx.log.append("something", "vote:1", {})
 
     database.run(noted)
-    first = database.read(lambda tx: tx.epochs.read_progress())
+    first = database.read(lambda tx: tx.epochs.read_high_water_mark())
     database.now = START + DAY
     database.run(noted)
-    second = database.read(lambda tx: tx.epochs.read_progress())
+    second = database.read(lambda tx: tx.epochs.read_high_water_mark())
 
     database.run(lambda tx: tx.epochs.mark_as_backup(START))
-    assert database.read(lambda tx: tx.epochs.waiting_backup_time()) == START
+    assert database.read(lambda tx: tx.epochs.find_pending_backup_time()) == START
     database.run(lambda tx: tx.epochs.begin())
-    third = database.read(lambda tx: tx.epochs.read_progress())
+    third = database.read(lambda tx: tx.epochs.read_high_water_mark())
 
     assert (first.life_id, first.last_entry_at) == (second.life_id, START)
     assert second.entry_count > first.entry_count
@@ -40,7 +40,7 @@ def test_the_numbers_of_what_is_gone_or_came_to_nothing_count_too(database: Data
     vote = database.run(draft)
     database.run(lambda tx: person(tx, "Ann"))
 
-    numbers = database.read(lambda tx: tx.epochs.read_progress()).highest_ids
+    numbers = database.read(lambda tx: tx.epochs.read_high_water_mark()).highest_ids
 
     assert numbers["votes"] == vote.id
     assert numbers["members"] == 2
@@ -52,11 +52,11 @@ def test_it_goes_on_beyond_the_numbers_that_were_given_and_lowers_none(database:
     for _ in range(3):
         database.run(draft)
 
-    database.run(lambda tx: tx.epochs.skip_numbers({"votes": 2, "organisations": 40, "nowhere": 9}))
+    database.run(lambda tx: tx.epochs.skip_ids({"votes": 2, "organisations": 40, "nowhere": 9}))
     assert database.run(draft).id == 4
     assert database.run(lambda tx: organisation(tx, "Relief").id) == 41
 
-    database.run(lambda tx: tx.epochs.skip_numbers({"votes": 12}))
+    database.run(lambda tx: tx.epochs.skip_ids({"votes": 12}))
     assert database.run(draft).id == 13
 
 
@@ -65,9 +65,9 @@ def test_an_epoch_leaves_out_what_may_have_been_given_since_the_numbers_were_not
     database: Database,
 ) -> None:
     database.run(draft)
-    database.run(lambda tx: tx.epochs.skip_numbers({"votes": 500}))
+    database.run(lambda tx: tx.epochs.skip_ids({"votes": 500}))
 
     database.run(lambda tx: tx.epochs.mark_as_backup(START))
     database.run(lambda tx: tx.epochs.begin())
 
-    assert database.run(draft).id == 500 + SKIPPED_NUMBERS + 1
+    assert database.run(draft).id == 500 + MIN_SKIPPED_IDS + 1

@@ -18,7 +18,7 @@ def test_a_member_has_one_calendar_under_the_newest_token(database: Database) ->
     assert database.read(lambda tx: tx.feeds.find_owner("first")) is None
     assert database.read(lambda tx: tx.feeds.find_owner("second")) == ann.id
     assert database.read(lambda tx: tx.feeds.find_owner("other")) == bo.id
-    assert database.read(lambda tx: tx.feeds.created_at(ann.id)) == START + DAY
+    assert database.read(lambda tx: tx.feeds.find_creation_time(ann.id)) == START + DAY
 
 
 def test_one_that_has_ended_is_nobodys(database: Database, ann: Member) -> None:
@@ -28,7 +28,7 @@ def test_one_that_has_ended_is_nobodys(database: Database, ann: Member) -> None:
     assert not database.run(lambda tx: tx.feeds.delete(ann.id))
 
     assert database.read(lambda tx: tx.feeds.find_owner("secret")) is None
-    assert database.read(lambda tx: tx.feeds.created_at(ann.id)) is None
+    assert database.read(lambda tx: tx.feeds.find_creation_time(ann.id)) is None
 
 
 def test_the_database_does_not_hold_the_token(database: Database, ann: Member) -> None:

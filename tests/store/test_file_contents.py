@@ -22,8 +22,8 @@ from bot.domain.people.people import Member
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import ByteStream, FileNotKept
 from bot.sending import retrying_store
-from store.engine.sqlite import LARGEST_IDLE_WAL
-from store.file_contents import DELETED_AT_ONCE, RESERVED_FOR
+from store.engine.sqlite import MAX_IDLE_WAL_BYTES
+from store.file_contents import MAX_CHUNKS_PER_DELETE, RESERVATION_TIMEOUT
 from store.schema.files import file_chunks
 from store.schema.outgoing import writes
 from tests.rigs.sample_files import make_jpeg, make_pdf, stream
@@ -210,12 +210,12 @@ def test_the_wal_shrinks_after_a_backup_has_made_it_grow(sqlite: Database, tmp_p
         asyncio.run(
             DatabaseFiles(sqlite.store, MAX_FILE_BYTES).save(file, stream(make_pdf(size=MAX_FILE_BYTES)))
         )
-        assert wal.stat().st_size > LARGEST_IDLE_WAL
+        assert wal.stat().st_size > MAX_IDLE_WAL_BYTES
 
     sqlite.run(lambda tx: person(tx, "Ben"))
     sqlite.run(lambda tx: person(tx, "Cy"))
 
-    assert wal.stat().st_size <= LARGEST_IDLE_WAL
+    assert wal.stat().st_size <= MAX_IDLE_WAL_BYTES
 
 
 def test_files_leave_room_on_the_disk(
@@ -273,14 +273,14 @@ def test_the_rest_of_a_large_file_cannot_be_read_and_is_deleted_in_the_backgroun
 ) -> None:
     files = DatabaseFiles(database.store, MAX_FILE_BYTES)
     other = database.run(lambda tx: tx.files.add(ann.id, "other"))
-    size = (2 * DELETED_AT_ONCE + 1) * CHUNK
+    size = (2 * MAX_CHUNKS_PER_DELETE + 1) * CHUNK
     asyncio.run(files.save(other, stream(OTHER)))
     asyncio.run(files.save(file, stream(make_pdf(size=size))))
     rest = files.read(reload(database, file), range(size - 1, size))
 
     database.run(lambda tx: CHANGES[state](tx, file))
 
-    assert count_use(database) == (4 + DELETED_AT_ONCE + 1, len(OTHER))
+    assert count_use(database) == (4 + MAX_CHUNKS_PER_DELETE + 1, len(OTHER))
     with pytest.raises(FileGone):
         asyncio.run(anext(rest))
     asyncio.run(files.discard_abandoned())
@@ -345,7 +345,7 @@ def test_what_a_killed_process_has_left_expires(
     asyncio.run(files.discard_abandoned())
     assert count_use(database) == (1, len(GUIDE))
 
-    database.now = START + RESERVED_FOR
+    database.now = START + RESERVATION_TIMEOUT
     assert count_use(database) == (1, 0)
     asyncio.run(files.discard_abandoned())
     assert count_use(database) == (0, 0)
@@ -353,7 +353,7 @@ def test_what_a_killed_process_has_left_expires(
 
 def test_an_attempt_ends_if_its_reservation_has_expired(database: Database, file: StoredFile) -> None:
     async def stall() -> None:
-        database.now = START + RESERVED_FOR
+        database.now = START + RESERVATION_TIMEOUT
 
     with pytest.raises(Overloaded):
         save_interrupted(database, file, stall)

@@ -56,7 +56,7 @@ def test_a_group_that_a_member_proposes_comes_after_those_of_the_file(database: 
 
     assert (cash.entry, cash.state, cash.founded_at) == (OWN, GroupState.PROPOSED, START)
     assert database.read(lambda tx: tx.groups.all())[-1] == cash
-    assert database.read(lambda tx: tx.groups.steps(cash.id)) == [
+    assert database.read(lambda tx: tx.groups.list_steps(cash.id)) == [
         GroupStep(GroupState.PROPOSED, START, ann.id)
     ]
 
@@ -73,17 +73,17 @@ def test_a_proposed_group_is_founded_by_its_approval(database: Database, ann: Me
 
 def test_a_group_last_acted_with_its_last_update_or_ballot(database: Database, training: int) -> None:
     ann = database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
-    assert database.read(lambda tx: tx.groups.last_active_at(training)) is None
+    assert database.read(lambda tx: tx.groups.find_last_activity(training)) is None
 
     harbour = database.run(lambda tx: organisation(tx, "Harbour"))
     database.run(lambda tx: tx.updates.add(training, ann.id, harbour.id, "News", None))
-    assert database.read(lambda tx: tx.groups.last_active_at(training)) == START
+    assert database.read(lambda tx: tx.groups.find_last_activity(training)) == START
     database.now = START + DAY
     vote = database.run(lambda tx: open_vote(tx, unit_of(harbour)))
     database.run(lambda tx: cast(tx, vote.id, "Ann"))
 
-    assert database.read(lambda tx: tx.groups.last_active_at(training)) == START + DAY
-    assert database.read(lambda tx: tx.groups.last_active_at(group_id(tx, "sag"))) is None
+    assert database.read(lambda tx: tx.groups.find_last_activity(training)) == START + DAY
+    assert database.read(lambda tx: tx.groups.find_last_activity(group_id(tx, "sag"))) is None
 
 
 def test_a_state_is_kept(database: Database, training: int) -> None:
@@ -103,7 +103,7 @@ def test_the_steps_of_a_groups_life_are_kept(database: Database, training: int) 
     for step in steps:
         database.run(lambda tx, s=step: tx.groups.add_step(training, s))
 
-    assert database.read(lambda tx: tx.groups.steps(training)) == steps
+    assert database.read(lambda tx: tx.groups.list_steps(training)) == steps
     assert database.run(lambda tx: tx.groups.lock(training)).state is GroupState.CLOSED
 
 
@@ -114,7 +114,7 @@ def test_an_update_that_was_withdrawn_is_no_sign_of_life(database: Database, tra
 
     database.run(lambda tx: tx.updates.withdraw(update.id))
 
-    assert database.read(lambda tx: tx.groups.last_active_at(training)) is None
+    assert database.read(lambda tx: tx.groups.find_last_activity(training)) is None
 
 
 def test_of_two_votes_that_end_together_the_second_closes_their_group(postgres: Database) -> None:
@@ -162,7 +162,7 @@ def test_a_group_is_seen_to_wait_for_the_vote_that_opens_in_it(postgres: Databas
     def closer(tx: Transaction) -> list[int]:
         assert has_opened.wait(PATIENCE)
         tx.groups.lock(training)
-        return [vote.id for vote in tx.votes.open_in(training)]
+        return [vote.id for vote in tx.votes.list_live_in_group(training)]
 
     watcher = release_when_blocked(postgres, may_go)
     assert asyncio.run(together(postgres, opener, closer, watcher)) == [None, [drafted.id], None]

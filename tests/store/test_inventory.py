@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import Table, Text
 
 from store.schema import metadata
-from store.schema.inventory import HOLDINGS, member_columns
-from store.schema.types import Choice, Json
+from store.schema.inventory import INVENTORY, list_member_columns
+from store.schema.types import EnumText, Json
 
 TABLES = [pytest.param(table, id=table.name) for table in metadata.sorted_tables]
 ABOUT_PEOPLE_BY_OTHER_MEANS = {
@@ -24,28 +24,30 @@ ABOUT_PEOPLE_BY_OTHER_MEANS = {
 
 
 def test_no_table_is_left_over() -> None:
-    assert set(HOLDINGS) == set(metadata.tables)
+    assert set(INVENTORY) == set(metadata.tables)
 
 
 @pytest.mark.parametrize("table", TABLES)
 def test_each_text_is_somebodys_words_or_made_by_a_program(table: Table) -> None:
     """When somebody is erased, their name is only searched for in texts written by people."""
-    holding = HOLDINGS[table.name]
+    holding = INVENTORY[table.name]
     said = [*holding.own.split(), *holding.words.split(), *holding.codes.split()]
 
-    assert sorted(said) == sorted(c.name for c in table.columns if isinstance(c.type, Choice | Json | Text))
+    assert sorted(said) == sorted(c.name for c in table.columns if isinstance(c.type, EnumText | Json | Text))
 
 
 @pytest.mark.parametrize("table", TABLES)
 def test_who_is_named_in_a_row_is_told_why_it_is_kept(table: Table) -> None:
-    named = bool(member_columns(table)) or table.name in ABOUT_PEOPLE_BY_OTHER_MEANS
+    named = bool(list_member_columns(table)) or table.name in ABOUT_PEOPLE_BY_OTHER_MEANS
 
-    assert (HOLDINGS[table.name].kept is not None) == (named or table.name == "members")
+    assert (INVENTORY[table.name].data_kind is not None) == (named or table.name == "members")
 
 
 @pytest.mark.parametrize("table", TABLES)
 def test_a_member_is_named_by_a_reference(table: Table) -> None:
     """`naming` would miss an id without a foreign key. Only the log may have such ids."""
-    loose = {c.name for c in table.columns if "member" in c.name} - {c.name for c in member_columns(table)}
+    loose = {c.name for c in table.columns if "member" in c.name} - {
+        c.name for c in list_member_columns(table)
+    }
 
     assert loose == set()

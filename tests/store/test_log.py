@@ -15,7 +15,7 @@ from sqlalchemy import text
 
 from bot.ports import Transaction
 from store.hash_tree import extend_edge, leaf_hash, root_hash
-from store.schema.types import canonical
+from store.schema.types import to_canonical_json
 from tests.rigs.waiting import PATIENCE
 from tests.store.scene import START, Database, connect, on_both
 
@@ -72,8 +72,8 @@ def test_the_edge_has_the_root_of_the_whole_tree(entries: list[bytes]) -> None:
 
 
 def test_an_empty_record_has_the_root_of_nothing(database: Database) -> None:
-    assert database.read(lambda tx: tx.log.root()) == (0, NOTHING)
-    assert database.run(lambda tx: tx.log.sequence(10)) == 0
+    assert database.read(lambda tx: tx.log.read_size_and_root()) == (0, NOTHING)
+    assert database.run(lambda tx: tx.log.number_events(10)) == 0
 
 
 @on_both
@@ -81,21 +81,21 @@ def test_events_are_numbered_without_a_gap_in_their_order(database: Database) ->
     for number in range(5):
         database.run(lambda tx, n=number: tx.log.append("said", f"vote:{n % 2}", {"n": n, "é": "ü"}, 7))
 
-    assert database.run(lambda tx: tx.log.sequence(3)) == 3
-    assert database.run(lambda tx: tx.log.sequence(3)) == 2
-    assert database.run(lambda tx: tx.log.sequence(3)) == 0
+    assert database.run(lambda tx: tx.log.number_events(3)) == 3
+    assert database.run(lambda tx: tx.log.number_events(3)) == 2
+    assert database.run(lambda tx: tx.log.number_events(3)) == 0
 
     rows = events(database)
     assert [row.number for row in rows] == [0, 1, 2, 3, 4]
     assert [json.loads(row.canonical)["payload"]["n"] for row in rows] == [0, 1, 2, 3, 4]
     root = naive_root([row.canonical.encode() for row in rows]).hex()
-    assert database.read(lambda tx: tx.log.root()) == (5, root)
+    assert database.read(lambda tx: tx.log.read_size_and_root()) == (5, root)
 
 
 def test_an_events_canonical_form_says_all_of_it(database: Database) -> None:
     database.run(lambda tx: tx.log.append("said", "vote:1", {"z": 1, "a": "é"}, 7))
     database.run(lambda tx: tx.log.append("said", "vote:1", {}))
-    database.run(lambda tx: tx.log.sequence(10))
+    database.run(lambda tx: tx.log.number_events(10))
 
     first, second = events(database)
 
@@ -113,7 +113,7 @@ def test_a_payload_is_stored_as_the_canonical_json_of_earlier_versions(database:
 
     database.run(lambda tx: tx.log.append("said", "vote:1", payload))
 
-    assert [event.payload for event in events(database)] == [canonical(payload)]
+    assert [event.payload for event in events(database)] == [to_canonical_json(payload)]
 
 
 @pytest.mark.parametrize("value", [1.5, True, None, ["a"], {"a": 1}])
@@ -128,11 +128,11 @@ def test_what_somebody_wrote_stands_beside_the_record_and_only_its_salted_digest
     def work(tx: Transaction) -> int:
         ana = tx.people.add("Ana", "en", "UTC").id
         for words in ("Too soon.", "Too soon.", ""):
-            tx.log.append("vote-voided", "vote:1", {"reason": tx.log.quote(words, ana)}, ana)
+            tx.log.append("vote-voided", "vote:1", {"reason": tx.log.store_quote(words, ana)}, ana)
         return ana
 
     ana = database.run(work)
-    database.run(lambda tx: tx.log.sequence(10))
+    database.run(lambda tx: tx.log.number_events(10))
 
     with connect(database.url) as connection:
         kept = {row.digest: row for row in connection.execute(text("SELECT * FROM quotes"))}
@@ -161,14 +161,14 @@ def test_only_one_replica_numbers_at_a_time(postgres: Database) -> None:
     numbering, other_done = threading.Event(), threading.Event()
 
     def first(tx: Transaction) -> int:
-        numbered = tx.log.sequence(10)
+        numbered = tx.log.number_events(10)
         numbering.set()
         assert other_done.wait(PATIENCE)
         return numbered
 
     def second(tx: Transaction) -> int:
         assert numbering.wait(PATIENCE)
-        numbered = tx.log.sequence(10)
+        numbered = tx.log.number_events(10)
         other_done.set()
         return numbered
 

@@ -27,7 +27,7 @@ def test_what_is_forgotten_is_in_the_register_no_more(database: Database) -> Non
     database.run(lambda tx: tx.mailboxes.request(ann, "a@x.test"))
     database.run(lambda tx: tx.mailboxes.confirm(ann, "a@x.test"))
 
-    database.run(lambda tx: tx.mailboxes.forget(ann))
+    database.run(lambda tx: tx.mailboxes.delete(ann))
 
     assert database.read(lambda tx: tx.mailboxes.get(ann)) == Mailbox()
     assert database.read(lambda tx: tx.people.find_by_name("a@x.test")) == []

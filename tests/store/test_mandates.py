@@ -35,13 +35,13 @@ def test_a_version_is_kept_as_it_was_taken_and_ends_with_the_next(database: Data
     other = database.run(lambda tx: tx.mandates.adopt(sag, CHARTER, ""))
 
     assert (first.version, first.charter, first.since, first.until) == (1, CHARTER, START, None)
-    assert database.read(lambda tx: tx.mandates.versions(training)) == [
+    assert database.read(lambda tx: tx.mandates.list_versions(training)) == [
         replace(first, until=START + DAY),
         second,
     ]
     assert (second.version, second.charter, second.decision) == (2, LATER, "Decision 4")
     assert database.read(lambda tx: tx.mandates.get_current(training)) == second
-    assert database.read(lambda tx: tx.mandates.all_current()) == {training: second, sag: other}
+    assert database.read(lambda tx: tx.mandates.map_current()) == {training: second, sag: other}
 
 
 def test_a_draft_is_replaced_by_the_next_until_it_is_discarded(database: Database, training: int) -> None:
@@ -80,5 +80,5 @@ def test_the_file_states_a_first_mandate_and_never_another(database: Database, t
         file = replace(NAMED, groups=(replace(NAMED.groups[0], charter=charter), *NAMED.groups[1:]))
         database.run(lambda tx, f=file, s=source: tx.load_community(f, s))
 
-    (only,) = database.read(lambda tx: tx.mandates.versions(training))
+    (only,) = database.read(lambda tx: tx.mandates.list_versions(training))
     assert (only.version, only.charter, only.decision) == (1, CHARTER, "")

@@ -44,11 +44,11 @@ def test_the_next_meeting_is_the_one_under_way_until_it_ends(database: Database)
 
     assert database.read(lambda tx: tx.meetings.upcoming()) == [sooner, later]
     database.now = START + 2 * DAY
-    assert database.read(lambda tx: tx.meetings.next()) == sooner
+    assert database.read(lambda tx: tx.meetings.current_or_next()) == sooner
     database.now = START + 3 * DAY
-    assert database.read(lambda tx: tx.meetings.next()) == later
+    assert database.read(lambda tx: tx.meetings.current_or_next()) == later
     database.now = START + 11 * DAY
-    assert database.read(lambda tx: tx.meetings.next()) is None
+    assert database.read(lambda tx: tx.meetings.current_or_next()) is None
 
 
 def test_what_an_organisation_says_last_holds(database: Database) -> None:
@@ -115,7 +115,7 @@ def test_the_last_meeting_is_the_one_under_way_or_the_latest_there_has_been(data
     found = []
     for days in (0, 1, 5, 9, 99):
         database.now = START + days * DAY
-        found.append(database.read(lambda tx: tx.meetings.last()))
+        found.append(database.read(lambda tx: tx.meetings.current_or_last()))
 
     assert found == [None, first, first, second, second]
 
@@ -124,8 +124,8 @@ def test_moves_are_known_from_an_instant_on(database: Database, ann: Member) -> 
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
     move = database.run(lambda tx: tx.meetings.move(meeting.id, START + 9 * DAY, ann.id))
 
-    assert database.read(lambda tx: tx.meetings.moves_since(START - DAY)) == [move]
-    assert database.read(lambda tx: tx.meetings.moves_since(START)) == []
+    assert database.read(lambda tx: tx.meetings.list_moves_since(START - DAY)) == [move]
+    assert database.read(lambda tx: tx.meetings.list_moves_since(START)) == []
 
 
 @on_both
@@ -138,7 +138,7 @@ def test_own_answers_and_backgrounds_replace_the_earlier_ones(database: Database
         ana = tx.people.add("Ana", "en", "UTC")
         tx.people.set(ana.id, organisation_id=home.id)
         for how in (Attendance.IN, Attendance.ONLINE):
-            tx.sign_ups.answer(meeting.id, home.id, how, ana.id)
+            tx.sign_ups.set_answer(meeting.id, home.id, how, ana.id)
             tx.backgrounds.set(BackgroundSubject.MEETING, meeting.id, Background(how.value, papers), ana.id)
 
         assert tx.backgrounds.get(BackgroundSubject.MEETING, meeting.id) == Background("online", papers)

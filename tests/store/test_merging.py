@@ -32,7 +32,7 @@ def test_everything_of_the_one_becomes_the_others(
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour"))
     kept = database.run(lambda tx: person(tx, "Kept"))
     database.run(lambda tx: tx.people.set(gone.id, mail="gone@x.test"))
-    database.run(lambda tx: tx.people.grant(gone.id, "chair"))
+    database.run(lambda tx: tx.people.grant_role(gone.id, "chair"))
     database.run(lambda tx: tx.memberships.join(training, gone.id, harbour.id, Role.LEAD))
     database.run(lambda tx: tx.seats.fill("ngo-1", gone.id))
     update = database.run(lambda tx: tx.updates.add(training, gone.id, harbour.id, "Done.", None))
@@ -61,7 +61,7 @@ def test_what_both_had_the_one_has_once(database: Database, harbour: Organisatio
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour", Rank.DELEGATE))
     kept = database.run(lambda tx: delegate(tx, "Kept", "Harbour", Rank.ALTERNATE))
     for member in (gone, kept):
-        database.run(lambda tx, m=member: tx.people.grant(m.id, "secretary"))
+        database.run(lambda tx, m=member: tx.people.grant_role(m.id, "secretary"))
         database.run(
             lambda tx, m=member: tx.memberships.join(training, m.id, harbour.id, Role.REPRESENTATIVE)
         )
@@ -119,10 +119,12 @@ def test_one_person_with_two_accounts_stands_once(database: Database, harbour: O
 
     database.run(lambda tx: tx.merge_members(gone.id, kept.id))
 
-    assert [(c.member_id, c.consent) for c in database.read(lambda tx: tx.elections.candidates(both.id))] == [
+    assert [
+        (c.member_id, c.consent) for c in database.read(lambda tx: tx.elections.list_candidates(both.id))
+    ] == [
         (kept.id, Consent.WITHDRAWN),
         (kept.id, Consent.ACCEPTED),
     ]
-    assert [c.consent for c in database.read(lambda tx: tx.elections.candidates(alone.id))] == [
+    assert [c.consent for c in database.read(lambda tx: tx.elections.list_candidates(alone.id))] == [
         Consent.ACCEPTED
     ]

@@ -22,9 +22,9 @@ def test_a_note_keeps_all_its_versions_with_who_and_when(database: Database, ann
     number = database.run(meeting)
     assert database.read(lambda tx: tx.minutes.get(number)) is None
 
-    database.run(lambda tx: tx.minutes.add(number, '{"a":1}', None))
+    database.run(lambda tx: tx.minutes.add_version(number, '{"a":1}', None))
     database.now = START + DAY
-    note = database.run(lambda tx: tx.minutes.add(number, '{"a":2}', ann.id))
+    note = database.run(lambda tx: tx.minutes.add_version(number, '{"a":2}', ann.id))
 
     assert note.versions == (
         MinutesVersion(1, '{"a":1}', START, None), MinutesVersion(2, '{"a":2}', START + DAY, ann.id),
@@ -35,21 +35,21 @@ def test_a_note_keeps_all_its_versions_with_who_and_when(database: Database, ann
 
 def test_a_call_leads_to_the_note_it_is_about(database: Database) -> None:
     number = database.run(meeting)
-    database.run(lambda tx: tx.minutes.add(number, "{}", None))
+    database.run(lambda tx: tx.minutes.add_version(number, "{}", None))
     calls = [database.run(draft).id for _ in range(2)]
 
     for call in calls:
-        database.run(lambda tx, call=call: tx.minutes.add_call(number, call))
+        database.run(lambda tx, call=call: tx.minutes.add_consensus_call(number, call))
 
-    note = expect(database.read(lambda tx: tx.minutes.find_by_call(calls[0])))
+    note = expect(database.read(lambda tx: tx.minutes.find_by_consensus_call(calls[0])))
     assert (note.meeting_id, note.calls) == (number, tuple(calls))
-    assert database.read(lambda tx: tx.minutes.find_by_call(99)) is None
+    assert database.read(lambda tx: tx.minutes.find_by_consensus_call(99)) is None
 
 
 def test_numbers_count_from_one_in_each_year_and_the_latest_meeting_comes_first(database: Database) -> None:
     first, second, third = (database.run(lambda tx, n=n: meeting(tx, START + n * DAY)) for n in range(3))
     for number in (first, second, third):
-        database.run(lambda tx, number=number: tx.minutes.add(number, "{}", None))
+        database.run(lambda tx, number=number: tx.minutes.add_version(number, "{}", None))
 
     published = [
         database.run(lambda tx, n=n, y=y: tx.minutes.publish(n, y)).number

@@ -19,12 +19,12 @@ PEOPLE = 4
 def ask_poll(tx: Transaction) -> QuickPoll:
     for number in range(PEOPLE):
         delegate(tx, f"Voter {number}", f"Organisation {number}")
-    tx.accounts.meet(account("Voter 0"), private("Voter 0"), Hints())
+    tx.accounts.record_use(account("Voter 0"), private("Voter 0"), Hints())
     return tx.quick_polls.add(1, "Tea?", ["Black", "Green", "No"], START + DAY, conversation_id=1)
 
 
 def count(database: Database, poll: QuickPoll) -> tuple[int, Sequence[int]]:
-    people, counts = database.read(lambda tx: tx.quick_polls.count(poll))
+    people, counts = database.read(lambda tx: tx.quick_polls.tally(poll))
     return people, tuple(counts)
 
 
@@ -35,7 +35,7 @@ def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(data
     presses = [(dice.randint(1, PEOPLE), dice.sample((1, 2, 3), dice.randint(0, 2))) for _ in range(40)]
 
     async def press_all() -> None:
-        works = (lambda tx, press=press: tx.quick_polls.answer(poll.id, *press) for press in presses)
+        works = (lambda tx, press=press: tx.quick_polls.set_answer(poll.id, *press) for press in presses)
         await asyncio.gather(*map(database.store.run, works))
 
     database._loop.run(press_all())
@@ -49,10 +49,10 @@ def test_answers_changed_and_taken_back_at_the_same_moment_are_counted_once(data
 @pytest.mark.parametrize("is_erased", [True, False])
 def test_somebody_who_is_erased_or_merged_no_longer_counts(database: Database, is_erased: bool) -> None:
     poll = database.run(ask_poll)
-    database.run(lambda tx: [tx.quick_polls.answer(poll.id, member, [member]) for member in (1, 2, 3)])
+    database.run(lambda tx: [tx.quick_polls.set_answer(poll.id, member, [member]) for member in (1, 2, 3)])
 
     database.run(lambda tx: tx.erasures.erase(2, "Gone") if is_erased else tx.merge_members(2, 3))
-    database.run(lambda tx: tx.quick_polls.answer(poll.id, 4, [1]))
+    database.run(lambda tx: tx.quick_polls.set_answer(poll.id, 4, [1]))
 
     assert count(database, poll) == (3, (2, 0, 1))
 
@@ -66,8 +66,8 @@ def test_the_names_of_an_option_are_not_those_of_a_similar_number(database: Data
         lambda tx: tx.quick_polls.add(1, "Where?", options, START + DAY, conversation_id=1, several=several)
     )
     answers = {1: [12], 2: [1, 2, 11] if several else [2], 3: [1], 4: [2]}
-    database.run(lambda tx: [tx.quick_polls.answer(poll.id, *answer) for answer in answers.items()])
+    database.run(lambda tx: [tx.quick_polls.set_answer(poll.id, *answer) for answer in answers.items()])
 
-    names = database.read(lambda tx: [tx.quick_polls.list_first_names(poll, n) for n in (2, 3, 12)])
+    names = database.read(lambda tx: [tx.quick_polls.list_some_voter_names(poll, n) for n in (2, 3, 12)])
 
     assert names == [["Voter 1", "Voter 3"], [], ["Voter 0"]]

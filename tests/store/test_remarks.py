@@ -62,7 +62,7 @@ def test_what_was_said_in_one_message_is_kept_once(database: Database) -> None:
     assert database.run(lambda tx: says(tx, "Who drives?", None))
     assert database.run(lambda tx: says(tx, "Who drives?", None))
 
-    database.run(lambda tx: tx.remarks.reword(said.id, "Who drives it?"))
+    database.run(lambda tx: tx.remarks.edit(said.id, "Who drives it?"))
     found = database.read(lambda tx: tx.remarks.find_by_message(place))
     assert found
     assert (found.id, found.text, found.place) == (said.id, "Who drives it?", place)

@@ -74,18 +74,18 @@ def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> N
         tx.deliveries.route(tx.deliveries.list_unrouted(1)[0][0], HERE, 1)
 
     database.run(shown)
-    waiting = {q.connection: q.messages for q in database.read(lambda tx: tx.senders.queues())}
+    waiting = {q.connection: q.messages for q in database.read(lambda tx: tx.senders.list_queues())}
     assert waiting == {None: 1, HERE: 2}
     take(database, "one")
     database.run(lambda tx: tx.senders.mark_failed(HERE, "status 500"))
     database.now = START + MINUTE
     database.run(lambda tx: tx.senders.mark_failed(HERE, "status 503"))
 
-    queue = next(q for q in database.read(lambda tx: tx.senders.queues()) if q.connection)
+    queue = next(q for q in database.read(lambda tx: tx.senders.list_queues()) if q.connection)
     assert queue == ConnectionQueue(HERE, 2, START, START, "status 503", START)
 
     database.run(lambda tx: tx.senders.mark_working(HERE))
-    queue = next(q for q in database.read(lambda tx: tx.senders.queues()) if q.connection)
+    queue = next(q for q in database.read(lambda tx: tx.senders.list_queues()) if q.connection)
     assert (queue.trouble, queue.trouble_since) == ("", None)
 
 
@@ -99,9 +99,9 @@ def test_what_goes_through_a_connection_that_is_no_more_is_given_another(databas
         return [prompt.key for _, prompt in arrived]
 
     assert database.run(routed) == ["a"]
-    database.run(lambda tx: tx.deliveries.unroute([HERE, OTHER]))
+    database.run(lambda tx: tx.deliveries.unroute_except([HERE, OTHER]))
     assert database.run(routed) == []
 
-    database.run(lambda tx: tx.deliveries.unroute([HERE]))
+    database.run(lambda tx: tx.deliveries.unroute_except([HERE]))
 
     assert database.run(routed) == ["a"]

@@ -155,7 +155,7 @@ def test_a_conversation_that_takes_nothing_is_left_alone_until_somebody_writes_t
         ParkedMessage(key, "slack:T1/D-Ann", "is_archived") for key in ("vote:1", "vote:2")
     ]
 
-    database.run(lambda tx: tx.accounts.meet(account("Ann"), private("Ann"), Hints()))
+    database.run(lambda tx: tx.accounts.record_use(account("Ann"), private("Ann"), Hints()))
 
     assert [s.key for s in claim(database)] == ["vote:1", "vote:2"]
 

@@ -70,7 +70,7 @@ def test_an_absence_is_one_however_often_its_end_changes(database: Database) -> 
     def joined(tx: Transaction) -> int:
         ann = person(tx, "ann")
         tx.memberships.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.REPRESENTATIVE)
-        tx.absences.set(ann.id, START + 10 * DAY)
+        tx.absences.set_current(ann.id, START + 10 * DAY)
         return ann.id
 
     def absences() -> list[Absence]:
@@ -78,14 +78,14 @@ def test_an_absence_is_one_however_often_its_end_changes(database: Database) -> 
 
     ann = database.run(joined)
     database.now = START + DAY
-    database.run(lambda tx: tx.absences.set(ann, START + 3 * DAY))
+    database.run(lambda tx: tx.absences.set_current(ann, START + 3 * DAY))
     assert absences() == [Absence(ann, START, START + 3 * DAY)]
     database.now = START + 2 * DAY
-    database.run(lambda tx: tx.absences.set(ann, START + 2 * DAY))
+    database.run(lambda tx: tx.absences.set_current(ann, START + 2 * DAY))
     assert absences() == [Absence(ann, START, START + 2 * DAY)]
-    database.run(lambda tx: tx.absences.set(ann, START + 2 * DAY))
+    database.run(lambda tx: tx.absences.set_current(ann, START + 2 * DAY))
     database.now = START + 5 * DAY
-    database.run(lambda tx: tx.absences.set(ann, START + 6 * DAY))
+    database.run(lambda tx: tx.absences.set_current(ann, START + 6 * DAY))
     assert absences() == [
         Absence(ann, START, START + 2 * DAY),
         Absence(ann, START + 5 * DAY, START + 6 * DAY),
@@ -96,7 +96,7 @@ def test_only_the_absences_of_those_who_represent_somebody_there_count(database:
     def observing(tx: Transaction) -> None:
         ann = person(tx, "ann")
         tx.memberships.join(group_id(tx), ann.id, organisation(tx, "A").id, Role.OBSERVER)
-        tx.absences.set(ann.id, START + DAY)
+        tx.absences.set_current(ann.id, START + DAY)
 
     database.run(observing)
 

@@ -17,12 +17,12 @@ def test_a_token_opens_until_its_end_and_its_secret_is_not_kept(database: Databa
     database.run(lambda tx: tx.tokens.set_owner(made.id, bo.id))
     database.now = START + DAY
     assert database.read(lambda tx: tx.tokens.find_by_secret("a-secret")) is None
-    (ended,) = database.read(lambda tx: tx.tokens.list_since(START))
+    (ended,) = database.read(lambda tx: tx.tokens.list_expiring_after(START))
     assert (ended.name, ended.member_id) == ("Site", bo.id)
     with connect(database.url) as connection:
         assert "a-secret" not in str(connection.execute(text("SELECT * FROM tokens")).all())
     database.run(lambda tx: tx.tokens.delete(made.id))
-    assert database.read(lambda tx: tx.tokens.list_since(START)) == []
+    assert database.read(lambda tx: tx.tokens.list_expiring_after(START)) == []
 
 
 def test_a_post_counts_for_a_day_and_then_frees_its_key(database: Database) -> None:

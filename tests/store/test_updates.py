@@ -60,7 +60,7 @@ def test_an_update_can_be_edited_after_its_oldest_wording_has_expired(database: 
 
     edited = database.run(lambda tx: tx.updates.edit(posted.id, "Four.", None, ann.id))
 
-    earlier = database.read(lambda tx: tx.updates.earlier_wordings(posted.id))
+    earlier = database.read(lambda tx: tx.updates.list_earlier_texts(posted.id))
     assert ([one.number for one in earlier], edited.version) == ([2, 3], 4)
 
 
@@ -77,12 +77,12 @@ def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(datab
 
     assert (edited.text, edited.objective, edited.version) == ("Done twice.", None, 2)
     assert edited.posted_at == START
-    assert database.read(lambda tx: tx.updates.earlier_wordings(posted.id)) == [
+    assert database.read(lambda tx: tx.updates.list_earlier_texts(posted.id)) == [
         TextVersion(1, "Done.", ann.id, START + DAY)
     ]
-    assert database.read(lambda tx: tx.updates.since(START - DAY, [training])) == [edited]
-    assert database.read(lambda tx: tx.updates.since(START, [training])) == []
-    assert database.read(lambda tx: tx.updates.since(START - DAY, [plenary])) == []
+    assert database.read(lambda tx: tx.updates.list_since(START - DAY, [training])) == [edited]
+    assert database.read(lambda tx: tx.updates.list_since(START, [training])) == []
+    assert database.read(lambda tx: tx.updates.list_since(START - DAY, [plenary])) == []
 
     for _ in range(2):
         database.run(lambda tx: tx.updates.withdraw(posted.id))
@@ -92,7 +92,7 @@ def test_an_edited_update_keeps_what_it_said_and_a_withdrawn_one_its_place(datab
     assert (kept.id, kept.withdrawn_at) == (posted.id, START + DAY)
     assert database.read(lambda tx: tx.updates.list_latest(training, 5)) == [kept]
     assert not database.read(lambda tx: tx.updates.has_written(training, harbour.id, START))
-    assert database.read(lambda tx: tx.updates.since(START - DAY, [training])) == []
+    assert database.read(lambda tx: tx.updates.list_since(START - DAY, [training])) == []
 
 
 def test_updates_go_on_from_the_one_older_than_a_number(

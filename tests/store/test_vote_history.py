@@ -52,36 +52,36 @@ def test_steps_come_back_in_their_order_with_who_and_why(database: Database) -> 
 
 def test_a_vote_is_run_again_once(database: Database) -> None:
     first, second, third = (database.run(draft) for _ in range(3))
-    database.run(lambda tx: tx.vote_history.run_again(first.id, second.id))
+    database.run(lambda tx: tx.vote_history.add_rerun(first.id, second.id))
 
     assert database.read(
-        lambda tx: (tx.vote_history.rerun_as(first.id), tx.vote_history.rerun_of(second.id))
+        lambda tx: (tx.vote_history.find_rerun_id(first.id), tx.vote_history.find_original_id(second.id))
     ) == (
         second.id,
         first.id,
     )
     assert database.read(
-        lambda tx: (tx.vote_history.rerun_of(first.id), tx.vote_history.rerun_as(second.id))
+        lambda tx: (tx.vote_history.find_original_id(first.id), tx.vote_history.find_rerun_id(second.id))
     ) == (
         None,
         None,
     )
     with pytest.raises(IntegrityError):
-        database.run(lambda tx: tx.vote_history.run_again(first.id, third.id))
+        database.run(lambda tx: tx.vote_history.add_rerun(first.id, third.id))
 
 
 def test_a_lot_is_committed_to_and_a_number_joined_to_it_once(database: Database) -> None:
     vote = database.run(draft)
-    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) is None
+    assert database.read(lambda tx: tx.vote_history.find_draw_numbers(vote.id)) is None
     with pytest.raises(LookupError):
-        database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 1))
-    database.run(lambda tx: tx.vote_history.commit_lot(vote.id, 2**62 - 1))
-    assert database.read(lambda tx: tx.vote_history.lot(vote.id)) == RandomDrawSeed(2**62 - 1)
+        database.run(lambda tx: tx.vote_history.enter_draw_number(vote.id, 1))
+    database.run(lambda tx: tx.vote_history.commit_draw_number(vote.id, 2**62 - 1))
+    assert database.read(lambda tx: tx.vote_history.find_draw_numbers(vote.id)) == RandomDrawSeed(2**62 - 1)
 
-    database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 42))
+    database.run(lambda tx: tx.vote_history.enter_draw_number(vote.id, 42))
 
-    lot = database.read(lambda tx: tx.vote_history.lot(vote.id))
+    lot = database.read(lambda tx: tx.vote_history.find_draw_numbers(vote.id))
     assert lot == RandomDrawSeed(2**62 - 1, 42)
     assert lot.numbers == (2**62 - 1, 42)
     with pytest.raises(LookupError):
-        database.run(lambda tx: tx.vote_history.enter_lot(vote.id, 43))
+        database.run(lambda tx: tx.vote_history.enter_draw_number(vote.id, 43))

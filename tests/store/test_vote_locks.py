@@ -74,7 +74,7 @@ def test_a_close_is_seen_to_wait_for_whoever_casts(postgres: Database, live_vote
         assert tx.votes.lock(live_vote.id)
         order.append("closed")
         tx.votes.close(live_vote.id, tx.now, Result.PASSED)
-        return len(tx.ballots.current_ballots(live_vote.id))
+        return len(tx.ballots.list_current(live_vote.id))
 
     def watcher(tx: Transaction) -> None:
         until(lambda: waiting(postgres) == 1)
@@ -237,7 +237,7 @@ class Race:
 
     def close(self, tx: Transaction) -> dict[str, str]:
         tx.votes.lock(self.vote.id)
-        ballots = {ballot.unit: ballot.choice for ballot in tx.ballots.current_ballots(self.vote.id)}
+        ballots = {ballot.unit: ballot.choice for ballot in tx.ballots.list_current(self.vote.id)}
         tx.votes.close(self.vote.id, tx.now, Result.PASSED)
         return ballots
 
@@ -252,7 +252,7 @@ def test_a_ballot_that_races_the_close_is_either_counted_or_refused(
     assert race.counted == race.acknowledged
     assert len(race.acknowledged) > 3
     assert race.refused > 3
-    stored = postgres.read(lambda tx: {b.unit: b.choice for b in tx.ballots.current_ballots(live_vote.id)})
+    stored = postgres.read(lambda tx: {b.unit: b.choice for b in tx.ballots.list_current(live_vote.id)})
     assert stored == race.counted
 
 

@@ -64,7 +64,7 @@ def test_the_accounts_of_a_rolls_voters_are_found_in_one_look(database: Database
         Body.PERSONS: (Unit(f"p{ann.id}", "Ann"), Unit(f"p{bob.id}", "Bob")),
     }[body]
     database.now = START + DAY
-    database.run(lambda tx: tx.accounts.introduce(account("Bob", Platform.TEAMS), bob.id, Hints()))
+    database.run(lambda tx: tx.accounts.add(account("Bob", Platform.TEAMS), bob.id, Hints()))
     group_of = "sag" if body is Body.SEATS else "training"
     rule = replace(RULE, body=body.value)
     vote = database.run(lambda tx: open_vote(tx, *units, rule=rule, group=group_of))

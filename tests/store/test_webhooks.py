@@ -8,7 +8,7 @@ from bot.domain.expecting import expect
 from bot.domain.tools.webhooks import TOPIC_BY_EVENT, Webhook, WebhookTopic
 from bot.ports import Transaction
 from bot.ports.webhooks import WebhookCall
-from store.schema.tools import NEWS
+from store.schema.tools import IS_WEBHOOK_EVENT
 from tests.store.scene import DAY, START, Database, person
 
 MINUTE = timedelta(minutes=1)
@@ -20,7 +20,7 @@ def happens(database: Database, *kinds: str, subject: str = "vote:1") -> None:
             tx.log.append(kind, subject, {})
 
     database.run(logged)
-    database.run(lambda tx: tx.log.sequence(1000))
+    database.run(lambda tx: tx.log.number_events(1000))
 
 
 def hook(database: Database, address: str, *news: WebhookTopic) -> Webhook:
@@ -37,13 +37,13 @@ def test_a_webhook_goes_through_the_news_in_their_order_from_its_beginning_on(da
     happens(database, "vote-opened", "vote-cast", "vote-closed", "joined", "vote-certified", "note-published")
     kinds = []
 
-    assert database.read(lambda tx: tx.webhooks.list_waiting()) == [one.id]
+    assert database.read(lambda tx: tx.webhooks.list_due_ids()) == [one.id]
     while call := claimed(database, one):
         kinds.append(call.entry.kind)
-        database.run(lambda tx, call=call: tx.webhooks.mark_told(call, heard=False))
+        database.run(lambda tx, call=call: tx.webhooks.mark_done(call, was_delivered=False))
 
     assert kinds == ["vote-opened", "vote-closed", "vote-certified", "note-published"]
-    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+    assert database.read(lambda tx: tx.webhooks.list_due_ids()) == []
     assert database.read(lambda tx: tx.webhooks.all())[0].heard_at is None
 
 
@@ -53,14 +53,14 @@ def test_one_sender_at_a_time_tells_a_webhook(database: Database) -> None:
     first = expect(claimed(database, one))
 
     assert claimed(database, one) is None
-    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+    assert database.read(lambda tx: tx.webhooks.list_due_ids()) == []
     database.now = START + MINUTE
     second = expect(claimed(database, one))
     assert (second.entry, second.attempts) == (first.entry, 2)
-    database.run(lambda tx: tx.webhooks.mark_told(first))  # too late, because another process has taken it
+    database.run(lambda tx: tx.webhooks.mark_done(first))  # too late, because another process has taken it
     assert claimed(database, one) is None
-    database.run(lambda tx: tx.webhooks.mark_told(second))
-    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+    database.run(lambda tx: tx.webhooks.mark_done(second))
+    assert database.read(lambda tx: tx.webhooks.list_due_ids()) == []
 
 
 def test_trouble_is_kept_until_it_hears_again(database: Database) -> None:
@@ -70,16 +70,16 @@ def test_trouble_is_kept_until_it_hears_again(database: Database) -> None:
     database.run(lambda tx: tx.webhooks.mark_failed(call, "500", None))
     (paused,) = database.read(lambda tx: tx.webhooks.all())
     assert (paused.is_paused, paused.trouble, paused.trouble_since) == (True, "500", START)
-    assert database.read(lambda tx: tx.webhooks.list_waiting()) == []
+    assert database.read(lambda tx: tx.webhooks.list_due_ids()) == []
 
     database.now = START + DAY
-    database.run(lambda tx: tx.webhooks.wake(one.id))
+    database.run(lambda tx: tx.webhooks.retry_now(one.id))
     again = expect(claimed(database, one))
     assert again.attempts == 1
-    database.run(lambda tx: tx.webhooks.mark_told(again))
+    database.run(lambda tx: tx.webhooks.mark_done(again))
     (well,) = database.read(lambda tx: tx.webhooks.all())
     assert (well.is_paused, well.trouble, well.heard_at) == (False, "", START + DAY)
 
 
 def test_the_index_of_news_has_every_kind_there_is() -> None:
-    assert str(NEWS) == f"kind IN ({', '.join(repr(kind) for kind in sorted(TOPIC_BY_EVENT))})"
+    assert str(IS_WEBHOOK_EVENT) == f"kind IN ({', '.join(repr(kind) for kind in sorted(TOPIC_BY_EVENT))})"

@@ -284,5 +284,5 @@ def test_an_absence_begins_on_the_day_that_is_named(stage: Stage, line: str, sin
 def test_a_series_keeps_todays_weekday_if_its_hour_is_past(prepared: Office, words: str) -> None:
     prepared.does("lead", f"call training {words}")
 
-    calls = prepared.do(lambda tx: tx.calls.list_coming([find_group(tx).id]))
+    calls = prepared.do(lambda tx: tx.calls.list_upcoming([find_group(tx).id]))
     assert f"{calls[0].starts_at:%F %R}" == "2026-09-08 08:00"

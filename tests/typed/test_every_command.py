@@ -91,8 +91,7 @@ def test_no_word_alone_casts_a_vote_whatever_came_before_it(office: Office, part
             office.chats_form("delegate", word)
 
     assert (
-        office.do(lambda tx: [bool(tx.ballots.current_ballots(number)) for number in range(1, 6)])
-        == [False] * 5
+        office.do(lambda tx: [bool(tx.ballots.list_current(number)) for number in range(1, 6)]) == [False] * 5
     )
     office.chats("delegate", "vote 1 yes")
-    assert office.do(lambda tx: tx.ballots.current_ballots(1))
+    assert office.do(lambda tx: tx.ballots.list_current(1))

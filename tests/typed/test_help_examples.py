@@ -118,7 +118,7 @@ def test_examples_have_real_names_and_numbers(tmp_path: Path) -> None:
 def test_the_example_of_a_command_has_the_number_of_the_coming_meeting(tmp_path: Path) -> None:
     with prepare_club_after_meeting(tmp_path) as club:
         club.chats("Mia", "me")
-        coming = expect(club.do(lambda tx: tx.meetings.next()))
+        coming = expect(club.do(lambda tx: tx.meetings.current_or_next()))
 
         shown = read_view(slash(club, "Mia", "help attend").reply.view)
 

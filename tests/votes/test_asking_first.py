@@ -78,7 +78,7 @@ def test_only_the_released_yes_button_stays_out_at_once(timely: Timely) -> None:
     assert timely.asks("ana", "recuse", Args.from_button("1")).is_question
     assert timely.asks("ana", "recuse", Args.from_form({"vote": "1"})).is_question
     assert not timely.asks("ana", "recuse", Args.from_button(format_stamped_number(vote))).is_question
-    assert len(timely.do(lambda tx: tx.ballots.recused_units(1))) == 1
+    assert len(timely.do(lambda tx: tx.ballots.list_recused_units(1))) == 1
 
 
 def test_a_question_does_not_act_on_a_later_vote_with_the_same_number(booth: Office) -> None:

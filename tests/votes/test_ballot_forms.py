@@ -29,7 +29,7 @@ def test_a_pressed_number_or_letter_is_that_of_the_option_whatever_another_is_ca
 
     def called_so(tx: Transaction) -> None:
         draft = expect(tx.votes.get(ranking + 1))
-        tx.votes.redraft(draft.id, replace(draft.rule, options=options))
+        tx.votes.set_rule(draft.id, replace(draft.rule, options=options))
 
     office.do(called_so)
     office.says("lead", f"open {ranking + 1}")
@@ -149,7 +149,7 @@ def test_a_reason_too_long_to_keep_is_refused_rather_than_cut(office: Office, ra
     assert "Your reason is too long (1001 characters)" in answer
     assert "The limit is " in answer
     assert "1000" in answer
-    assert not office.do(lambda tx: tx.ballots.recused_units(ranking))
+    assert not office.do(lambda tx: tx.ballots.list_recused_units(ranking))
 
 
 @pytest.mark.parametrize("command", ["own", "change"])

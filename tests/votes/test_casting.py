@@ -35,7 +35,7 @@ def test_a_late_ballot_is_refused(office: Office, late: timedelta) -> None:
     office.now = closes_at + late
 
     assert "was not counted" in office.says("delegate", f"vote {number} no")
-    assert [ballot.choice for ballot in office.do(lambda tx: tx.ballots.current_ballots(number))] == ["yes"]
+    assert [ballot.choice for ballot in office.do(lambda tx: tx.ballots.list_current(number))] == ["yes"]
 
 
 @pytest.mark.parametrize("line", ["reason {}", "reason {} We have the trucks.", "fill {}", "vote {} no"])
@@ -68,7 +68,7 @@ def test_the_same_vote_again_keeps_its_receipt(office: Office) -> None:
     )
 
     assert again == first
-    (changed,) = office.do(lambda tx: tx.ballots.current_ballots(number))
+    (changed,) = office.do(lambda tx: tx.ballots.list_current(number))
     assert format_receipt(changed.nonce) in other
     assert format_receipt(changed.nonce) not in first
 
@@ -80,7 +80,7 @@ def test_secret_ballots_never_share_a_receipt(office: Office) -> None:
     nonces = set()
     for _ in range(2):
         office.says("delegate", f"vote {number} yes")
-        nonces |= {ballot.nonce for ballot in office.do(lambda tx: tx.ballots.current_ballots(number))}
+        nonces |= {ballot.nonce for ballot in office.do(lambda tx: tx.ballots.list_current(number))}
 
     assert len(nonces) == 2
 
@@ -108,13 +108,13 @@ def test_only_on_teams_a_quick_return_to_an_earlier_choice_is_taken_for_a_resend
     vote = start_vote(office, secrecy=secrecy)
     account, chat = IdentityKey(platform, "T1", "ana"), ConversationKey(platform, "T1", "D1", personal=True)
     office.do(lambda tx: tx.tenants.admit(platform, "T1", None))
-    office.do(lambda tx: tx.accounts.introduce(account, vote.mover_id, Hints()))
+    office.do(lambda tx: tx.accounts.add(account, vote.mover_id, Hints()))
 
     def press(choice: str, after: timedelta = timedelta(seconds=1)) -> int:
         office.now += after
         args = Args.from_button(format_stamped_number(vote), choice)
         office.gets(Request(office.now.isoformat(), account, chat, "vote", args, clicked_at=office.now))
-        return office.do(lambda tx: tx.ballots.count_written(vote.id))
+        return office.do(lambda tx: tx.ballots.count_including_superseded(vote.id))
 
     assert [press("yes"), press("no"), press("yes")] == [1, 2, written]
     assert press("yes", RESEND_WINDOW) == written + 1

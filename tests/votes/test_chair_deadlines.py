@@ -32,7 +32,7 @@ def _tied(office: Office, kind: Kind) -> tuple[int, int]:
         vote = tx.votes.add_draft(group, chair.id, rule, tx.now + LAST, None, None)
         tx.votes.open(vote.id, rule, (), tx.now, tx.now + LAST)
         tx.votes.close(vote.id, tx.now, Result.TIED)
-        tx.vote_history.commit_lot(vote.id, 7)
+        tx.vote_history.commit_draw_number(vote.id, 7)
         return vote.id
 
     return office.do(closed), chair.id

@@ -67,7 +67,7 @@ def test_a_sealed_vote_needs_three_ballots_for_a_result_and_five_for_figures(
     timely.later(days=WINDOW.days)
 
     assert get_vote(timely).result is result
-    assert timely.do(lambda tx: tx.ballots.unnamed_counts(1)) == stored
+    assert timely.do(lambda tx: tx.ballots.get_sealed_counts(1)) == stored
     counted = {"result": result.value, "ballots": len(choices), "cast": len(choices), "present": 0}
     assert read_entry(timely, "vote-closed") == counted | ({"choices": hash_json(stored)} if stored else {})
 
@@ -115,7 +115,7 @@ def test_a_lot_waits_72_hours_for_the_number_of_the_chair(timely: Timely, entere
 
     assert get_vote(timely).result is Result.DECIDED
     assert read_entry(timely, "vote-lot-drawn") == {"result": "decided", **entered}
-    lot = expect(timely.do(lambda tx: tx.vote_history.lot(1)))
+    lot = expect(timely.do(lambda tx: tx.vote_history.find_draw_numbers(1)))
     assert lot.entered == (42 if entered else None)
     assert read_entry(timely, "vote-opened")["lot"] == hash_commitment(vote.rule.code(), lot.committed)
 

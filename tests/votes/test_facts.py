@@ -137,7 +137,7 @@ def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(office: Office
         (unit,) = tx.rolls.of_vote(vote.id)
         return {name for name, one in held.people.items() if facts.is_asked(tx, vote, unit, one)}
 
-    held.asks(lambda tx, vote: tx.votes.extend(vote.id, tx.now + FINAL_DAY_WINDOW + INSTANT))
+    held.asks(lambda tx, vote: tx.votes.set_deadline(vote.id, tx.now + FINAL_DAY_WINDOW + INSTANT))
     assert held.asks(asked) == {"delegate"}
     held.office.now += INSTANT
     assert held.asks(asked) == {"delegate", "alternate"}

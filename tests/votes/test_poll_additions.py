@@ -50,7 +50,7 @@ def test_an_added_option_appears_in_the_channel_and_can_be_chosen(club: ChatClub
     club.settle()
 
     assert "Fish and chips" in club.read_all()
-    assert club.do(lambda tx: tx.quick_polls.count(expect(tx.quick_polls.get(1)))) == (1, [0, 0, 1])
+    assert club.do(lambda tx: tx.quick_polls.tally(expect(tx.quick_polls.get(1)))) == (1, [0, 0, 1])
 
 
 @pytest.mark.parametrize("option", ["Pizza", "“ PIZZA ”", "cafe\u0301"])
@@ -113,7 +113,7 @@ def test_a_removed_option_loses_its_answers_and_the_others_keep_their_numbers(cl
     assert [*club.do(lambda tx: tx.quick_polls.answers(1)).values()] == [(4,)]
     assert "This option was removed" in read_view(club.presses("Lee", old_card, "Spam", "C1"))
     club.presses("Lee", old_card, "Sushi", "C1")
-    assert club.do(lambda tx: tx.quick_polls.count(expect(tx.quick_polls.get(1)))) == (2, [0, 0, 0, 2])
+    assert club.do(lambda tx: tx.quick_polls.tally(expect(tx.quick_polls.get(1)))) == (2, [0, 0, 0, 2])
     assert list_removable(club) == (("4", "Sushi (added by Lee)"),)
 
 

@@ -55,7 +55,7 @@ def test_the_authors_answer_follows_its_words(club: ChatClub) -> None:
     edit(club, options="Sushi\nCurry\nPizza")
     poll = read_poll(club)
 
-    assert club.do(lambda tx: tx.quick_polls.count(poll)) == (1, [0, 0, 1])
+    assert club.do(lambda tx: tx.quick_polls.tally(poll)) == (1, [0, 0, 1])
     assert "You will need to answer again" in read_view(edit(club, options="Sushi\nCurry").view)
 
 
@@ -70,7 +70,7 @@ def test_after_another_answer_options_can_only_be_added(club: ChatClub) -> None:
 
     poll = read_poll(club)
     assert (poll.question, poll.options) == ("Lunch?", ("Pizza", "Shushi", "Curry"))
-    assert club.do(lambda tx: tx.quick_polls.count(poll)) == (2, [0, 1, 1])
+    assert club.do(lambda tx: tx.quick_polls.tally(poll)) == (2, [0, 1, 1])
 
 
 def test_it_closes_at_its_new_time(club: ChatClub) -> None:

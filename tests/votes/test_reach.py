@@ -121,8 +121,8 @@ def test_people_of_the_group_without_a_vote_count_if_they_get_a_notice(
 
 def test_only_the_people_in_a_private_channel_learn_its_name(club: ChatClub) -> None:
     def make_private(tx: Transaction) -> None:
-        (channel,) = tx.rosters.list_known(tx.groups.plenary.id)
-        tx.rosters.forget(channel.conversation_id)
+        (channel,) = tx.rosters.list_channels(tx.groups.plenary.id)
+        tx.rosters.delete(channel.conversation_id)
         for lease in tx.rosters.claim(channel.connection):
             tx.rosters.save(lease, ChannelAccess(name="#board", is_private=True), {"Sam"})
 

@@ -49,7 +49,7 @@ def test_an_answer_on_paper_counts_by_mail_and_not_in_the_hall(
 
     assembly.says("ana", f"ballot 1 “{HOME}” yes letter “mail of 3 May”")
 
-    assert bool(assembly.do(lambda tx: tx.ballots.current_ballots(1))) is counts
+    assert bool(assembly.do(lambda tx: tx.ballots.list_current(1))) is counts
 
 
 def test_a_vote_by_mail_warns_of_organisations_that_have_not_signed_up(assembly: Timely) -> None:

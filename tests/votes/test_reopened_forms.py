@@ -75,7 +75,7 @@ def open_schulze_vote(office: Office, options: int) -> int:
 
 def stands(office: Office, vote: int, rank: Rank = Rank.DELEGATE) -> list[str]:
     """The valid ballots of this rank in a vote."""
-    return office.do(lambda tx: [b.choice for b in tx.ballots.current_ballots(vote) if b.rank is rank])
+    return office.do(lambda tx: [b.choice for b in tx.ballots.list_current(vote) if b.rank is rank])
 
 
 def ranked(data: st.DataObject, options: int) -> str:

@@ -52,7 +52,7 @@ class Scene(Office):
     def _found(self, tx: Transaction) -> None:
         source = COMMUNITY.read_text("utf-8")
         tx.load_community(described(source), source)
-        tx.people.grant(add_person(tx, "clerk", None).id, "secretary")
+        tx.people.grant_role(add_person(tx, "clerk", None).id, "secretary")
         for number in range(1, UNITS + 1):
             own = tx.organisations.add(f"Organisation {number:02}", "member", votes=True)
             for rank in (Rank.DELEGATE, Rank.ALTERNATE):

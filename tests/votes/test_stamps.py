@@ -91,7 +91,7 @@ def test_who_is_asked_which_choice_they_mean_is_not_asked_which_vote(booth: Offi
 
     def called_so(tx: Transaction) -> None:
         draft = expect(tx.votes.get(1))
-        tx.votes.redraft(1, replace(draft.rule, options=options))
+        tx.votes.set_rule(1, replace(draft.rule, options=options))
 
     booth.do(called_so)
     booth.says("voter", "open 1")

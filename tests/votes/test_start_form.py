@@ -156,7 +156,7 @@ def test_the_room_is_asked_with_options_and_in_secret(club: Office) -> None:
     club.does("Sam", "plan-meeting Autumn date 2026-09-20 19:00")
     club.now = club.do(lambda tx: tx.meetings.all()[0].starts_at)
     club.does("Sam", "item 1 now")
-    names = club.do(lambda tx: [one.name for one in tx.organisations.all()])
+    names = club.do(lambda tx: [one.name for one in tx.organisations.all_listed()])
     club.does("Sam", f"attendance 1 {', '.join(names)} in")
     form = as_form(club.chats_form("Sam", "ask the room"))
     answers = {"question": "Which wood?", "options": "Oak\nAsh", "secret": "secret"}

@@ -62,7 +62,7 @@ def get_vote(office: Office, number: int = 1) -> Vote:
 
 
 def list_choices(office: Office, number: int = 1) -> list[str]:
-    return [ballot.choice for ballot in office.do(lambda tx: tx.ballots.current_ballots(number))]
+    return [ballot.choice for ballot in office.do(lambda tx: tx.ballots.list_current(number))]
 
 
 def read_entry(office: Office, kind: str) -> Mapping[str, Any]:

@@ -80,7 +80,7 @@ def write_record(tx: Transaction, scope: Scope, key: str) -> Files:
             [votes.BALLOTS, *(row for record in records for row in record.ballots())]
         ).encode(),
     }
-    size, root = tx.log.root()
+    size, root = tx.log.read_size_and_root()
     manifest = {
         "community": tx.community.slug,
         "files": {name: hashlib.sha256(content).hexdigest() for name, content in files.items()},

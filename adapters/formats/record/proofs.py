@@ -54,8 +54,8 @@ def prove_inclusion(number: int, size: int, over: Over) -> list[str]:
 
 def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
     """Proves that a ballot is in the record, up to the root shown with the result, or to the latest."""
-    witness = tx.record.witness(int(split_key(entry.subject)[1]))
-    size, root = (witness.size, witness.root) if witness else tx.log.root()
+    witness = tx.record.find_witness(int(split_key(entry.subject)[1]))
+    size, root = (witness.size, witness.root) if witness else tx.log.read_size_and_root()
     return {
         "entry": entry.canonical,
         "proof": prove_inclusion(entry.number, size, tx.record.hash_range),

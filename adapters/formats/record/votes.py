@@ -59,7 +59,7 @@ class VoteRecord:
 
 def record_vote(tx: Transaction, vote: Vote, entries: Sequence[Entry]) -> VoteRecord:
     """Describes a vote as members see it. Until the record contains its close, it appears as open."""
-    counted = vote.state in COUNTED_STATES and not tx.record.is_behind(Key.VOTE.of(vote.id))
+    counted = vote.state in COUNTED_STATES and not tx.record.has_unnumbered_events(Key.VOTE.of(vote.id))
     line = {
         "vote": vote.id,
         "code": vote.code,
@@ -70,7 +70,7 @@ def record_vote(tx: Transaction, vote: Vote, entries: Sequence[Entry]) -> VoteRe
         "state": vote.state.value if counted or vote.state not in COUNTED_STATES else "open",
         "words": _list_reasons(tx, entries),
     }
-    if witness := tx.record.witness(vote.id):
+    if witness := tx.record.find_witness(vote.id):
         line["closed"] = f"{witness.size}:{witness.root}"
     if counted and vote.result:
         line |= {"result": vote.result.value, **_describe_count(tx, vote)}
@@ -94,7 +94,10 @@ def _list_reasons(tx: Transaction, entries: Iterable[Entry]) -> dict[str, object
 
 def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
     figures, circumstances = facts.find_shown_figures(tx, vote), facts.find_circumstances(tx, vote)
-    count: dict[str, object] = {"cast": tx.ballots.turnout(vote.id).cast, "present": circumstances.present}
+    count: dict[str, object] = {
+        "cast": tx.ballots.count_turnout(vote.id).cast,
+        "present": circumstances.present,
+    }
     if figures and vote.rule.secrecy is not Secrecy.OPEN:
         count["choices"] = dict(facts.count_choices(tx, vote))
     if isinstance(figures, Contest):

@@ -10,7 +10,7 @@ import typer
 
 if TYPE_CHECKING:
     from adapters.program.startup import Program
-    from store.engine.copying import Progress
+    from store.engine.copying import ProgressCallback
 
 
 FileArgument = Annotated[Path, typer.Argument(exists=True, dir_okay=False, readable=True)]
@@ -41,7 +41,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         typer.echo(program.restore(file, replace, _make_progress()))
 
 
-def _make_progress() -> Progress:
+def _make_progress() -> ProgressCallback:
     last_percent = -1
 
     def show(done: int, total: int) -> None:

@@ -344,7 +344,7 @@ def _find_question(reader: Reader, vote: Vote) -> Names:
 def _describe_turnout(reader: Reader, vote: Vote, counts: Tally | Contest | None) -> schemas.Turnout | None:
     """The final turnout, or the current one of an open vote, which only members see."""
     if vote.state in LIVE_STATES:
-        now = reader.tx.ballots.turnout(vote.id)
+        now = reader.tx.ballots.count_turnout(vote.id)
         return schemas.Turnout(voted=now.cast, eligible=now.eligible, stayed_out=now.recused)
     if counts is None:
         return None

@@ -42,7 +42,7 @@ def routes(site: Site) -> list[Route]:
 
 def build_board(tx: Transaction, visit: Visit) -> Content:
     """The board for one reader. People, turnout and votes of groups are only visible to members."""
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     shared = tx.archive.find(SearchCriteria(kinds=(PieceKind.UPDATE,)), MOST_NEWS) if visit.sees else ()
     return {
         "meeting": _describe_meeting(meeting, visit) if meeting else (),

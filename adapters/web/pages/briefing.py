@@ -118,7 +118,7 @@ def _describe_attached(
     shown = {report.anchor: report.updates[:most] for report in reports}
     lengths = [len(update.text) for updates in shown.values() for update in updates]
     characters = _find_room(lengths, room - AROUND_UPDATE * len(lengths), SHORTEST)
-    tx.read_people(lengths)
+    tx.preload_people(lengths)
     return {
         anchor: [_describe_update(tx, update, characters, l10n) for update in updates]
         for anchor, updates in shown.items()

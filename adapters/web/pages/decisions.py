@@ -145,7 +145,7 @@ def _describe_search(query: Query, number: int, l10n: Localizer) -> str:
 def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> SearchCriteria:
     only = None if visit.sees else list_public_pieces(tx)
     if only and site.board == "public":
-        only = {**only, PieceKind.PUBLIC_MINUTES: tx.minutes.list_published()}
+        only = {**only, PieceKind.PUBLIC_MINUTES: tx.minutes.list_published_meeting_ids()}
     if query.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
     wanted = replace(
@@ -175,7 +175,7 @@ def _intersect(numbers: Numbers, other: Numbers | None) -> Numbers:
 
 def _list_periods(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
     """Lists past meetings, the next one, and the years since the first. The latest come first."""
-    coming = tx.meetings.next()
+    coming = tx.meetings.current_or_next()
     held = [m for m in tx.meetings.all() if not m.dropped_at and (m.starts_at <= tx.now or m == coming)]
     years = range(tx.now.year, min((m.starts_at.year for m in held), default=tx.now.year) - 1, -1)
     meetings = [(f"m{m.id}", l10n.title(m)) for m in reversed(held)]

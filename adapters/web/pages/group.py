@@ -45,12 +45,12 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         return None
     doors = {door for door, groups in list_doors(tx, visit).items() if group.id in groups}
     latest = tx.updates.list_latest(
-        group.id, PAGE + 1, read_before(visit), with_news=True, with_announcements=True
+        group.id, PAGE + 1, read_before(visit), skip_empty=True, with_announcements=True
     )
     call = tx.calls.get_next(group.id)
     return describe_group(tx, group, visit) | {
         **list_posts(tx, latest, visit, names_group=False),
-        "channels": len(tx.conversations.followers(group.id)),
+        "channels": len(tx.conversations.list_followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
         "call": call,
         "call_day": format_weekday(call.starts_at, visit.zone, visit.l10n.language) if call else "",

@@ -60,7 +60,7 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "edits": visit.runs and group.state not in ENDED_STATES,
         "outputs": _list_outputs(tx, group, visit, runs=page["runs"]),
         "report": describe_progress(tx, group, visit),
-        "links": tx.groups.links(group.id),
+        "links": tx.groups.list_links(group.id),
     }
 
 

@@ -31,7 +31,7 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     l10n = visit.l10n
     memberships = tx.memberships.of_group(group.id)
     units = len(find_represented_organisations(memberships))
-    votes = len(tx.votes.open_in(group.id)) if visit.sees else 0
+    votes = len(tx.votes.list_live_in_group(group.id)) if visit.sees else 0
     is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
     is_wished = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)
     lead, call = (find_lead(tx, group), tx.calls.get_next(group.id)) if visit.sees else (None, None)

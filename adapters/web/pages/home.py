@@ -146,7 +146,7 @@ def _list_news(tx: Transaction, groups: Sequence[Group], visit: Visit) -> Conten
 
 def _list_calls(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> list[Content]:
     group_ids = [tx.groups.plenary.id, *(group.id for group in groups)]
-    calls = keep_next_of_series(tx.calls.list_coming(group_ids))[:MOST_CALLS]
+    calls = keep_next_of_series(tx.calls.list_upcoming(group_ids))[:MOST_CALLS]
     return [
         {
             "path": f"/calls/{call.id}",
@@ -183,7 +183,7 @@ def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[in
 
 def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked: bool) -> Content | None:
     """The next meeting, and whether the reader takes part."""
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     if meeting is None:
         return None
     coming = tuple(render_participation(tx, member, meeting, visit.l10n))

@@ -145,7 +145,7 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         "by_name": NAMED_VALUES_MARKER,
         "hall": hall,
         "votes": votes,
-        "coming": tx.meetings.next() if is_over and not hall else None,
+        "coming": tx.meetings.current_or_next() if is_over and not hall else None,
         "own": None if hall else build_own_part(tx, meeting, visit),
         "owed": find_open_duties(tx, member).updates if member and is_next and common["is_coming"] else (),
         "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,

@@ -103,7 +103,7 @@ def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | N
         "number": vote.id,
         "title": questions.name_vote_with_group(tx, vote, visit.l10n),
         "question": questions.say_question(vote.rule, visit.l10n),
-        "over": vote.state in COUNTED_STATES and not tx.record.is_behind(Key.VOTE.of(vote.id)),
+        "over": vote.state in COUNTED_STATES and not tx.record.has_unnumbered_events(Key.VOTE.of(vote.id)),
         "witness": receipts.render_witness(tx, vote.id, visit.l10n),
     }
 

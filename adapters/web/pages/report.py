@@ -80,7 +80,7 @@ def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | 
     """The group's report for the next meeting and the one before; None if there is neither."""
     l10n = visit.l10n
     meeting = _find_open_meeting(tx, group)
-    past = reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.last()
+    past = reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.current_or_last()
     previous = tx.updates.find_report(group.id, past.id) if past else None
     earlier = {"previous": previous, "previous_month": _name_month(past, l10n) if past else ""}
     if meeting is None:
@@ -127,7 +127,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     audience = find_audience(tx, group, expect(visit.member).id)
     draft = tx.report_drafts.get_saved(group.id, meeting.id)
     updates = reports.list_attachable(tx, group, meeting)
-    tx.read_people(updates)
+    tx.preload_people(updates)
     return page | {
         "since": cards.name_period(tx, facts, l10n),
         "facts": list(cards.describe_facts(tx, facts, l10n, HERE)),

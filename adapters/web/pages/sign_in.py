@@ -138,7 +138,7 @@ def _find_first_page(tx: Transaction, token: str) -> str:
     member = tx.people.member(account.member_id)
     if member.organisation_id is not None and not tx.memberships.of_member(member.id):
         return "" if list_waiting_votes(tx, member) else "/welcome"
-    return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all() else ""
+    return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all_listed() else ""
 
 
 def _route_mailed_link(site: Site) -> Route:

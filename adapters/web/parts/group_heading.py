@@ -16,7 +16,7 @@ MOST_LEADS = 3
 def describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     """Only members see who leads the group, and how many people it has."""
     l10n = visit.l10n
-    represented = tx.memberships.count_represented(group.id)
+    represented = tx.memberships.count_organisations(group.id)
     units = l10n.count_words("{count} organisation", "{count} organisations", represented)
     heading: Content = {
         "slug": group.slug,

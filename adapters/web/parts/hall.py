@@ -174,7 +174,7 @@ def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
 
 def has_few_members(tx: Transaction) -> bool:
     """Whether the list of participants is short enough to be unfolded, and to follow each check-in."""
-    return len(tx.organisations.all()) <= FEW
+    return len(tx.organisations.all_listed()) <= FEW
 
 
 def describe_gathering(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:

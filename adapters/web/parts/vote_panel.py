@@ -90,7 +90,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     l10n = visit.l10n
     ends = facts.find_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     counts = describe_turnout(tx, vote, l10n)
     time_left = visit.describe_time_left(ends, tx.now)
     return {
@@ -149,7 +149,7 @@ def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) 
 
 
 def describe_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Content:
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     said = l10n.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
     return {
         "cast": turnout.cast,

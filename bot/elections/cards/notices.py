@@ -77,7 +77,9 @@ class CandidateNotice(Notification):
 
     def render_expired(self, ctx: RenderContext) -> Card:
         tx = ctx.tx
-        return render_election(tx, _read_election(tx, tx.elections.candidate(self.candidate_id)), ctx.l10n)
+        return render_election(
+            tx, _read_election(tx, tx.elections.get_candidate(self.candidate_id)), ctx.l10n
+        )
 
 
 class ElectionCalled(Notification):
@@ -96,7 +98,7 @@ class ElectionCalled(Notification):
         election = tx.elections.get(self.election_id)
         if election is None or not is_nominating(election, tx.now):
             return None
-        stands = find_candidacy(tx.elections.candidates(election.id), ctx.reader.id) is not None
+        stands = find_candidacy(tx.elections.list_candidates(election.id), ctx.reader.id) is not None
         return l10n.card(
             write_headline(tx, election, l10n),
             *render_overview(tx, election, l10n),
@@ -139,7 +141,7 @@ class CandidateNominated(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        candidate = tx.elections.candidate(self.candidate_id)
+        candidate = tx.elections.get_candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         if candidate.consent is not Consent.ASKED or not is_nominating(election, tx.now):
             return None
@@ -159,7 +161,7 @@ class CandidateNominated(Notification):
 
     def render_expired(self, ctx: RenderContext) -> Card:
         """Somebody on the ballot has accepted, whatever they answer to the later offer of a seat."""
-        candidate = ctx.tx.elections.candidate(self.candidate_id)
+        candidate = ctx.tx.elections.get_candidate(self.candidate_id)
         has_stood = candidate.key and candidate.consent is not Consent.WITHDRAWN
         consent = Consent.ACCEPTED if has_stood else candidate.consent
         return _render_ending(ctx.tx, candidate, ctx.l10n.text(_CONSENTS[consent]), ctx.l10n)
@@ -194,7 +196,7 @@ class NomineeAnswered(CandidateNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        candidate = tx.elections.candidate(self.candidate_id)
+        candidate = tx.elections.get_candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         person = tx.people.member(candidate.member_id)
         answer = {
@@ -221,7 +223,7 @@ class SeatOffered(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        candidate = tx.elections.candidate(self.candidate_id)
+        candidate = tx.elections.get_candidate(self.candidate_id)
         if candidate.consent is not Consent.ASKED or not facts.is_vacant(tx, candidate.seat):
             return None
         election = _read_election(tx, candidate)
@@ -237,7 +239,7 @@ class SeatOffered(Notification):
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        candidate = ctx.tx.elections.candidate(self.candidate_id)
+        candidate = ctx.tx.elections.get_candidate(self.candidate_id)
         return _render_ending(ctx.tx, candidate, ctx.l10n.text(_OFFER_ENDINGS[candidate.consent]), ctx.l10n)
 
 
@@ -252,7 +254,7 @@ class CandidateNotSeconded(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        candidate = tx.elections.candidate(self.candidate_id)
+        candidate = tx.elections.get_candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         headline = l10n.text(
             "You cannot stand for election because you were seconded by only {number} of the {needed} "
@@ -277,11 +279,11 @@ class CandidateOutcome(CandidateNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        candidate = tx.elections.candidate(self.candidate_id)
+        candidate = tx.elections.get_candidate(self.candidate_id)
         election = _read_election(tx, candidate)
         if election.state is not ElectionState.SETTLED or candidate.consent is not Consent.ACCEPTED:
             return None
-        in_line = find_place_in_line(candidate, tx.elections.candidates(election.id))
+        in_line = find_place_in_line(candidate, tx.elections.list_candidates(election.id))
         if candidate.seat:
             seat = Strong(facts.name_seat(tx, candidate.seat, l10n))
             outcome = l10n.text("You have been elected to the seat “{seat}”.", Style.NOTICE, seat=seat)
@@ -359,7 +361,7 @@ class ElectionSettled(ElectionNotice):
         election = tx.elections.get(self.election_id)
         if election is None or election.state is not ElectionState.SETTLED:
             return None
-        candidates = tx.elections.candidates(election.id)
+        candidates = tx.elections.list_candidates(election.id)
         body: list[Element] = [l10n.paragraph(*say_seat(tx, c, l10n)) for c in candidates if c.seat]
         buttons = [build_see_button(election, l10n)]
         if empty := list_unfilled_seats(election, candidates):

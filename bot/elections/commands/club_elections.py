@@ -50,7 +50,7 @@ def _list_times(ctx: Context) -> list[tuple[str, str]]:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.tx.community.is_club:
         return open_other_form(ctx, "call-election", {"seats": values.get("office", "")})
-    meeting = None if find_current_meeting(ctx.tx) else ctx.tx.meetings.next()
+    meeting = None if find_current_meeting(ctx.tx) else ctx.tx.meetings.current_or_next()
     profile = next((one for one in ctx.tx.community.profiles if one.election), None)
     is_secret = profile and profile.secrecy is not Secrecy.OPEN
     hint = (
@@ -150,7 +150,7 @@ def _require_early_end(ctx: Context) -> None:
 def close_nominations(ctx: Context) -> Reply:
     election = find_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING:
-        candidates = ctx.tx.elections.candidates(election.id)
+        candidates = ctx.tx.elections.list_candidates(election.id)
         end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, opens=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
         title = ctx.l10n.words("Close nominations now?")

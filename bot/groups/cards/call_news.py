@@ -81,7 +81,7 @@ class CallChangeNotice(ChangeNotice):
         sent = {one.key: at for one, at in latest if (one.kind, one.subject_id) in subjects}
         if ctx.key not in sent:
             return False
-        waiting = (one.prompt for one in ctx.tx.deliveries.list_waiting_for(ctx.reader.id))
+        waiting = (one.prompt for one in ctx.tx.deliveries.list_pending_for(ctx.reader.id))
         is_followed = any((one.kind, one.subject_id) in subjects for one in waiting)
         return is_followed or sent[ctx.key] < max(sent.values())
 
@@ -174,7 +174,7 @@ def _find_replacement(tx: Transaction, cancelled: Call) -> Call | None:
     """The first call or series that a lead has planned since this call was cancelled."""
     if cancelled.cancelled_at is None:
         return None
-    coming = tx.calls.list_coming([cancelled.group_id])
+    coming = tx.calls.list_upcoming([cancelled.group_id])
     announced = (call for call in coming if call.id > cancelled.id and call.series_id in (None, call.id))
     if is_for_everybody(tx, cancelled.group_id):  # a concert does not replace a rehearsal
         announced = (call for call in announced if call.topic == cancelled.topic)
@@ -209,7 +209,9 @@ def _render_changed(ctx: RenderContext, call: Call, outdated: Facts) -> Card | N
 
 def _render_end(tx: Transaction, series: Series, outdated: Facts, l10n: Localizer) -> Card | None:
     """None if it was planned again for the same times."""
-    cancelled = [call for call in tx.calls.list_rest(series.id) if call.cancelled_at == series.ended_at]
+    cancelled = [
+        call for call in tx.calls.list_remaining_in_series(series.id) if call.cancelled_at == series.ended_at
+    ]
     new = _find_replacement(tx, cancelled[0]) if cancelled else None
     again = tx.calls.get_series(new.series_id) if new else None
     heard = outdated.get("pattern", series.pattern.to_text())
@@ -252,6 +254,6 @@ def _render_old_news(ctx: RenderContext, call_id: int) -> Card | None:
 
 def _list_coming_events(ctx: RenderContext, call_id: int) -> list[Event]:
     """The events of a new call, or of the coming calls of a series."""
-    if rest := ctx.tx.calls.list_rest(call_id):
+    if rest := ctx.tx.calls.list_remaining_in_series(call_id):
         return [calls.build_event(ctx.tx, call, ctx.l10n, ctx.url) for call in rest]
     return calls.list_events(ctx, call_id)

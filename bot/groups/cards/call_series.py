@@ -73,7 +73,7 @@ def name_series(tx: Transaction, series: Series, l10n: Localizer) -> str:
 
 
 def list_coming(tx: Transaction, series: Series) -> list[Call]:
-    return [call for call in tx.calls.list_rest(series.id) if call.cancelled_at is None]
+    return [call for call in tx.calls.list_remaining_in_series(series.id) if call.cancelled_at is None]
 
 
 def offer_dates(tx: Transaction, series: Series, l10n: Localizer) -> Button:
@@ -93,7 +93,7 @@ def render_ended(tx: Transaction, series: Series, l10n: Localizer, *more: Text |
 
 def _describe_exceptions(tx: Transaction, series: Series, l10n: Localizer) -> Iterator[Text]:
     """The calls after the next one that do not follow the rhythm."""
-    later = [*dropwhile(lambda call: call.cancelled_at, tx.calls.list_rest(series.id))][1:]
+    later = [*dropwhile(lambda call: call.cancelled_at, tx.calls.list_remaining_in_series(series.id))][1:]
     for call in later:
         if call.cancelled_at is None:
             if series.has_moved(call):

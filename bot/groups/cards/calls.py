@@ -126,7 +126,7 @@ def describe_proposed(call: Call, zone: str, reader: Member, l10n: Localizer) ->
 
 def render_channels(tx: Transaction, call: Call, l10n: Localizer) -> Text | None:
     """Says how many channels would show a call."""
-    count = len(tx.conversations.followers(call.group_id))
+    count = len(tx.conversations.list_followers(call.group_id))
     shown = l10n.count_text(
         "The call will appear in {count} channel.",
         "The call will appear in {count} channels.",

@@ -58,7 +58,7 @@ def render_choice(
 ) -> Iterator[Element]:
     """Each group with its purpose and its button. Of many, those with the latest news come first."""
     if len(groups) > MOST_GROUPS:
-        posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, with_news=True)}
+        posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, skip_empty=True)}
         groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
     for group in groups[:MOST_GROUPS]:
         purpose = l10n.prose(escape_plain_text(find_purpose(tx, group, l10n))).excerpt(LONGEST_PURPOSE)
@@ -161,7 +161,7 @@ class GroupJoined(GroupNotice):
 
 def _has_gone_on(tx: Transaction, group: Group, since: datetime) -> bool:
     """Whether a group has had an update or a call. A welcome that showed each would be edited for ever."""
-    latest = tx.updates.list_latest(group.id, 1, with_news=True)
+    latest = tx.updates.list_latest(group.id, 1, skip_empty=True)
     return any(update.posted_at > since for update in latest) or bool(tx.calls.list_held(group.id, since))
 
 

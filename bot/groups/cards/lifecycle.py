@@ -57,7 +57,7 @@ def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Ite
         yield l10n.say("The mandate was due for review on {at}.", at=since)
     if late := len(classify_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
         yield l10n.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
-    units = tx.memberships.count_represented(life.group.id)
+    units = tx.memberships.count_organisations(life.group.id)
     if units < charter.minimum_units:
         yield l10n.count(
             "{count} organisation is represented, but the mandate requires at least {least}.",
@@ -89,7 +89,7 @@ def render_decision(at: datetime, decision: str, l10n: Localizer) -> Text:
 
 def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """How and why a group has ended or is ending; empty for other groups."""
-    decided = next((step for step in tx.groups.steps(group.id) if step.state in ENDED_STATES), None)
+    decided = next((step for step in tx.groups.list_steps(group.id) if step.state in ENDED_STATES), None)
     if group.state not in ENDED_STATES or decided is None:
         return []
     body: list[Element] = [l10n.paragraph(*_explain_state(tx, group, l10n), style=Style.NOTICE)]
@@ -105,7 +105,7 @@ def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Elemen
 def _explain_state(tx: Transaction, group: Group, l10n: Localizer) -> Spans:
     if group.state not in WINDING_UP_STATES:
         return l10n.say(_MEANS[group.state])
-    waiting = ", ".join(str(vote.id) for vote in tx.votes.open_in(group.id))
+    waiting = ", ".join(str(vote.id) for vote in tx.votes.list_live_in_group(group.id))
     return l10n.say(
         "This group is closing, so nothing new can be added. "
         "Its open votes will still end as planned: {numbers}.",
@@ -128,7 +128,7 @@ def name_with_state(group: Group, l10n: Localizer) -> str:
 
 def render_last_step(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     body: list[Element] = [] if group.state in WAITING else [l10n.paragraph(*_explain_state(tx, group, l10n))]
-    step = next(reversed(tx.groups.steps(group.id)), None)
+    step = next(reversed(tx.groups.list_steps(group.id)), None)
     if step and step.decision:
         body.append(render_decision(step.at, step.decision, l10n))
     if step and step.report:
@@ -137,7 +137,7 @@ def render_last_step(tx: Transaction, group: Group, l10n: Localizer) -> list[Ele
 
 
 def render_steps(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
-    steps = tx.groups.steps(group.id)[-MOST_STEPS:]
+    steps = tx.groups.list_steps(group.id)[-MOST_STEPS:]
     if not steps:
         return []
     lines = (

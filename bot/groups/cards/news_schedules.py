@@ -42,7 +42,7 @@ class ScheduledNewsRequest(Notification):
         schedule = tx.news_schedules.get(group.id)
         if schedule is None or tx.now >= ctx.deadline:
             return None
-        if reader.id in tx.news_schedules.list_muting(group.id):
+        if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
             return None
         if not is_silent(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW):
             return None
@@ -130,7 +130,7 @@ def render_for_group(tx: Transaction, group: Group, reader: Member, l10n: Locali
     buttons: list[Button] = []
     if is_allowed(MemberActor(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
         buttons += offer_changes(group, l10n)
-    if reader.id in tx.news_schedules.list_muting(group.id):
+    if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
         buttons.append(l10n.button("Resume update requests", "unmute-news", group.slug))
     elif not buttons and group.id in tx.memberships.list_group_ids(reader.id):
         buttons.append(l10n.button("Stop asking me", "mute-news", group.slug))

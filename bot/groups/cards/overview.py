@@ -138,4 +138,4 @@ def _build_table(tx: Transaction, people: Iterable[Sequence[Membership]], l10n: 
 
 
 def render_links(tx: Transaction, group: Group, l10n: Localizer) -> list[Text]:
-    return [l10n.paragraph(Link(link.title, link.url)) for link in tx.groups.links(group.id)]
+    return [l10n.paragraph(Link(link.title, link.url)) for link in tx.groups.list_links(group.id)]

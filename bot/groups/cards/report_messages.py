@@ -136,7 +136,7 @@ class ReportReminder(GroupLeadReminder):
         """Explains why somebody is asked who does not lead the group."""
         if Role.LEAD in held:
             return ()
-        asked = ctx.tx.messages.sending_times((self.name,), self.group_id, ctx.deadline)
+        asked = ctx.tx.messages.map_times_for_deadline((self.name,), self.group_id, ctx.deadline)
         others = (len(sent) for reader, sent in asked.items() if reader != ctx.reader.id)
         if max(others, default=0) < MAX_UNANSWERED_REMINDERS:
             return ()
@@ -216,7 +216,7 @@ def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_po
 
 def _find_asked_meeting(ctx: RenderContext) -> Meeting | None:
     """The meeting that a request was for, even if it has moved or is cancelled."""
-    moves = ctx.tx.meetings.moves_since(ctx.due_at - MAX_ADVANCE)
+    moves = ctx.tx.meetings.list_moves_since(ctx.due_at - MAX_ADVANCE)
     moved = {move.meeting_id for move in moves if move.was == ctx.deadline}
     found = (one for one in ctx.tx.meetings.all() if one.starts_at == ctx.deadline or one.id in moved)
     return min(found, key=lambda one: one.dropped_at is not None, default=None)

@@ -98,7 +98,7 @@ def render_whole_report(tx: Transaction, report: Update, l10n: Localizer, url: s
 def render_attached(
     tx: Transaction, updates: Sequence[Update], l10n: Localizer, url: str
 ) -> Iterator[Element]:
-    tx.read_people(updates)
+    tx.preload_people(updates)
     for update in updates:
         yield l10n.paragraph(Strong(write_day(tx, update, l10n)), " · ", name_author(tx, update, l10n))
         yield l10n.prose(update.markdown)

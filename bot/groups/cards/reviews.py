@@ -59,11 +59,11 @@ class MandateReviewReminder(GroupMandateReminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        in_force = tx.mandates.all_current()
+        in_force = tx.mandates.map_current()
         for group in list_active_groups(tx):
             mandate = in_force.get(group.id)
             if mandate and group.state is not GroupState.UNDER_REVIEW:
-                due = find_review_date(mandate.since, tx.groups.steps(group.id), mandate.charter.review)
+                due = find_review_date(mandate.since, tx.groups.list_steps(group.id), mandate.charter.review)
                 yield Deadline(group.id, due, due + REVIEWED_WITHIN, unchanged_since=due)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -96,7 +96,7 @@ class MandateRenewalReminder(GroupMandateReminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        in_force = tx.mandates.all_current()
+        in_force = tx.mandates.map_current()
         for group in list_active_groups(tx):
             mandate = in_force.get(group.id)
             over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now

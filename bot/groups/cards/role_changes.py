@@ -118,7 +118,7 @@ def _explain_organisation(tx: Transaction, group: Group, organisation_id: int, l
 
 
 def _explain_open_votes(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Text]:
-    if tx.votes.open_in(group.id):
+    if tx.votes.list_live_in_group(group.id):
         yield l10n.text(
             "The voter list and the quorum stay the same for votes that are already open. "
             "Votes already cast still count."

@@ -91,7 +91,7 @@ def _choose_group(ctx: Context) -> Group:
     authorise_announcing(ctx, group)
     if group.state in FINAL_GROUP_STATES:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
-    if not (ctx.member.organisation_id or ctx.tx.organisations.all()):
+    if not (ctx.member.organisation_id or ctx.tx.organisations.all_listed()):
         raise Refusal("{group} has no members yet.", group=group)
     return group
 

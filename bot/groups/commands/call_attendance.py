@@ -46,7 +46,7 @@ EXPECTED = Param(
 
 
 def _list_own_calls(ctx: Context) -> list[tuple[str, str]]:
-    return describe_calls(ctx, ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member)))
+    return describe_calls(ctx, ctx.tx.calls.list_upcoming(list_call_group_ids(ctx.tx, ctx.member)))
 
 
 OWN_CALL = replace(CALL, options=_list_own_calls, can_name_by_day=False)
@@ -64,7 +64,7 @@ def list_calls(ctx: Context) -> Reply:
     """The title says when the next call is. Only a group's own list has all calls of a series."""
     group = ctx.optional_group()
     own = list_own_group_ids(ctx) or {listed.id for listed in ctx.tx.groups.all()}
-    coming = ctx.tx.calls.list_coming([group.id] if group else {*own, ctx.tx.groups.plenary.id})
+    coming = ctx.tx.calls.list_upcoming([group.id] if group else {*own, ctx.tx.groups.plenary.id})
     can_plan = ctx.may_run_group(group.id) if group else list_run_groups(ctx)
     plan = (
         ctx.button("Schedule a call", "call", *([group.slug] if group else []), form=True)
@@ -101,7 +101,7 @@ def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> I
     """Each call with its buttons. The next call of a series also has its rhythm."""
     l10n = ctx.l10n
     own = list_call_group_ids(ctx.tx, ctx.member)
-    missed = ctx.tx.calls.list_missed(ctx.member.id, shown)
+    missed = ctx.tx.calls.list_declined_by(ctx.member.id, shown)
     running = {series.id: series for series in ctx.tx.calls.list_series({call.group_id for call in shown})}
     for call in shown:
         if call is shown[0]:

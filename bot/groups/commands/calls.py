@@ -140,7 +140,7 @@ def _require_calls(ctx: Context, group: Group) -> None:
 def _plan(ctx: Context, group: Group, time: CallTime, details: Details) -> Reply:
     """Adds a call or a series. If the group has a call at that time, that one gets the given values."""
     wake_group(ctx.tx, group.id)
-    coming = ctx.tx.calls.list_coming([group.id])
+    coming = ctx.tx.calls.list_upcoming([group.id])
     ctx.pinned_values["group"] = group.slug
     if same := next((call for call in coming if call.starts_at == time.starts_at), None):
         if time.rhythm:

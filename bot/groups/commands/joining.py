@@ -165,7 +165,7 @@ def _offer_observing(ctx: Context, group: Group) -> Button | None:
 
 
 def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
-    ctx.tx.join_wishes.keep(ctx.member.id, group.id, role)
+    ctx.tx.join_wishes.add(ctx.member.id, group.id, role)
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_waiting(ctx.tx, claim, ctx.l10n))
     if step := explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email):
@@ -215,7 +215,7 @@ def leave(ctx: Context) -> Reply:
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
     ctx.propose(ctx.l10n.words("Leave {group}?", group=group), yes=ctx.l10n.words("Leave group"))
-    if ctx.tx.join_wishes.drop(ctx.member.id, group.id):
+    if ctx.tx.join_wishes.delete(ctx.member.id, group.id):
         return ctx.show(ctx.l10n.words("Your request to join {group} has been cancelled", group=group))
     ctx.authorise(Action.TAKE_PART)
     held = list_held_roles(ctx.tx, group.id, ctx.member.id)

@@ -218,7 +218,7 @@ def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _is_formal(ctx, group) and not (ctx.text("decision") and is_explained):
         return _ask_for_missing(ctx)
     ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
-    state = ending if ctx.tx.votes.open_in(group.id) else FINAL_STATE_AFTER[ending]
+    state = ending if ctx.tx.votes.list_live_in_group(group.id) else FINAL_STATE_AFTER[ending]
     decision = read_decision(ctx, group)
     reply = _take_step(
         ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
@@ -325,7 +325,7 @@ def prolong(ctx: Context) -> Reply:
     groups = list_outdated_groups(ctx.tx)
     day = _read_later_day(ctx, date.min)
     decision = ctx.l10n.words("Extended by the secretariat")
-    in_force = ctx.tx.mandates.all_current()
+    in_force = ctx.tx.mandates.map_current()
     for group in groups:
         ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())

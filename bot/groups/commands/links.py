@@ -67,7 +67,7 @@ def show_or_add_links(ctx: Context) -> Reply:
         _replace_links(ctx, group, _read_links(ctx, words))
     elif words:
         added = _read_links(ctx, words)
-        _store_links(ctx, group, [*ctx.tx.groups.links(group.id), *added])
+        _store_links(ctx, group, [*ctx.tx.groups.list_links(group.id), *added])
         ctx.propose(
             ctx.l10n.words("Add these links to {group}?", group=group),
             *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in added),
@@ -79,7 +79,7 @@ def show_or_add_links(ctx: Context) -> Reply:
 def _read_saved_links(ctx: Context) -> StoredValues:
     group = ctx.group()
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    return StoredValues({"links": _write_links(ctx.tx.groups.links(group.id))})
+    return StoredValues({"links": _write_links(ctx.tx.groups.list_links(group.id))})
 
 
 def _write_links(links: Iterable[GroupLink]) -> str:
@@ -108,7 +108,7 @@ def edit_links(ctx: Context) -> Reply:
     """Only its form replaces the links. Typed ones appear in that form, below the stored ones."""
     group = ctx.group()
     if "links" not in ctx.request.args.fields:
-        lines = (_write_links(ctx.tx.groups.links(group.id)), ctx.text("links"))
+        lines = (_write_links(ctx.tx.groups.list_links(group.id)), ctx.text("links"))
         return Reply(open_form(ctx, {"group": group.slug, "links": "\n".join(filter(None, lines))}))
     _replace_links(ctx, group, _read_links(ctx, ctx.text("links")))
     return _show_links(ctx, group)
@@ -117,7 +117,7 @@ def edit_links(ctx: Context) -> Reply:
 def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
     """Asks before it removes a link, unless the form says which links it has shown."""
     addresses = {link.url for link in wanted}
-    removed = [link for link in ctx.tx.groups.links(group.id) if link.url not in addresses]
+    removed = [link for link in ctx.tx.groups.list_links(group.id) if link.url not in addresses]
     _store_links(ctx, group, wanted)
     if removed and SEEN_DIGESTS_FIELD not in ctx.request.args.fields:
         ctx.confirm(

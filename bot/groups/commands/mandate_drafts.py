@@ -147,7 +147,7 @@ def amend(ctx: Context) -> Reply:
     if not fields:
         return Reply(open_form(ctx, ctx.raw_values))
     original = ctx.tx.community.languages[0]
-    earlier = [version.charter for version in ctx.tx.mandates.versions(group.id)]
+    earlier = [version.charter for version in ctx.tx.mandates.list_versions(group.id)]
     charter = (
         revise_charter(base, fields, original, earlier)
         if language == original

@@ -178,7 +178,7 @@ def offer_next_group(ctx: Context, draft: UpdateDraft, update: Update) -> Button
 
 def find_copy(ctx: Context, update: Update, group: Group) -> Update | None:
     """The update with which its author has told another group the same."""
-    recent = ctx.tx.updates.since(update.posted_at - NEXT_DAY, [group.id])
+    recent = ctx.tx.updates.list_since(update.posted_at - NEXT_DAY, [group.id])
     return next((one for one in recent if (one.member_id, one.text) == (update.member_id, update.text)), None)
 
 
@@ -260,7 +260,7 @@ def note_no_news(ctx: Context) -> Reply:
         [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
     )
     for silent in groups:
-        if ctx.member.id not in ctx.tx.updates.list_writers(silent.id, ctx.now - DUPLICATE_WINDOW):
+        if ctx.member.id not in ctx.tx.updates.list_author_ids(silent.id, ctx.now - DUPLICATE_WINDOW):
             publishing.add_update(ctx, silent, UpdateContent())
     listed = ctx.muted(
         "This counts as participation. The list of updates will show “Nothing to report” next to your name."

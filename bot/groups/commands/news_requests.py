@@ -75,7 +75,7 @@ def _find_audience(ctx: Context) -> Audience:
 
 
 def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
-    ctx.tx.read_people(member_ids)
+    ctx.tx.preload_people(member_ids)
     return sorted(
         map(ctx.tx.people.member, member_ids), key=lambda person: (person.name.casefold(), person.id)
     )

@@ -107,7 +107,7 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
         require_active(group, ctx.language)
     before = ctx.tx.news_schedules.get(group.id)
     if before and before.begins != schedule.begins:
-        ctx.tx.deliveries.take_back(ScheduledNewsRequest.name, group.id)
+        ctx.tx.deliveries.delete_untried(ScheduledNewsRequest.name, group.id)
     ctx.tx.news_schedules.save(schedule)
     return ctx.show(
         ctx.l10n.words("Recurring update request set up for {group}", group=group),
@@ -142,7 +142,7 @@ def end_schedule(ctx: Context) -> Reply:
         title = ctx.l10n.words("Stop the recurring update request for {group}?", group=group)
         ctx.confirm(title, *cards.render_schedule(schedule, ctx.l10n), yes=ctx.l10n.words("Stop requests"))
         ctx.tx.news_schedules.delete(group.id)
-        ctx.tx.deliveries.take_back(ScheduledNewsRequest.name, group.id)
+        ctx.tx.deliveries.delete_untried(ScheduledNewsRequest.name, group.id)
     title = ctx.l10n.words("{group} has no recurring update request", group=group)
     return ctx.show(title, ctx.button("View group", "show", group.slug))
 
@@ -224,7 +224,7 @@ def show_answers(ctx: Context) -> Reply:
 def _find_last_round(ctx: Context) -> Mapping[int, datetime]:
     """When each person got the latest request. Time zones and weekends spread it over some days."""
     kinds = (ScheduledNewsRequest.name, REQUEST_KIND)
-    sent = ctx.tx.messages.find_times_since(kinds, ctx.group().id, ctx.now - LOOKS_BACK)
+    sent = ctx.tx.messages.map_times_since(kinds, ctx.group().id, ctx.now - LOOKS_BACK)
     latest = max((times[-1] for times in sent.values()), default=ctx.now)
     return {member_id: times[-1] for member_id, times in sent.items() if latest - times[-1] < OPEN_FOR}
 

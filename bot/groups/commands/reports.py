@@ -145,7 +145,7 @@ def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
 
 
 def _show_report(ctx: Context, group: Group) -> Reply:
-    meetings = filter(None, (ctx.tx.meetings.next(), ctx.tx.meetings.last()))
+    meetings = filter(None, (ctx.tx.meetings.current_or_next(), ctx.tx.meetings.current_or_last()))
     for meeting in meetings:
         if report := ctx.tx.updates.find_report(group.id, meeting.id):
             card = render_update(ctx.tx, report, ctx.l10n, ctx.url)

@@ -64,7 +64,7 @@ def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
     latest = (
         u
         for group in groups
-        for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, with_news=True, with_announcements=True)
+        for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, skip_empty=True, with_announcements=True)
     )
     hideable = (u for u in latest if u.withdrawn_at is None and not u.is_publication)
     shown = sorted(hideable, key=lambda update: -update.id)
@@ -114,7 +114,7 @@ def _read_saved_update(ctx: Context) -> StoredValues | None:
         "text": update.markdown or ctx.l10n.name("update", "nothing to report"),
         "objective": objective if objective in dict(_list_objectives(ctx)) else "",
     }
-    earlier = ctx.tx.updates.earlier_wordings(update.id)
+    earlier = ctx.tx.updates.list_earlier_texts(update.id)
     return StoredValues(values, ctx.member.name, earlier[-1].until if earlier else None)
 
 

@@ -34,7 +34,7 @@ def render_first_steps(
 def _offer_channel(tx: Transaction, here: ConversationKey, l10n: Localizer) -> Button | Text | None:
     """How to show the meetings in a channel, unless one shows them. A button works only in that channel."""
     plenary = tx.groups.plenary
-    if here.platform is Platform.WEB or tx.conversations.followers(plenary.id):
+    if here.platform is Platform.WEB or tx.conversations.list_followers(plenary.id):
         return None
     if here.personal:
         return l10n.text(

@@ -48,7 +48,7 @@ def render_start(
         *render_part(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
         *render_part(lambda: _render_call_for_everybody(tx, l10n), []),
     ]
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     if meeting:
         is_asked = any(button.command == "attend" for duty in duties for button in duty.buttons)
         body += [

@@ -67,7 +67,7 @@ def set_quiet_hours(ctx: Context) -> Reply:
         weekends = weekends or not ctx.member.hours.weekends
     wanted = _read_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
     ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
-    ctx.tx.deliveries.hurry(ctx.member.id)
+    ctx.tx.deliveries.make_due_for_member(ctx.member.id)
     free = find_weekend(ctx.member.zone)
     days = ctx.muted(FREE[free]) if weekends else ctx.muted("Reminders can arrive on any day of the week.")
     ctx.propose(
@@ -173,6 +173,6 @@ def snooze(ctx: Context) -> Reply:
 
 def _set_snooze(ctx: Context, until: datetime | None) -> None:
     ctx.tx.people.set(ctx.member.id, snoozed_until=until)
-    ctx.tx.deliveries.hurry(ctx.member.id)
+    ctx.tx.deliveries.make_due_for_member(ctx.member.id)
     payload = {"until": until.isoformat()} if until else {}
     ctx.log("snoozed", Key.MEMBER.of(ctx.member.id), **payload)

@@ -126,7 +126,7 @@ def set_name(ctx: Context) -> Reply:
         ctx.l10n.text("Your name will be shown to others as {name}.", name=Strong(new_name)),
         yes=ctx.l10n.words("Change my name"),
     )
-    ctx.tx.people.correct(ctx.member.id, name=new_name)
+    ctx.tx.people.override_profile(ctx.member.id, name=new_name)
     ctx.log("entry-corrected", Key.MEMBER.of(ctx.member.id), changed="name")
     return ctx.done(
         "Name",
@@ -155,7 +155,7 @@ LANGUAGE = Param("language", Takes.WORD, "Language", options=_list_languages)
 def set_language(ctx: Context) -> Reply:
     """Sets the reader's language, which the answer uses already."""
     code = read_language(ctx, ctx.text("language"))
-    ctx.tx.people.correct(ctx.member.id, language=code)
+    ctx.tx.people.override_profile(ctx.member.id, language=code)
     ctx.l10n = ctx.localizers(code)
     ctx.propose(
         ctx.l10n.words("Change your language to {language}?", language=ctx.l10n.name("language", code)),
@@ -188,7 +188,7 @@ def set_zone(ctx: Context) -> Reply:
     zone = parse_zone(ctx.text("zone"))
     title = ctx.l10n.words("Change your time zone to {zone}?", zone=zone)
     ctx.propose(title, yes=ctx.l10n.words("Change my time zone"))
-    ctx.tx.people.correct(ctx.member.id, zone=zone)
+    ctx.tx.people.override_profile(ctx.member.id, zone=zone)
     return ctx.done(
         "Time zone",
         ctx.l10n.text("Your time zone is {zone}.", zone=Strong(zone)),

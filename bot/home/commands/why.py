@@ -92,7 +92,7 @@ def explain_why(ctx: Context) -> Reply:
 def _explain_messages(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     body: list[Element] = []
-    waiting = ctx.tx.deliveries.list_waiting_for(ctx.member.id)
+    waiting = ctx.tx.deliveries.list_pending_for(ctx.member.id)
     sent = [
         PlannedPrompt(prompt, PromptState.SENT, at)
         for prompt, at in ctx.tx.messages.list_sent_to(ctx.member.id, LOOKED_AT)

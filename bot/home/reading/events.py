@@ -53,7 +53,7 @@ class Events:
         self._line = line
         self._ctx = line.ctx
         self._dates = dates
-        self._meeting = line.ctx.tx.meetings.next()
+        self._meeting = line.ctx.tx.meetings.current_or_next()
         self._says_meeting = not pair_words(line).keys().isdisjoint(line.texts)
 
     @cached_property
@@ -65,7 +65,7 @@ class Events:
         group_ids = named_ids or list_call_group_ids(tx, self._ctx.member)
         if self._says_meeting:  # a call for all members is no meeting
             group_ids = group_ids - {tx.groups.plenary.id}
-        coming = [*tx.calls.list_coming(group_ids)]
+        coming = [*tx.calls.list_upcoming(group_ids)]
         every = (*coming, *list_later_calls(tx, group_ids)) if self._dates.day else ()
         return coming, [call for call in every if self._write_day(call.starts_at) == self._dates.day]
 

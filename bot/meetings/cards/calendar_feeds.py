@@ -44,7 +44,9 @@ def list_own(tx: Transaction, member: Member, l10n: Localizer, url: str, *, sees
         for event in list_events(tx, meeting, l10n, url, link=True)
     ]
     groups = list_call_group_ids(tx, member)
-    events += [calls.build_event(tx, call, l10n, url) for call in tx.calls.list_recent(groups, tx.now - KEPT)]
+    events += [
+        calls.build_event(tx, call, l10n, url) for call in tx.calls.list_ending_after(groups, tx.now - KEPT)
+    ]
     return [*events, *_list_votes(tx, member, l10n, url), *_list_actions(tx, member, l10n, url)]
 
 
@@ -77,7 +79,7 @@ def list_events(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *,
             session.dropped_at is not None,
         )
 
-    return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, dropped=True)]
+    return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, with_cancelled=True)]
 
 
 def _list_votes(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:

@@ -45,7 +45,7 @@ def _build_session_event(tx: Transaction, session: Session, l10n: Localizer, url
 def _name_removed(tx: Transaction, entry: CalendarEntry, member: Member, l10n: Localizer, url: str) -> str:
     """Somebody who has left does not get an event's title, because it may be new to them."""
     if entry.group_id and is_for_everybody(tx, entry.group_id):
-        recent = tx.calls.list_recent([entry.group_id], tx.now) if member.is_in_community else ()
+        recent = tx.calls.list_ending_after([entry.group_id], tx.now) if member.is_in_community else ()
         names = (calls.name_call(tx, call, l10n) for call in recent if call.uid == entry.uid)
         return next(names, l10n.words("Call for all members"))
     if entry.group_id:
@@ -121,7 +121,7 @@ def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
 
 def _is_replaced(tx: Transaction, entry: CalendarEntry) -> bool:
     """Whether the group has another call at the time of a cancelled one."""
-    coming = tx.calls.list_coming([entry.group_id]) if entry.group_id else ()
+    coming = tx.calls.list_upcoming([entry.group_id]) if entry.group_id else ()
     return any(call.starts_at == entry.starts_at for call in coming)
 
 

@@ -173,7 +173,7 @@ def _describe_sites(tx: Transaction, meeting: Meeting, changed: Facts, l10n: Loc
 
 
 def _describe_sessions(tx: Transaction, meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator[News]:
-    for session in tx.sessions.of_meeting(meeting.id, dropped=True):
+    for session in tx.sessions.of_meeting(meeting.id, with_cancelled=True):
         heard = changed.get(Fact.SESSION.of(session.id))
         was = datetime.fromisoformat(heard) if heard else session.starts_at
         if max(was, session.ends_at) <= tx.now:

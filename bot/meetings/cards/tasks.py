@@ -172,7 +172,7 @@ def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
 def _list_ending_mandates(
     tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer
 ) -> Iterator[Task]:
-    mandates = tx.mandates.all_current()
+    mandates = tx.mandates.map_current()
     names = [
         group.name_in(l10n.language)
         for group in missing.mandates

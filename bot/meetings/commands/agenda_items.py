@@ -74,7 +74,7 @@ def refuse_closed(ctx: Context, meeting: Meeting) -> None:
 
 
 def _list_items(ctx: Context) -> list[tuple[str, str]]:
-    meeting = ctx.tx.meetings.next()
+    meeting = ctx.tx.meetings.current_or_next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else []
     return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in items]
 

@@ -241,7 +241,7 @@ def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
     """The organisations in a list. A name may contain a comma."""
     parts = [part.strip(_AROUND_NAME) for part in names.split(",")] if names or not is_submitted(ctx) else []
     organisations = []
-    numbered = {f"#{o.id}": o for o in ctx.tx.organisations.all()}
+    numbered = {f"#{o.id}": o for o in ctx.tx.organisations.all_listed()}
     while parts:
         longest = 1 if parts[0] in numbered else len(parts)
         for length in range(longest, 0, -1):

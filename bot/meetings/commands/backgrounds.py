@@ -206,7 +206,7 @@ def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
         case BackgroundSubject.VOTE:
             return _check_vote(ctx, find_visible_vote(ctx.with_values(vote=number), NotAllowed))
         case BackgroundSubject.ITEM:
-            return _check_item(ctx, find_item(ctx, number, ctx.tx.meetings.next()))
+            return _check_item(ctx, find_item(ctx, number, ctx.tx.meetings.current_or_next()))
 
 
 def _check_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
@@ -282,7 +282,7 @@ def _offer_way_back(ctx: Context, about: BackgroundSubject, subject_id: int) -> 
 
 
 def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
-    meeting = ctx.tx.meetings.next()
+    meeting = ctx.tx.meetings.current_or_next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
     return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in own]
@@ -300,7 +300,7 @@ _TITLE = Param("title", Takes.LINE, "Title", optional=True)
 def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     shown = dict(values)
     if read_number(values.get("item", "")):
-        shown["item"] = str(find_item(ctx, values["item"], ctx.tx.meetings.next()).id)
+        shown["item"] = str(find_item(ctx, values["item"], ctx.tx.meetings.current_or_next()).id)
     if not ctx.stores_files:
         params = (_PLACE, replace(_LINK, optional=False), replace(_TITLE, optional=False))
     else:
@@ -311,7 +311,7 @@ def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _require_next_meeting(ctx: Context) -> None:
     ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
-    require_planned(ctx.tx.meetings.next())
+    require_planned(ctx.tx.meetings.current_or_next())
 
 
 @router.command(
@@ -328,7 +328,7 @@ def _require_next_meeting(ctx: Context) -> None:
 )
 def paper(ctx: Context) -> Reply:
     """Adds a link or files to an item, or proposes an item for them."""
-    meeting = require_planned(ctx.tx.meetings.next())
+    meeting = require_planned(ctx.tx.meetings.current_or_next())
     with blame_parameter("link"):
         linked = rules.check_paper(ctx.text("title"), ctx.text("link"))
     files = list_offered_files(ctx)

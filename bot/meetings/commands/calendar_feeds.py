@@ -36,7 +36,7 @@ def calendar(ctx: Context) -> Reply:
     """Shows the calendars. “new” gives the private one a new address, “stop” ends it."""
     word = ctx.text("answer")
     if ctx.is_word_for("choice", "new", word):
-        is_first_guess = ctx.request.is_guess and not ctx.tx.feeds.created_at(ctx.member.id)
+        is_first_guess = ctx.request.is_guess and not ctx.tx.feeds.find_creation_time(ctx.member.id)
         return _show_calendars(ctx) if is_first_guess else _give_address(ctx)  # a second address asks first
     if ctx.is_word_for("choice", "stop", word):
         return _switch_off(ctx)
@@ -66,7 +66,7 @@ def _render_address(ctx: Context, path: str) -> Text:
 
 def _render_own(ctx: Context) -> list[Element | Button]:
     new = ctx.button("New private link", "calendar", "new", style=Style.PRIMARY)
-    if since := ctx.tx.feeds.created_at(ctx.member.id):
+    if since := ctx.tx.feeds.find_creation_time(ctx.member.id):
         return [
             ctx.l10n.text(
                 "The private link to your personal calendar was created on {at} and cannot be shown again. "
@@ -86,7 +86,7 @@ def _render_own(ctx: Context) -> list[Element | Button]:
 
 
 def _confirm_ending(ctx: Context, title: str, yes: str) -> None:
-    if ctx.tx.feeds.created_at(ctx.member.id):
+    if ctx.tx.feeds.find_creation_time(ctx.member.id):
         loss = ctx.l10n.text("Calendars that use the current link will no longer be updated.")
         ctx.confirm(title, loss, yes=yes, erases=True)
 

@@ -85,7 +85,7 @@ def add_guests(ctx: Context) -> Reply:
         raise Refusal("A meeting can have at most {limit} guests.", limit=MAX_GUESTS)
     for name in names:
         if guest := known.get(fold_text(name)):
-            ctx.tx.guests.mark(guest.id, presence or guest.presence)
+            ctx.tx.guests.set_presence(guest.id, presence or guest.presence)
         else:
             ctx.tx.guests.add(meeting.id, name, presence)
     ctx.log("guests-added", Key.MEETING.of(meeting.id), count=len(names))
@@ -183,7 +183,7 @@ def erase_guests(ctx: Context) -> Reply:
     if ctx.has_chosen_variant:
         require_open_list(ctx)
         for guest in guests:
-            ctx.tx.guests.mark(guest.id, Presence.ABSENT)
+            ctx.tx.guests.set_presence(guest.id, Presence.ABSENT)
     plan_indexing(ctx.tx)
     ctx.log("guests-erased", Key.MEETING.of(meeting.id), count=len(guests))
     title = l10n.count_words("{count} name erased", "{count} names erased", len(guests))

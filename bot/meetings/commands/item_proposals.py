@@ -36,7 +36,7 @@ def _takes_items(ctx: Context, meeting: Meeting) -> bool:
 
 def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """If the next meeting's agenda is closed, the reader must choose another meeting."""
-    meeting = ctx.tx.meetings.next()
+    meeting = ctx.tx.meetings.current_or_next()
     is_next_closed = meeting is not None and not _takes_items(ctx, meeting)
     can_edit = meeting is not None and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
     params = tuple(param for param in ctx.command.params if can_edit or param is not REPEAT)
@@ -152,7 +152,7 @@ def _say_who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
 
 def _find_meeting(ctx: Context) -> Meeting:
     """The coming meeting for which an item is proposed. Refuses if its agenda is closed."""
-    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.next())
+    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.current_or_next())
     if not meeting.is_ahead(ctx.now):
         raise Refusal(
             "{meeting} has ended or been cancelled.", meeting=meeting, remedy="Choose an upcoming meeting."

@@ -106,7 +106,7 @@ def mark_guests(ctx: Context, meeting: Meeting, guests: Mapping[Guest, bool], pl
     """`guests` says whether each has come. Those who have are marked at `place`."""
     marked = {guest: place if has_come else Presence.ABSENT for guest, has_come in guests.items()}
     for guest, how in marked.items():
-        ctx.tx.guests.mark(guest.id, how)
+        ctx.tx.guests.set_presence(guest.id, how)
     if marked:
         ctx.log("guests-marked", Key.MEETING.of(meeting.id), count=len(marked))
         follow_changed_entry(ctx.tx, meeting.id)
@@ -146,7 +146,9 @@ def follow_marks(
     for organisation in changed:
         register_organisation(ctx, meeting, organisation, _WAYS[how], source=_ROLL_CALL)
         if organisation.person_id is not None:  # their own answer decides whether they get the meeting's news
-            ctx.tx.sign_ups.follow_mark(meeting.id, organisation.id, _WAYS[how], organisation.person_id)
+            ctx.tx.sign_ups.set_answer_from_attendance(
+                meeting.id, organisation.id, _WAYS[how], organisation.person_id
+            )
     return changed
 
 

@@ -100,16 +100,16 @@ def _restore(ctx: Context, meeting_id: int, difference: Difference) -> None:
         case FactKind.PLACE:
             ctx.tx.meetings.set_place(meeting_id, expect(sent).text or "")
         case FactKind.ATTENDANCE:
-            ctx.tx.attendance.keep_first(meeting_id, int(expect(sent).detail))
+            ctx.tx.attendance.delete_after_first(meeting_id, int(expect(sent).detail))
         case FactKind.APOLOGY:
             _restore_apology(ctx, meeting_id, difference)
         case FactKind.GUEST:
-            ctx.tx.guests.mark(int(key), Presence(sent.detail) if sent else Presence.ABSENT)
+            ctx.tx.guests.set_presence(int(key), Presence(sent.detail) if sent else Presence.ABSENT)
 
 
 def _restore_apology(ctx: Context, meeting_id: int, difference: Difference) -> None:
     if difference.after:
-        ctx.tx.sign_ups.drop_late_apology(int(difference.after.key))
+        ctx.tx.sign_ups.delete_late_apology(int(difference.after.key))
     if sent := difference.before:
         ctx.tx.sign_ups.add_late_apology(meeting_id, int(sent.detail), expect(sent.member_id))
 
@@ -130,4 +130,4 @@ def _restore_text(ctx: Context, meeting_id: int, name: str, sent: MinutedFact | 
     if sent:
         ctx.tx.minute_texts.set(meeting_id, MinuteText(key, language, sent.text, sent.detail), ctx.member.id)
     else:
-        ctx.tx.minute_texts.drop(meeting_id, key, language)
+        ctx.tx.minute_texts.delete(meeting_id, key, language)

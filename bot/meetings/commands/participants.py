@@ -226,7 +226,7 @@ def withdraw_apology(ctx: Context) -> Reply:
                 person=person.name,
             )
         for number in own:
-            ctx.tx.sign_ups.drop_late_apology(number)
+            ctx.tx.sign_ups.delete_late_apology(number)
         ctx.log("apology-withdrawn", Key.MEETING.of(meeting.id), member=person.id)
     title = ctx.l10n.words("Apologies withdrawn: {names}", names=_join_names(ctx, people))
     return show_changed_list(ctx, meeting, title)
@@ -243,7 +243,7 @@ def _read_people(ctx: Context) -> list[Member]:
 def _enter_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], how: Attendance) -> None:
     before = {
         (one.member_id, one.organisation_id): one.attendance
-        for one in ctx.tx.sign_ups.list_stated(meeting.id)
+        for one in ctx.tx.sign_ups.list_explicit_answers(meeting.id)
     }
     changed = [one for one in people if before.get((one.id, expect(one.organisation_id))) is not how]
     for person in changed:

@@ -56,7 +56,7 @@ MINUTES_TO_VOTE = (2, 5)
 
 
 def _find_item(ctx: Context) -> Item:
-    meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.last()
+    meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.current_or_last()
     item = decisions.find_item_meant(ctx, ctx.text("item"), meeting)
     if item is None:
         raise Refusal("No agenda item has been started yet.").offer("Agenda", "agenda")
@@ -214,7 +214,7 @@ def ask_room(ctx: Context) -> Reply:
         return preview
     ctx.confirm(preview.title, *preview.body, yes=preview.yes)
     draft = create_draft(ctx, plenary, profile, rule)
-    ctx.tx.votes.put_under(draft.id, item.id)
+    ctx.tx.votes.set_agenda_item(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
     warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.l10n)
     return ctx.done("The vote is open", *warning, ctx.button("Details", "vote", str(vote.id)))
@@ -239,7 +239,7 @@ def _require_under_way(ctx: Context, meeting: Meeting) -> None:
 
 
 def _find_meeting_to_end(ctx: Context) -> Meeting:
-    at_hand = find_current_meeting(ctx.tx) or ctx.tx.meetings.next()
+    at_hand = find_current_meeting(ctx.tx) or ctx.tx.meetings.current_or_next()
     meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(at_hand)
     if meeting.adjourned_at is None:
         _require_under_way(ctx, meeting)
@@ -277,7 +277,7 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
             ctx.tx.sessions.change(session, replace(session.sitting, ends_at=ctx.now))
     with announce_changes(ctx, read_meeting(ctx.tx, meeting.id)):
         for _, session in later:
-            ctx.tx.sessions.drop(session)
+            ctx.tx.sessions.cancel(session)
     ctx.tx.meetings.adjourn(meeting.id)
     follow_sessions(ctx, meeting)
     ctx.log("meeting-ended", Key.MEETING.of(meeting.id))

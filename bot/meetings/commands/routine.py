@@ -36,7 +36,7 @@ def hold_step(ctx: Context) -> Reply:
     if not numbers:
         raise Refusal("No further action is needed.").offer("Meetings", "meetings")
     for number in numbers:
-        if ctx.tx.routine.find_hold(routine, number) is None:
+        if ctx.tx.routine.find_hold_time(routine, number) is None:
             ctx.tx.routine.hold(routine, number)
             subject = Key.VOTE if routine is Routine.FINAL else Key.MINUTES
             ctx.log("routine-held", subject.of(number), step=routine.value)

@@ -265,7 +265,7 @@ def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
     name = rescheduling.name_with_meeting(ctx.tx, session, ctx.l10n)
     title = _write_title(ctx, session)
     with announce_changes(ctx, before):
-        ctx.tx.sessions.drop(session)
+        ctx.tx.sessions.cancel(session)
     meeting = _follow_change(ctx, before, session)
     ctx.confirm(
         ctx.l10n.words("Cancel “{name}”?", name=title),

@@ -213,8 +213,8 @@ def store_answer(
     registration = store.registration(meeting.id, organisation.id)
     answers = dict(store.answers(meeting.id, organisation.id))
     if registration and registration.member_id in answers:  # earlier versions stored it nowhere else
-        store.answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
-    store.answer(meeting.id, organisation.id, how, person.id)
+        store.set_answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
+    store.set_answer(meeting.id, organisation.id, how, person.id)
     answers[person.id] = how
     together = min(answers.values(), key=list(Attendance).index)
     if together is not Attendance.NO or organisation.is_person:
@@ -322,7 +322,7 @@ def sign_off(ctx: Context) -> Reply:
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
     attendees = list_attendees(ctx.tx, meeting, organisation.id)
     for member_id in attendees:
-        ctx.tx.sign_ups.answer(meeting.id, organisation.id, Attendance.NO, member_id)
+        ctx.tx.sign_ups.set_answer(meeting.id, organisation.id, Attendance.NO, member_id)
     register_organisation(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
         readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}

@@ -171,7 +171,7 @@ def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
             "Move that session to another venue or cancel it first."
         )
     with announce_changes(ctx, meeting):
-        ctx.tx.sites.drop(existing)
+        ctx.tx.sites.delete(existing)
     title = ctx.l10n.words("Remove the venue “{name}”?", name=existing.name)
     ctx.propose(title, yes=ctx.l10n.words("Remove venue"))
     return _show_sites(ctx, meeting, existing.name)

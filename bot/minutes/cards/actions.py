@@ -39,7 +39,7 @@ def render_action(tx: Transaction, action: ActionPoint, l10n: Localizer, *, numb
 def _name_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     person = Person(tx.people.member(action.member_id).name)
     if action.done_at is None and not has_owner(tx, action):
-        if not tx.erasures.is_known(action.member_id):
+        if not tx.erasures.is_existing_member(action.member_id):
             return l10n.say("no owner")
         return l10n.say("no owner ({person} has left)", person=person)
     organisation = name_organisation(tx, action.organisation_id)
@@ -76,7 +76,7 @@ class OwnActionMessage(Notification):
         return card
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        action = ctx.tx.actions.get_even_withdrawn(self.action_id)
+        action = ctx.tx.actions.get_including_withdrawn(self.action_id)
         return (
             mark_overtaken(_render_own_action(ctx, action), _say_fate(action, ctx.l10n)) if action else None
         )
@@ -141,7 +141,7 @@ class ActionUnassigned(Notification):
     action_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        action = ctx.tx.actions.get_even_withdrawn(self.action_id)
+        action = ctx.tx.actions.get_including_withdrawn(self.action_id)
         if action is None or (action.member_id == ctx.reader.id and action.withdrawn_at is None):
             return None
         l10n = ctx.l10n

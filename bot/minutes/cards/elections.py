@@ -22,7 +22,7 @@ from bot.votes.cards.winners import say_seat_changes
 
 
 def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -> list[Vote]:
-    own = {held.vote_id for held in tx.elections.votes(election.id)}
+    own = {held.vote_id for held in tx.elections.list_votes(election.id)}
     return [vote for vote in list_minuted_votes(tx, meeting) if vote.id in own]
 
 
@@ -67,7 +67,7 @@ def _say_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return l10n.minutes.say("It is open until {at}.", at=vote.closes_at)
     if find_disclosure(tx, vote) is Disclosure.NOTHING:
         return results.say_count(tx, vote, l10n)
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     return join_sentences(
         *results.say_turnout(turnout, l10n),
         results.say_entered(tx, vote, l10n),
@@ -117,12 +117,12 @@ def _name_wait(tx: Transaction, election: Election, l10n: Localizer) -> str:
 
 
 def _list_valid_votes(tx: Transaction, election: Election) -> list[Vote]:
-    votes = (tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id))
+    votes = (tx.votes.get(held.vote_id) for held in tx.elections.list_votes(election.id))
     return [vote for vote in votes if vote and vote.state is not VoteState.VOID]  # such as a replaced draft
 
 
 def _list_seated(tx: Transaction, election: Election) -> list[Candidate]:
-    return [candidate for candidate in tx.elections.candidates(election.id) if candidate.seat]
+    return [candidate for candidate in tx.elections.list_candidates(election.id) if candidate.seat]
 
 
 def _list_provisional_winners(tx: Transaction, election: Election) -> list[Candidate]:
@@ -145,8 +145,8 @@ def _keep_candidate(tx: Transaction, election: Election, candidate: Candidate, l
 def list_candidate_labels(tx: Transaction, election: Election, l10n: Localizer) -> dict[str, Person]:
     """The names of the candidates, now and as options in the votes."""
     labels: dict[str, Person] = {}
-    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.votes(election.id)]
-    for candidate in tx.elections.candidates(election.id):
+    votes_held = [tx.votes.get(held.vote_id) for held in tx.elections.list_votes(election.id)]
+    for candidate in tx.elections.list_candidates(election.id):
         who = _keep_candidate(tx, election, candidate, l10n)
         labels[name_candidate(tx, candidate)] = who
         for vote in filter(None, votes_held):

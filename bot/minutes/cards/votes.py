@@ -160,7 +160,7 @@ def _say_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 def _say_quorum(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if not _has_count(vote) or find_disclosure(tx, vote) is Disclosure.NOTHING:
         return ()
-    return say_vote_quorum(vote, tx.ballots.turnout(vote.id).eligible, l10n)
+    return say_vote_quorum(vote, tx.ballots.count_turnout(vote.id).eligible, l10n)
 
 
 def _has_count(vote: Vote) -> bool:

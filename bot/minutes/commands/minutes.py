@@ -331,7 +331,7 @@ def _open_call(ctx: Context, draft: Minutes) -> Minutes:
         chose_close=False,
     )
     ctx.tx.vote_history.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
-    ctx.tx.minutes.add_call(draft.meeting_id, call.id)
+    ctx.tx.minutes.add_consensus_call(draft.meeting_id, call.id)
     open_vote(ctx.tx, call, ctx.seals, ctx.member.id)
     ctx.log("note-circulated", Key.MINUTES.of(draft.meeting_id), vote=call.id)
     return replace(draft, calls=(*draft.calls, call.id))

@@ -127,7 +127,7 @@ class WorkspaceWaiting(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
-        tenant = next((one for one in ctx.tx.tenants.list_waiting() if one.id == self.tenant_id), None)
+        tenant = next((one for one in ctx.tx.tenants.list_pending() if one.id == self.tenant_id), None)
         if tenant is None:
             return None
         name = name_workspace(tenant, tenant.platform, l10n)

@@ -111,7 +111,7 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
         plan_absence(ctx.tx, ctx.member.id, since, until)
         return _show_plan(ctx, expect(_find_plan(ctx)), before)
     if SEEN_DIGESTS_FIELD in ctx.request.args.fields and not ctx.member.find_absence_end(ctx.now):
-        ctx.tx.absences.drop_planned(ctx.member.id)  # the form has shown it, and now it begins today
+        ctx.tx.absences.delete_planned(ctx.member.id)  # the form has shown it, and now it begins today
     _change(ctx, until)
     return _show_absence(ctx, until)
 
@@ -123,7 +123,7 @@ def _offer_form(ctx: Context) -> Button:
 
 
 def _find_plan(ctx: Context) -> Absence | None:
-    absences = ctx.tx.absences.list_ahead(ctx.member.id)
+    absences = ctx.tx.absences.list_current_and_planned(ctx.member.id)
     return next((absence for absence in absences if absence.since > ctx.now), None)
 
 
@@ -189,7 +189,7 @@ def _drop_plan(ctx: Context, planned: Absence) -> Reply:
         "You will be away from {since} until {until}.", since=planned.since, until=planned.until
     )
     ctx.propose(ctx.l10n.words("Cancel your away dates?"), days, yes=ctx.l10n.words("Cancel away dates"))
-    ctx.tx.absences.drop_planned(ctx.member.id)
+    ctx.tx.absences.delete_planned(ctx.member.id)
     return ctx.show(ctx.l10n.words("Your away dates have been cancelled"), days, _offer_form(ctx))
 
 

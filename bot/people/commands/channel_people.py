@@ -63,7 +63,7 @@ def add_people(ctx: Context) -> Reply:
     name = name_channel(channel.name, ctx.l10n)
     again = ctx.button("Show names", ADD_PEOPLE, *_list_args(ctx, channel).values(), form=True)
     if channel.is_unreadable:
-        ctx.tx.rosters.hasten(channel.id)
+        ctx.tx.rosters.refresh_soon(channel.id)
         title = ctx.l10n.words("The members of {channel} could not be listed", channel=name)
         return ctx.show(title, ctx.l10n.text("Check that Plenary has been added to the channel."), again)
     if SHOWN in ctx.request.args.fields:
@@ -182,7 +182,7 @@ def _connect_listed(ctx: Context, channel: ClubChannel) -> None:
     if not awaited:
         return
     for person in ctx.tx.channel_people.list_people(channel):
-        owners = ctx.tx.people.find_by_address(person.hints.mail) if person.hints.mail else ()
+        owners = ctx.tx.people.find_by_email(person.hints.mail) if person.hints.mail else ()
         if len(owners) == 1 and owners[0].id in awaited:
             awaited.remove(owners[0].id)
             _introduce(ctx, channel, person)
@@ -191,7 +191,7 @@ def _connect_listed(ctx: Context, channel: ClubChannel) -> None:
 def _introduce(ctx: Context, channel: ClubChannel, person: ChannelPerson) -> None:
     theirs = replace(ctx.request, identity=person.key, conversation=channel.key, hints=person.hints)
     introduce_person(ctx.tx, theirs, ctx.localizers)
-    ctx.tx.channel_people.drop_profile(person.key)
+    ctx.tx.channel_people.delete_profile(person.key)
 
 
 def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
@@ -216,6 +216,6 @@ def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
 
 
 def _warn_about_open_votes(ctx: Context) -> tuple[Text, ...]:
-    if not ctx.tx.votes.open_in(ctx.tx.groups.plenary.id):
+    if not ctx.tx.votes.list_live_in_group(ctx.tx.groups.plenary.id):
         return ()
     return (ctx.l10n.text("New members cannot take part in votes that are already open.", Style.NOTICE),)

@@ -72,8 +72,8 @@ def _end_question(ctx: Context, person: Member) -> Reply:
 
 def _replace_address(ctx: Context, person: Member, address: str) -> Member:
     """Forgets the old address, with its links and with the mail that came back from it."""
-    ctx.tx.mailboxes.forget(person.id)
-    ctx.tx.people.correct(person.id, mail=address)
+    ctx.tx.mailboxes.delete(person.id)
+    ctx.tx.people.override_profile(person.id, mail=address)
     ctx.tx.codes.revoke("sign-in", lambda payload: payload["member"] == person.id)
     close_browser_accounts(ctx.tx, person.id)
     ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed="mail")

@@ -58,11 +58,11 @@ def correct_entry(ctx: Context) -> Reply:
     fields = _check_fields(given)
     changes = {field: value for field, value in fields.items() if value != getattr(person, field)}
     if changes:
-        ctx.tx.people.correct(person.id, **changes)
+        ctx.tx.people.override_profile(person.id, **changes)
         ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed=", ".join(sorted(changes)))
         person = ctx.tx.people.member(person.id)
     is_moved = "mail" in changes and move_mail(ctx.tx, person)
-    for other in ctx.tx.people.find_by_address(person.mail) if "mail" in changes else ():
+    for other in ctx.tx.people.find_by_email(person.mail) if "mail" in changes else ():
         if other.id != person.id:  # neither of them would get a link to sign in
             return ctx.done("Is this the same person?", *cards.render_pair(ctx.tx, person, other, ctx.l10n))
     return ctx.done(

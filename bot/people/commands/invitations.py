@@ -122,7 +122,7 @@ def _mail_invitation(ctx: Context, member_id: int, address: str) -> list[Element
     if not is_only_listed(ctx.tx, member):
         return []
     if not member.mail:
-        ctx.tx.people.correct(member.id, mail=address)
+        ctx.tx.people.override_profile(member.id, mail=address)
     send_invitation(ctx.tx, member.id, ctx.member.id)
     return [ctx.l10n.text("The invitation is being sent to {address}.", address=member.mail or address)]
 
@@ -160,7 +160,7 @@ def _add_to_register(ctx: Context, organisation: Organisation, name: str, mail: 
     """Adds somebody to the register. Their address identifies them wherever they write from."""
     member = ctx.tx.people.add(name, ctx.tx.community.languages[0], ctx.tx.community.zone)
     ctx.tx.people.set(member.id, organisation_id=organisation.id)
-    ctx.tx.people.correct(member.id, name=name, mail=mail)
+    ctx.tx.people.override_profile(member.id, name=name, mail=mail)
     return member
 
 
@@ -181,7 +181,7 @@ def _find_former(ctx: Context, organisation: Organisation, mail: str) -> Member 
 
     Refuses if they belong to another one. Accounts in another organisation's workspace prove nothing.
     """
-    for member in ctx.tx.people.find_by_address(mail) if mail else ():
+    for member in ctx.tx.people.find_by_email(mail) if mail else ():
         if member.organisation_id is not None:
             refusal = Refusal(
                 "{person} already belongs to {organisation}. "

@@ -62,14 +62,14 @@ def _find_known(ctx: Context, name: str, mail: str) -> Member | None:
     """The person with this address. A name only finds somebody who has not come yet: names repeat."""
     awaited = ctx.tx.people.list_without_account()
     named = (one for one in awaited if fold_text(one.name) == fold_text(name) and not (mail and one.mail))
-    addressed = ctx.tx.people.find_by_address(mail) if mail else ()
+    addressed = ctx.tx.people.find_by_email(mail) if mail else ()
     return next(iter(addressed), None) or next(named, None)
 
 
 def _add_person(ctx: Context, name: str, mail: str) -> Member:
     community = ctx.tx.community
     added = ctx.tx.people.add(check_name(name), community.languages[0], community.zone)
-    ctx.tx.people.correct(added.id, name=added.name, **({"mail": mail} if mail else {}))
+    ctx.tx.people.override_profile(added.id, name=added.name, **({"mail": mail} if mail else {}))
     return ctx.tx.people.member(added.id)
 
 

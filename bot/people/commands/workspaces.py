@@ -44,7 +44,7 @@ def show_workspace(ctx: Context) -> Reply:
             "Plenary has not received any messages from a workspace or tenant called “{tenant}”.",
             tenant=ctx.text("tenant"),
         )
-    accounts = ctx.tx.accounts.list_ids(tenant.platform, tenant.key)
+    accounts = ctx.tx.accounts.list_user_ids(tenant.platform, tenant.key)
     keys = (IdentityKey(tenant.platform, tenant.key, account) for account in accounts[:MOST_NAMED])
     people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
     names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
@@ -79,7 +79,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             Takes.WORD,
             "Workspace or tenant",
             options=lambda ctx: [
-                (t.key, name_workspace(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_waiting()
+                (t.key, name_workspace(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_pending()
             ],
         ),
         replace(
@@ -98,7 +98,7 @@ def admit(ctx: Context) -> Reply:
     wanted = ctx.text("tenant")
     tenants = [t for t in ctx.tx.tenants.all() if wanted.casefold() in (t.key.casefold(), t.name.casefold())]
     if not tenants:
-        waiting = ctx.tx.tenants.list_waiting()
+        waiting = ctx.tx.tenants.list_pending()
         names = ", ".join(name_workspace(t, t.platform, ctx.l10n) for t in waiting) or "—"
         raise Refusal(
             "Plenary has not received any messages from a workspace or tenant called “{tenant}”.",

@@ -20,10 +20,12 @@ def lacks_groups(tx: Transaction) -> bool:
 def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     if task := find_people_task(tx, l10n):
         yield task
-    if lacks_groups(tx) and tx.meetings.last() is None:  # after a meeting, it is their choice to have none
+    if (
+        lacks_groups(tx) and tx.meetings.current_or_last() is None
+    ):  # after a meeting, it is their choice to have none
         create = l10n.button("Create a group", "new group", form=True)
         yield Task(TaskKind.GROUP, l10n.words("No groups have been created yet"), buttons=(create,))
-    if tx.meetings.next() is None:
+    if tx.meetings.current_or_next() is None:
         plan = l10n.button("Schedule a meeting", "plan-meeting", form=True)
         yield Task(TaskKind.CALENDAR, l10n.words("No meeting is scheduled"), buttons=(plan,))
 
@@ -31,7 +33,7 @@ def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
     """How to bring in the first members. The people of a workspace are there already."""
     load = l10n.button("Import a list", "load")
-    if has_organisations(tx) and not tx.organisations.all():
+    if has_organisations(tx) and not tx.organisations.all_listed():
         add = l10n.button("Add an organisation", "add organisation", form=True)
         about = l10n.say("An imported list can also include each organisation’s members.")
         return Task(TaskKind.PEOPLE, l10n.words("Add your member organisations"), about, buttons=(load, add))

@@ -90,7 +90,7 @@ def render_week(
     updates = [update for update in week.updates if update.member_id != reader.id]
     posted = {update.output_id for update in week.updates}  # earlier releases posted no update for an output
     outputs = [one for one in week.outputs if one.id not in posted and one.latest.member_id != reader.id]
-    is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_readers()  # they get each result
+    is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_email_readers()  # they get each result
     closed = [vote for vote in week.closed if not is_mailed and not _has_result(tx, vote, reader)]
     if not (updates or outputs or closed):
         return None

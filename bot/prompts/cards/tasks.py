@@ -87,7 +87,7 @@ def _list_meetings(tx: Transaction) -> list[Meeting]:
     meetings = (
         *begun,
         *tx.meetings.list_ended(tx.now - DEFAULT_RESPONSE_TIME),
-        tx.meetings.last(),
+        tx.meetings.current_or_last(),
         *tx.meetings.upcoming(),
     )
     return list({meeting.id: meeting for meeting in meetings if meeting and not meeting.dropped_at}.values())
@@ -134,7 +134,7 @@ def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         everybody = l10n.button("Review pending requests", "claims")
         buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
         yield Task(TaskKind.ADMISSION, line, buttons=buttons, more=entries)
-    for tenant in tx.tenants.list_waiting():
+    for tenant in tx.tenants.list_pending():
         name = workspaces.name_workspace(tenant, tenant.platform, l10n)
         admit = l10n.button("Connect {tenant}", "admit", tenant.key, tenant=name)
         who = l10n.button("View workspace", "workspace", tenant.key)
@@ -143,7 +143,7 @@ def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 
 def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
-    sharing = tx.people.list_sharing_address()
+    sharing = tx.people.list_sharing_email()
     if pairs := [pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=mails)]:
         line = l10n.count_words(
             "{count} Teams account needs to be linked", "{count} Teams accounts need to be linked", len(pairs)
@@ -196,7 +196,7 @@ def _list_unreached(
     # In a club the question whether somebody has left says it all. An organisation also needs a new voter.
     asked_about = {member.id for member in list_in_question(tx)} if tx.community.is_club else set()
     lost = [(member, why) for member, why in list_unreached(tx) if member.id not in asked_about]
-    meeting = tx.meetings.next()
+    meeting = tx.meetings.current_or_next()
     ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
     until = min((at for at in ends if at > tx.now), default=None)
     if troubled := unreachable.select_troubled(lost):
@@ -278,7 +278,7 @@ def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         line = l10n.words("{host} is no longer receiving events", host=webhook.host)
         trouble = tools.explain_trouble(webhook, l10n)
         yield Task(TaskKind.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
-    tokens = tx.tokens.list_since(tx.now - EXPIRED_DISPLAY_PERIOD)
+    tokens = tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD)
     see = l10n.button("See integrations", "tools")
     if ending := [token for token in tokens if token.needs_replacement(tx.now)]:
         line = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(ending))

@@ -65,7 +65,7 @@ def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:
-    invited = ctx.tx.deliveries.latest_by_member(InvitationMail.name)
+    invited = ctx.tx.deliveries.map_latest_by_member(InvitationMail.name)
     return build_invitation_progress(ctx.tx.people.list_without_account(), invited, ctx.now)
 
 

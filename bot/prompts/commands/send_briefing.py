@@ -47,7 +47,7 @@ def brief(ctx: Context) -> Reply:
     """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
     tx, meeting = ctx.tx, find_coming_meeting(ctx)
     if not ctx.has_confirmed:
-        channels = len(tx.conversations.followers(tx.groups.plenary.id))
+        channels = len(tx.conversations.list_followers(tx.groups.plenary.id))
         briefed = list_recipients(tx, list_briefed(tx, meeting))
         readers = {
             ctx.member.id,

@@ -154,7 +154,7 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             f"A timer has been due for {_count_minutes(wait)} minutes.",
             "Start Plenary. If it is already running, look for “duty failed” and “timer failed” in its log.",
         )
-    for queue in tx.senders.queues():
+    for queue in tx.senders.list_queues():
         # A failure stays recorded until the next success, even if nothing is sent for weeks. So it counts
         # only while attempts are being made.
         failing_since = queue.trouble_since if _is_being_tried(queue, tx.now) else None
@@ -254,7 +254,7 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
         )
     for token in (
         token
-        for token in tx.tokens.list_since(tx.now - EXPIRED_DISPLAY_PERIOD)
+        for token in tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD)
         if token.needs_replacement(tx.now)
     ):
         yield Problem(

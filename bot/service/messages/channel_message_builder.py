@@ -60,7 +60,7 @@ def build_channel_message(
 
     def mark_sent(tx: Transaction, reference: str) -> None:
         tx.slots.mark_sent(slot, reference, tx.now + MIN_EDIT_INTERVAL)
-        tx.drawings.note_slot(slot.id, slot.key, shown, rendered_at)
+        tx.drawings.record_sent_slot(slot.id, slot.key, shown, rendered_at)
 
     def handle_refusal(tx: Transaction, error: Undelivered) -> None:
         if slot.reference or isinstance(error, Missing):  # the thread of a new reply can be missing too

@@ -26,7 +26,7 @@ def handle_private_failure(tx: Transaction, error: Undelivered, edit: Delivery) 
     if isinstance(error, ContentRejected):
         tx.deliveries.park(edit, str(error))
     elif edit.misses < len(RETRY_DELAYS):
-        tx.deliveries.note_miss(edit, tx.now + RETRY_DELAYS[edit.misses])
+        tx.deliveries.record_miss(edit, tx.now + RETRY_DELAYS[edit.misses])
     else:
         tx.deliveries.skip(edit, str(error))
 
@@ -43,7 +43,7 @@ def handle_channel_failure(tx: Transaction, error: Undelivered, slot: ChannelMes
     elif is_needed and slot.misses >= RETRIES_BEFORE_REPOST and not slot.is_reposted:
         tx.slots.repost_once(slot)
     elif slot.misses < len(RETRY_DELAYS):
-        tx.slots.note_miss(slot, tx.now + RETRY_DELAYS[slot.misses])
+        tx.slots.mark_not_found(slot, tx.now + RETRY_DELAYS[slot.misses])
     elif is_deleted and not is_needed:
         tx.slots.drop_edit(slot)
     else:
@@ -61,7 +61,10 @@ def _is_still_needed(tx: Transaction, key: str) -> bool:
         case Key.ELECTION if election := tx.elections.get(int(number)):
             return is_nominating(election, tx.now)
         case Key.CALL if first_call := tx.calls.get(int(number)):
-            return any(call.is_ahead(tx.now) for call in (first_call, *tx.calls.list_rest(first_call.id)))
+            return any(
+                call.is_ahead(tx.now)
+                for call in (first_call, *tx.calls.list_remaining_in_series(first_call.id))
+            )
         case Key.AGENDA | "briefing" if meeting := tx.meetings.get(int(number)):
             return meeting.dropped_at is None and tx.now < meeting.starts_at
     return False

@@ -49,14 +49,14 @@ class FreshInvitation:
 
         def mark_sent(tx: Transaction, reference: str) -> None:
             outgoing.sent(tx, reference)
-            tx.deliveries.record(self.prompt, PromptState.SENT)
+            tx.deliveries.add_settled(self.prompt, PromptState.SENT)
             for delivery in deliveries:
                 tx.deliveries.mark_as_invitation(delivery)
 
         def park(tx: Transaction, error: Undelivered) -> None:
             outgoing.park(tx, error)
             if isinstance(error, Gone):
-                tx.deliveries.record(self.prompt, PromptState.PARKED, str(error))
+                tx.deliveries.add_settled(self.prompt, PromptState.PARKED, str(error))
 
         return replace(outgoing, sent=mark_sent, park=park)
 

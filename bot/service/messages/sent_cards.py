@@ -89,7 +89,7 @@ def render_sent_prompt(
     current = kinds.render_prompt(tx, prompt, reader, l10n, url, mails=mails)
     card = current or kinds.render_afterwards(tx, prompt, reader, l10n, url)
     if _keeps_text(prompt) and kinds.may_read(tx, prompt, reader):
-        card = _restore_text(tx.drawings.get_words(prompt), card)
+        card = _restore_text(tx.drawings.get_sent_text(prompt), card)
     return card, current is not None
 
 

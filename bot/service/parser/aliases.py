@@ -105,7 +105,7 @@ def _read_undo(_: Args, line: Line) -> Understood:
     ctx = line.ctx
     since = ctx.now - UNDO_WINDOW
     updates = ctx.tx.updates.list_by_author(ctx.member.id, 1)
-    polls = ctx.tx.quick_polls.list_asked(ctx.member.id, since)
+    polls = ctx.tx.quick_polls.list_by_asker(ctx.member.id, since)
     posts = [(update.posted_at, "withdraw", update.id) for update in updates if update.posted_at > since]
     posts += [(poll.opened_at, "deletepoll", poll.id) for poll in polls if poll.withdrawn_at is None]
     if not posts:
@@ -141,8 +141,8 @@ def _read_checkin(rest: Args, line: Line) -> Understood | None:
     if ctx.commands[DESTINATIONS[Alias.STANDUP].command].is_open_to(ctx.actor):
         group_word_count = line.fitter.names[Takes.GROUP].count_name_words(rest.tokens)
         has_schedule = split_schedule(slice_words(rest, group_word_count).source, line.vocabulary) is not None
-        calls = ctx.tx.calls.list_coming(list_call_group_ids(ctx.tx, ctx.member))
-        if has_schedule or not (calls or ctx.tx.meetings.next()):
+        calls = ctx.tx.calls.list_upcoming(list_call_group_ids(ctx.tx, ctx.member))
+        if has_schedule or not (calls or ctx.tx.meetings.current_or_next()):
             return _read_standup(rest, line)
     is_answer = not rest.tokens or ctx.find_choice("attendance", Attendance, rest.source)
     return Intent("attend", rest) if is_answer else None

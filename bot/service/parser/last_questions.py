@@ -45,7 +45,7 @@ def find_replied_card(ctx: Context) -> Card | None:
     Returns None if the text replies to no notification, and an empty card if nothing in it is still open.
     """
     request = ctx.request
-    message = ctx.tx.messages.find(request.answers, ctx.member.id) if request.answers else None
+    message = ctx.tx.messages.find_by_reference(request.answers, ctx.member.id) if request.answers else None
     if message is None:
         return None
     cards = (

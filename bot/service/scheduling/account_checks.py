@@ -63,7 +63,7 @@ class AccountChecker:
     def _list_due(self, tx: ports.Transaction) -> list[tuple[Identity, ports.Address]]:
         if self._idle_at and abs(tx.now - self._idle_at) < IDLE_PAUSE:
             return []
-        accounts = tx.accounts.list_to_check(CHECK_INTERVAL, BATCH_SIZE)
+        accounts = tx.accounts.list_due_for_check(CHECK_INTERVAL, BATCH_SIZE)
         if not accounts:
             self._idle_at = tx.now
         return [

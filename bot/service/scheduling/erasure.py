@@ -21,7 +21,7 @@ async def erase_due_people(store: Store, localizers: Localizers) -> None:
         if await store.run(partial(erasure.spare_if_needed, member_id=member_id)):
             continue
         # Number all new entries of the audit log, because only a numbered one can be erased with a proof.
-        while await store.run(lambda tx: tx.log.sequence()):
+        while await store.run(lambda tx: tx.log.number_events()):
             pass
         previous_mentions: Sequence[Mention] = ()
         while mentions := await store.read(partial(erasure.list_mentions, member_id=member_id)):

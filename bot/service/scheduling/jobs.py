@@ -175,7 +175,7 @@ class ScheduledJobs:
         def claim_and_fire(tx: Transaction) -> None:
             nonlocal claimed  # a return value would be lost if the transaction fails
             self._check_clock(tx)
-            for timer in tx.timers.claim_due(1, besides=TimerKind.PROMPTS):
+            for timer in tx.timers.claim_due(1, except_kind=TimerKind.PROMPTS):
                 claimed = timer
                 self._fire_timer(tx, timer)
 
@@ -204,7 +204,7 @@ class ScheduledJobs:
 
     async def _retry_later(self, timer: Timer) -> None:
         await self.store.run(
-            lambda tx: tx.timers.move(timer.key, since=timer.due_at, due_at=tx.now + TIMER_RETRY_DELAY)
+            lambda tx: tx.timers.move(timer.key, old_due_at=timer.due_at, due_at=tx.now + TIMER_RETRY_DELAY)
         )
 
     def _check_clock(self, tx: Transaction) -> None:
@@ -226,18 +226,18 @@ class ScheduledJobs:
 
     async def number_log_entries(self) -> None:
         """Numbers the new entries of the audit log, and notifies open web pages of them."""
-        if await self.store.run(lambda tx: tx.log.sequence()):
+        if await self.store.run(lambda tx: tx.log.number_events()):
             self.on_change()
 
 
 def _reset_timers(tx: Transaction) -> None:
     """Sets the timers again that fired too early, or were set too late, while the clock was ahead."""
-    tx.timers.revive((TimerKind.AGENDA_FREEZE, TimerKind.MEETING_OVER, TimerKind.MEETING_DAY))
+    tx.timers.reset_fired_early((TimerKind.AGENDA_FREEZE, TimerKind.MEETING_OVER, TimerKind.MEETING_DAY))
     for meeting in tx.meetings.upcoming():
         plan_agenda(tx, meeting)
-        tx.days.forget(meeting.id)
+        tx.days.delete_snapshot(meeting.id)
     for daily in (TimerKind.PROMPTS, TimerKind.RETENTION):
-        tx.timers.hasten(key=daily, kind=daily, subject_id=0, due_at=tx.now)
+        tx.timers.ensure_due_by(key=daily, kind=daily, subject_id=0, due_at=tx.now)
 
 
 def _list_finished(tx: Transaction, vote_ids: Iterable[int]) -> list[int]:

@@ -34,7 +34,7 @@ _WHY = {
 
 
 def list_tools(tx: Transaction, l10n: Localizer) -> Iterator[Element]:
-    for token in tx.tokens.list_since(tx.now - EXPIRED_DISPLAY_PERIOD):
+    for token in tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD):
         yield from _render_token(tx, token, l10n)
     for webhook in tx.webhooks.all():
         yield from _render_webhook(webhook, l10n)

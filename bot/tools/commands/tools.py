@@ -137,7 +137,7 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
     if not ctx.tx.people.member(webhook.member_id).is_in_community:
         ctx.tx.webhooks.set_owner(webhook.id, ctx.member.id)
         ctx.log("webhook-kept", Key.WEBHOOK.of(webhook.id), host=webhook.host)
-    ctx.tx.webhooks.wake(webhook.id)
+    ctx.tx.webhooks.retry_now(webhook.id)
     if webhook.trouble:
         headline = ctx.l10n.text("All pending events are being sent to {host}.", host=host)
         return ctx.done("Retrying delivery", headline, see)

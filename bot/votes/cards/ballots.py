@@ -126,7 +126,7 @@ def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Action
 
 def offer_suggestion(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
     """The button that comes before *Object* in a call about minutes. A typo needs only a comment."""
-    if tx.minutes.find_by_call(vote.id) is None:
+    if tx.minutes.find_by_consensus_call(vote.id) is None:
         return ()
     return (l10n.button("Suggest a correction", "comment", format_stamped_number(vote), form=True),)
 

@@ -58,7 +58,7 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
     yield from render_seat_count(tx, vote, l10n)
     yield from render_option_line(tx, vote, l10n)
     who = questions.say_how_decided(tx, vote, l10n)
-    turnout = votes.say_turnout(tx.ballots.turnout(vote.id), l10n)
+    turnout = votes.say_turnout(tx.ballots.count_turnout(vote.id), l10n)
     until = (
         l10n.say("open until {at}, or until everyone has voted", at=vote.closes_at)
         if closes_when_all_voted(tx, vote)

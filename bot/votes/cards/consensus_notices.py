@@ -44,7 +44,7 @@ class ConsensusCallOpened(ExpiringVoteNotice):
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
-        if minutes := tx.minutes.find_by_call(vote.id):
+        if minutes := tx.minutes.find_by_consensus_call(vote.id):
             meeting = read_meeting(tx, minutes.meeting_id)
             month = l10n.month(to_local(meeting.starts_at, meeting.zone))
             title = l10n.words("The {month} minutes are ready", month=month)
@@ -108,7 +108,7 @@ class ObjectionRaised(ObjectionNotice):
         objection = quote_objection(tx, vote, standing[0], l10n)
         clock = render_stopped_clock(state, l10n)
         card = _render_message(tx, vote, l10n, ctx.url, objection, clock, *buttons)
-        if tx.minutes.find_by_call(vote.id):
+        if tx.minutes.find_by_consensus_call(vote.id):
             return replace(card, title=l10n.words("Someone has objected to the minutes"))
         return card
 

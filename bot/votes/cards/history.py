@@ -57,7 +57,7 @@ def render_state(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element,
 
 def render_reruns(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
     origin = render_origin(tx, vote, l10n)
-    after = tx.vote_history.rerun_as(vote.id)
+    after = tx.vote_history.find_rerun_id(vote.id)
     if after is None or read_vote(tx, after).state is VoteState.DRAFT:
         return origin
     return (*origin, l10n.text("This vote was rerun as vote {number}.", Style.MUTED, number=after))
@@ -75,7 +75,7 @@ def render_erasure(vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
 
 def render_origin(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
     """The earlier vote or consensus call that a vote follows from."""
-    before = tx.vote_history.rerun_of(vote.id)
+    before = tx.vote_history.find_original_id(vote.id)
     if before is None:
         return ()
     if read_vote(tx, before).result is Result.PUT_TO_VOTE:
@@ -135,7 +135,7 @@ def _say_lot(tx: Transaction, vote: Vote, until: datetime, l10n: Localizer) -> S
 
 
 def find_lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
-    lot = tx.vote_history.lot(vote.id)
+    lot = tx.vote_history.find_draw_numbers(vote.id)
     return Code(hash_commitment(vote.code, lot.committed)[:16]) if lot else None
 
 
@@ -174,7 +174,7 @@ def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Eleme
 
 
 def render_restored(tx: Transaction, l10n: Localizer) -> Text:
-    backed_up_at = expect(tx.epochs.current().backed_up_at)
+    backed_up_at = expect(tx.epochs.get_current().backed_up_at)
     return l10n.text(
         "Plenary was restored from a backup made on {at}. Any votes cast after that time were lost.",
         Style.NOTICE,

@@ -26,7 +26,7 @@ from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_vote_state
 
 def wake_call(tx: Transaction, vote_id: int, at: datetime) -> None:
     """Makes `follow_objections` run at this time, or earlier."""
-    tx.timers.hasten(Key.VOTE.of(vote_id, "objections"), TimerKind.VOTE_OBJECTIONS, vote_id, at)
+    tx.timers.ensure_due_by(Key.VOTE.of(vote_id, "objections"), TimerKind.VOTE_OBJECTIONS, vote_id, at)
 
 
 class ObjectorQuestion(ExpiringVoteNotice):
@@ -58,7 +58,7 @@ class ObjectorQuestion(ExpiringVoteNotice):
             return None
         if ctx.reader.id not in facts.list_objectors(tx, vote, answer.objection):
             return None
-        meeting = read_meeting(tx, expect(tx.minutes.find_by_call(vote.id)).meeting_id)
+        meeting = read_meeting(tx, expect(tx.minutes.find_by_consensus_call(vote.id)).meeting_id)
         is_own = answer.objection.member_id == ctx.reader.id
         return l10n.card(
             l10n.words("Does this resolve your objection?"),
@@ -115,7 +115,7 @@ class ObjectorAsked(ObjectorQuestion):
     """of the corrected minutes"""
 
     def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
-        versions = expect(ctx.tx.minutes.find_by_call(self.vote_id)).versions
+        versions = expect(ctx.tx.minutes.find_by_consensus_call(self.vote_id)).versions
         changes = next((one.changes for one in versions if one.number == self.version), [])
         return join_sentences(super().say_news(ctx, answer), say_corrections(changes, ctx.l10n))
 
@@ -158,7 +158,7 @@ class ObjectionStands(ExpiringVoteNotice):
         call = facts.find_call(tx, vote)
         if not call.blocking:
             return None
-        meeting = read_meeting(tx, expect(tx.minutes.find_by_call(vote.id)).meeting_id)
+        meeting = read_meeting(tx, expect(tx.minutes.find_by_consensus_call(vote.id)).meeting_id)
         return l10n.card(
             l10n.words("Somebody still objects to the minutes"),
             *(consensus.quote_objection(tx, vote, objection, l10n) for objection in call.blocking),

@@ -89,7 +89,7 @@ class VoteWithoutResult(OfficerRequest, ExpiringVoteNotice):
         if (
             vote is None
             or vote.result not in INCONCLUSIVE_RESULTS
-            or tx.vote_history.rerun_as(vote.id) is not None
+            or tx.vote_history.find_rerun_id(vote.id) is not None
         ):
             return None
         title = l10n.words("Vote {number} ended without a result", number=vote.id)
@@ -244,7 +244,7 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
             return None
-        cast = tx.ballots.turnout(vote.id).cast
+        cast = tx.ballots.count_turnout(vote.id).cast
         likely = list_regular_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
         usual = l10n.count(
             "{count} regular voter has not voted yet.",
@@ -303,7 +303,7 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
 
 def _list_past_votes(tx: Transaction) -> list[PastTurnout]:
     closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True)
-    return [(frozenset(vote.rule.units), tx.ballots.units_that_voted(vote.id)) for vote in closed]
+    return [(frozenset(vote.rule.units), tx.ballots.list_units_that_voted(vote.id)) for vote in closed]
 
 
 class VoteKeyLost(OfficerRequest, VoteNotice):

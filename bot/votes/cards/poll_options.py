@@ -55,7 +55,7 @@ def render_rows(
         count = tally.counts[number - 1] if tally else None
         names = ""
         if count and not poll.anonymous:
-            names = l10n.join_some(tx.quick_polls.list_first_names(poll, number), count)
+            names = l10n.join_some(tx.quick_polls.list_some_voter_names(poll, number), count)
         rows.append(views.OptionRow(label, count, names, None if has_menu else buttons.get(number)))
     choose = l10n.words("Choose")
     options = views.OptionRows(tuple(rows), tally.people if tally else 0, l10n.language, choose)

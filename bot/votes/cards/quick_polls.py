@@ -35,7 +35,7 @@ def render_poll(
         return render_deleted(l10n)
     member = None if reader is None else tx.people.member(reader)
     if poll.is_open(tx.now):
-        body = _render_open(tx, poll, tx.quick_polls.count(poll) if has_counts else None, member, l10n)
+        body = _render_open(tx, poll, tx.quick_polls.tally(poll) if has_counts else None, member, l10n)
     else:
         body = _render_closed(tx, poll, member, l10n)
     card = l10n.card(split_link(poll.question)[0], *render_link(poll.question, l10n), *body)
@@ -62,7 +62,7 @@ def _render_open(
 def _render_closed(
     tx: Transaction, poll: QuickPoll, reader: Member | None, l10n: Localizer
 ) -> Iterator[views.Element]:
-    tally = tx.quick_polls.count(poll)
+    tally = tx.quick_polls.tally(poll)
     zone = (reader or tx.people.member(poll.asker_id)).zone
     yield render_result(poll, tally, tx.now, l10n)
     yield from render_rows(tx, poll, tally, zone, l10n)
@@ -172,7 +172,7 @@ def _build_menu(
 
 def is_in_channel(tx: Transaction, poll: QuickPoll) -> bool:
     """Whether a poll is posted in a channel of its group, or was asked in another one."""
-    if poll.group_id is not None and tx.conversations.followers(poll.group_id):
+    if poll.group_id is not None and tx.conversations.list_followers(poll.group_id):
         return True
     asked_in = tx.conversations.get_by_id(poll.conversation_id)
     return asked_in is not None and not asked_in.key.personal

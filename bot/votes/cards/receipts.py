@@ -27,7 +27,7 @@ def render_receipt(ballot: Ballot, l10n: Localizer) -> tuple[Text, ...]:
 
 def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text, ...]:
     """The record's root hash at the close."""
-    witness = tx.record.witness(vote_id)
+    witness = tx.record.find_witness(vote_id)
     if witness is None:
         return ()
     root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_SHOWN])
@@ -36,7 +36,7 @@ def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text
 
 def render_record_link(tx: Transaction, vote_id: int, l10n: Localizer, url: str) -> tuple[Text, ...]:
     """A link to check a result. It contains the record's root, so that chat platforms keep a copy."""
-    witness = tx.record.witness(vote_id)
+    witness = tx.record.find_witness(vote_id)
     if witness is None:
         return ()
     address = f"{url}/votes/{vote_id}#record={witness.size}:{witness.root}:{witness.key[:KEY_SHOWN]}"

@@ -61,7 +61,7 @@ def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
         names = ", ".join(unit.name for unit in units)
         heading = l10n.text("Eligible voters ({count})", Style.HEADING, count=len(units))
         return [heading, l10n.paragraph(names)]
-    ballots, recused = facts.find_counted_ballots(tx, vote), tx.ballots.recused_units(vote.id)
+    ballots, recused = facts.find_counted_ballots(tx, vote), tx.ballots.list_recused_units(vote.id)
     rows = tuple(
         ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), l10n, recused=unit.id in recused),))
         for unit in units
@@ -100,10 +100,10 @@ def _render_record(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element
     if root:
         words = l10n.say("{root} (after {size} entries)", root=Code(root), size=size)
         pairs.append((l10n.words("Root hash of the record when voting opened"), words))
-    if witness := tx.record.witness(vote.id):
+    if witness := tx.record.find_witness(vote.id):
         words = l10n.say("{root} (after {size} entries)", root=Code(witness.root), size=str(witness.size))
         pairs.append((l10n.words("Root hash of the record when voting closed"), words))
-    lot = tx.vote_history.lot(vote.id)
+    lot = tx.vote_history.find_draw_numbers(vote.id)
     if lot and not awaits_random_draw(vote):
         numbers = ", ".join(map(str, lot.numbers))
         pairs.append((l10n.words("Numbers used in the random draw"), Code(numbers)))

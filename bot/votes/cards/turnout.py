@@ -17,7 +17,7 @@ _NAMES_IN_TITLE = 2
 
 
 def render_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     return l10n.card(
         plain(_say_progress(tx, vote, l10n)),
         render_vote_line(vote, say_closing(tx, vote, l10n), l10n),
@@ -48,5 +48,5 @@ def _describe_vote(tx: Transaction, vote: Vote, l10n: Localizer, *, has_names: b
 
 
 def _say_progress(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    turnout = tx.ballots.turnout(vote.id)
+    turnout = tx.ballots.count_turnout(vote.id)
     return join_sentences((*say_turnout(turnout, l10n), "."), say_missing_votes(vote, turnout, l10n))

@@ -98,7 +98,7 @@ def _say_no_seat(tx: Transaction, winner: Candidate, l10n: Localizer) -> Spans:
 
 
 def _say_vacancies(tx: Transaction, election: Election, l10n: Localizer) -> list[Spans]:
-    slugs = list_unfilled_seats(election, tx.elections.candidates(election.id))
+    slugs = list_unfilled_seats(election, tx.elections.list_candidates(election.id))
     names = (facts.name_seat(tx, slug, l10n) for slug in slugs)
     vacancies = [l10n.say("The seat “{seat}” remains vacant.", seat=name) for name in names]
     return [*vacancies, l10n.say(SECRET_RANKING)] if facts.has_secret_ranking(tx, election) else vacancies

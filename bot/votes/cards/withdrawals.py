@@ -68,7 +68,7 @@ def _list_names(tx: Transaction, vote: Vote, l10n: Localizer) -> list[str]:
     if any(
         veil.over == QUESTION_KEY for veil in vote.rule.veils
     ):  # the question names an unopposed candidate
-        candidate = tx.elections.confirmed_candidate(vote.id)
+        candidate = tx.elections.find_candidate_to_confirm(vote.id)
         return (
             [facts.name_candidate(tx, candidate)] if candidate and facts.has_withdrawn(tx, candidate) else []
         )

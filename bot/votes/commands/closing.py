@@ -142,10 +142,10 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
         yes=l10n.words("Close in one minute"),
     )
     closes_at = ctx.now + LAST_MINUTE
-    tx.votes.extend(vote.id, closes_at)
+    tx.votes.set_deadline(vote.id, closes_at)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
     tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
-    details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
+    details = {"closes": closes_at.isoformat(), "reason": tx.log.store_quote(reason, by)}
     tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
     title = l10n.words("Vote {number} closes in one minute", number=vote.id)
     return ctx.show(title, ctx.button("Details", "vote", str(vote.id)))
@@ -200,7 +200,7 @@ def void(ctx: Context) -> Reply:
     """Cancels a vote. Its record stays, and it can be run again."""
     vote = find_vote(ctx)
     reason = check_reason(ctx.text("reason"))
-    has_ballots = bool(ctx.tx.ballots.current_ballots(vote.id))
+    has_ballots = bool(ctx.tx.ballots.list_current(vote.id))
     is_shown_draft = vote.state is VoteState.DRAFT and is_visible(ctx, vote)
     lost_files = warn_of_lost_files(ctx.tx, vote, ctx.l10n) if is_shown_draft else []
     void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, reason)
@@ -221,13 +221,13 @@ def void(ctx: Context) -> Reply:
 
 def _require_repeatable(ctx: Context) -> None:
     vote = lock_as_opener(ctx)
-    before = ctx.tx.vote_history.rerun_as(vote.id)
+    before = ctx.tx.vote_history.find_rerun_id(vote.id)
     if before is not None:
         refusal = Refusal(
             "Vote {number} has already been rerun as vote {other}.", number=vote.id, other=before
         )
         raise offer_vote(ctx, refusal, read_vote(ctx.tx, before))
-    if not may_run_again(vote, is_rerun=ctx.tx.vote_history.rerun_of(vote.id) is not None):
+    if not may_run_again(vote, is_rerun=ctx.tx.vote_history.find_original_id(vote.id) is not None):
         raise Refusal(
             "This vote cannot be rerun. You can only rerun a vote that was cancelled or had too few votes. "
             "A vote with too few votes can only be rerun once.",
@@ -263,7 +263,7 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
     drafted = tx.votes.add_draft(
         vote.group_id, by, vote.rule.for_new_draft(), closes_at, opens_at, vote.meeting_id, chose_close=False
     )
-    tx.vote_history.run_again(vote.id, drafted.id)
+    tx.vote_history.add_rerun(vote.id, drafted.id)
     drafted = _keep_item(tx, vote, drafted)
     if background := tx.backgrounds.get(BackgroundSubject.VOTE, vote.id):
         tx.backgrounds.set(BackgroundSubject.VOTE, drafted.id, background, by)
@@ -271,7 +271,7 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
     tx.vote_history.add_step(drafted.id, StepKind.DRAFTED, by)
     if vote.meeting_id is not None:
         suggest_items(tx, vote.meeting_id)
-    details = {"as": drafted.id, "reason": tx.log.quote(reason, by)}
+    details = {"as": drafted.id, "reason": tx.log.store_quote(reason, by)}
     tx.log.append("vote-run-again", Key.VOTE.of(vote.id), details, by)
     return drafted
 
@@ -285,5 +285,5 @@ def _keep_item(tx: Transaction, vote: Vote, repetition: Vote) -> Vote:
     item_id = own.id if own else vote.item_id
     if item_id is None:
         return repetition
-    tx.votes.put_under(repetition.id, item_id)
+    tx.votes.set_agenda_item(repetition.id, item_id)
     return replace(repetition, item_id=item_id)

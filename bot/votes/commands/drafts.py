@@ -117,7 +117,7 @@ def suggest(ctx: Context) -> Reply:
     lead = expect(find_lead(ctx.tx, group))
     profile = motions.find_profile(ctx, group)
     rule = motions.read_rule(ctx, group, profile)
-    drafts, opened = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.open_in(group.id)
+    drafts, opened = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.list_live_in_group(group.id)
     if same := next((vote for vote in opened if _asks_same(vote.rule, rule)), None):
         raise Refusal("Vote {number} already asks this question.", number=same.id).offer(
             "Details", "vote", str(same.id)
@@ -209,7 +209,7 @@ def redraft(ctx: Context) -> Reply:
     rule = keep_translations(vote.rule, motions.read_rule(changed, group, profile))
     plan = plan_draft(changed, group, profile, rule)
     rule = _follow_version(ctx, vote, plan.rule)
-    ctx.tx.votes.rewrite(
+    ctx.tx.votes.replace_draft(
         vote.id, rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
     _ask_to_accept_again(ctx, vote)
@@ -237,7 +237,7 @@ def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
 
 
 def _refuse_rerun(ctx: Context, vote: Vote) -> None:
-    if ctx.tx.vote_history.rerun_of(vote.id) is not None:
+    if ctx.tx.vote_history.find_original_id(vote.id) is not None:
         raise Refusal(
             "Vote {number} is a rerun of an earlier vote, so its text cannot be changed.", number=vote.id
         )

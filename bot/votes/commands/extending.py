@@ -126,10 +126,10 @@ def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, 
     tx = ctx.tx
     by = ctx.member.id
     key = Key.VOTE.of(vote.id)
-    tx.votes.extend(vote.id, closes_at)
+    tx.votes.set_deadline(vote.id, closes_at)
     tx.timers.set(join_key(key, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
     tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
-    details = {"closes": closes_at.isoformat(), "reason": tx.log.quote(reason, by)}
+    details = {"closes": closes_at.isoformat(), "reason": tx.log.store_quote(reason, by)}
     tx.log.append("vote-extended", key, details, by)
     occurrence = join_key(VoteExtended.name, vote.id, closes_at)
     number = len(facts.list_extensions(tx, vote))

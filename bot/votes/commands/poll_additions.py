@@ -93,7 +93,7 @@ def add_option(ctx: Context) -> Reply:
     if is_by_author:
         ctx.log(EDITED_EVENT, Key.POLL.of(poll.id))
     else:
-        ctx.tx.quick_polls.note_addition(poll.id, number, None if poll.anonymous else ctx.member.id)
+        ctx.tx.quick_polls.record_addition(poll.id, number, None if poll.anonymous else ctx.member.id)
     option = name_options(poll, ctx.l10n, ctx.member.zone)[number]
     body = (ctx.l10n.paragraph(Strong(poll.question)), ctx.l10n.paragraph(option))
     ctx.propose(ctx.l10n.words("Add this option?"), *body, yes=ctx.l10n.words("Add option"))

@@ -146,7 +146,7 @@ def _write_note(ctx: Context, poll: QuickPoll, refusal: Refusal | None = None) -
 
 def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], tuple[int, ...]]) -> Reply:
     """Changes the sender's answer. If a press is refused, the poll stays, because Teams would cover it."""
-    ctx.tx.quick_polls.hold(ctx.number("poll"))
+    ctx.tx.quick_polls.lock_shared(ctx.number("poll"))
     poll = find_poll(ctx)
     before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     try:
@@ -158,7 +158,7 @@ def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], t
             raise
         return _write_note(ctx, poll, refusal)
     if after != before:
-        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, after)
+        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, after)
     return _confirm_answer(ctx, poll)
 
 

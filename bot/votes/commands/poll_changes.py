@@ -217,5 +217,5 @@ def _move_own_answer(ctx: Context, before: QuickPoll, poll: QuickPoll) -> bool:
     chosen = {before.options[number - 1] for number in answer}
     moved = tuple(number for number, option in poll.options_by_number.items() if option in chosen)
     if moved != answer:
-        ctx.tx.quick_polls.answer(poll.id, ctx.member.id, moved)
+        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, moved)
     return len(moved) < len(answer)

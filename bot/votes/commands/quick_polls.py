@@ -102,7 +102,7 @@ def _keep_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None
 
 def list_just_asked(ctx: Context) -> list[QuickPoll]:
     """The sender's open polls that a repeated request may have made."""
-    asked = ctx.tx.quick_polls.list_asked(ctx.member.id, ctx.now - DUPLICATE_WINDOW)
+    asked = ctx.tx.quick_polls.list_by_asker(ctx.member.id, ctx.now - DUPLICATE_WINDOW)
     return [poll for poll in asked if poll.is_open(ctx.now)]
 
 

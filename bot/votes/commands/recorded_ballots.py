@@ -81,7 +81,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _list_members(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
     enterable = require_entry_limit(ctx, vote).list_enterable()
-    names = [one.name for one in ctx.tx.organisations.all() if as_unit(one).id in enterable]
+    names = [one.name for one in ctx.tx.organisations.all_listed() if as_unit(one).id in enterable]
     return [(name, name) for name in names]
 
 
@@ -229,7 +229,7 @@ def _find_unit(ctx: Context, vote: Vote) -> Unit:
             organisation=top.name,
             number=vote.id,
         )
-    if unit.id in ctx.tx.ballots.recused_units(vote.id):
+    if unit.id in ctx.tx.ballots.list_recused_units(vote.id):
         raise Refusal(
             "{organisation} is already recused from this vote because of a conflict of interest.",
             organisation=unit.name,

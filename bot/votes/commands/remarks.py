@@ -47,7 +47,11 @@ def _build_remark_form(kind: RemarkKind, ctx: Context, values: Mapping[str, str]
 
 def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
     intro = [questions.quote_question(vote, ctx.l10n)]
-    if ctx.command.name == "comment" and is_open(ctx.tx, vote) and ctx.tx.minutes.find_by_call(vote.id):
+    if (
+        ctx.command.name == "comment"
+        and is_open(ctx.tx, vote)
+        and ctx.tx.minutes.find_by_consensus_call(vote.id)
+    ):
         intro.append(
             ctx.l10n.text(
                 "Describe what should be corrected. The secretariat will be notified. "

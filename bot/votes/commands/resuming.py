@@ -58,7 +58,7 @@ def resume(ctx: Context) -> Reply:
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
     voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
-    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voters), tx.epochs.current().number)
+    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voters), tx.epochs.get_current().number)
     card = render_vote(tx, read_vote(tx, vote.id), ctx.l10n, ctx.url)
     facts = card.drop_buttons(card.buttons).body  # the reader may have no vote
     return ctx.show(card.title, *facts, ctx.button("Details", "vote", str(vote.id)))

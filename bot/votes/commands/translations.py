@@ -105,7 +105,7 @@ def translate(ctx: Context) -> Reply:
     """Adds or replaces a translation. The original prevails, and the code covers all languages."""
     vote = find_vote(ctx)
     rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
-    ctx.tx.votes.redraft(vote.id, rule)
+    ctx.tx.votes.set_rule(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
     lines = (Text(questions.say_question(rule, ctx.localizers(code)), code) for code, _ in rule.question)
     return ctx.done(

@@ -138,7 +138,7 @@ def keep_version(ctx: Context) -> Reply:
     vote = find_vote(ctx)
     newer = expect(find_newer_version(ctx.tx, vote))
     ctx.pinned_values["newest"] = str(newer.version)
-    ctx.tx.votes.keep_subject(vote.id, newer.version)
+    ctx.tx.votes.decline_newer_version(vote.id, newer.version)
     ctx.log("version-kept", Key.VOTE.of(vote.id), over=newer.version)
     return ctx.show(
         name_choice(ctx.tx, vote, ctx.l10n),

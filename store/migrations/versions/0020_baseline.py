@@ -1,4 +1,7 @@
-"""The whole schema of Plenary 0.1.0. Later migrations start from here."""
+"""Creates the whole schema of Plenary 0.1.0. Later migrations start from here.
+
+`store/schema/` explains the tables and their columns.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +18,7 @@ revision = "0020"
 down_revision = None
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
+"""The type of ids, and of times in microseconds since 1970. SQLite's INTEGER already has 64 bits."""
 schema = sa.MetaData(
     naming_convention={
         "pk": "pk_%(table_name)s",
@@ -27,18 +31,18 @@ schema = sa.MetaData(
 
 
 def upgrade() -> None:
-    """Creates all tables."""
     schema.create_all(op.get_bind())
 
 
 def table(name: str, *items: Any, rowid: bool = True, autoincrement: bool = False) -> None:  # noqa: ANN401 - columns and constraints
-    """Adds a table. With `autoincrement` SQLite never uses a number twice."""
+    """Defines a table. With `autoincrement`, SQLite never reuses an id."""
     sa.Table(
         name, schema, *items, sqlite_strict=True, sqlite_with_rowid=rowid, sqlite_autoincrement=autoincrement
     )
 
 
 def own_id() -> sa.Column[int]:
+    """Returns the primary key `id`, which the database generates."""
     return sa.Column("id", big, primary_key=True)
 
 
@@ -55,6 +59,7 @@ def bigint(name: str, **options: Any) -> sa.Column[int]:  # noqa: ANN401 - SQLAl
 
 
 def reference(name: str, target: str) -> sa.Column[int]:
+    """Returns a foreign key column that is never NULL."""
     return sa.Column(name, big, sa.ForeignKey(target), nullable=False)
 
 
@@ -64,8 +69,9 @@ def optional(column: sa.Column[Any]) -> sa.Column[Any]:
 
 
 def index(*columns: str, name: str | None = None, unique: bool = False, where: str = "") -> sa.Index:
-    only = sa.text(where) if where else None
-    return sa.Index(name, *columns, unique=unique, sqlite_where=only, postgresql_where=only)
+    """Returns an index, which is a partial one if `where` is given."""
+    condition = sa.text(where) if where else None
+    return sa.Index(name, *columns, unique=unique, sqlite_where=condition, postgresql_where=condition)
 
 
 # fmt: off

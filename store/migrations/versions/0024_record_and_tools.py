@@ -1,4 +1,7 @@
-"""Adds remarks, erasures, what proves the record, and connections to other tools."""
+"""Adds remarks on votes, erasures, proofs for the record, and connections to other tools.
+
+It also adds several nullable columns to existing tables, which `store/schema/` explains.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,7 @@ down_revision = "0020"
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 NEWS = sa.text("kind IN ('note-published', 'vote-certified', 'vote-closed', 'vote-opened', 'webhook-tried')")
+"""Matches the events that webhooks can receive."""
 COLUMNS = (
     ("votes", "stamp", sa.Text),
     ("identities", "unreachable", sa.Text),
@@ -24,11 +28,12 @@ COLUMNS = (
     ("ballots", "nonce", sa.Text),
     ("superseded", "nonce", sa.Text),
 )
+"""The new columns of existing tables, as (table, name, type)."""
 
 
 def upgrade() -> None:
-    for table, name, kind in COLUMNS:
-        op.add_column(table, sa.Column(name, kind, nullable=True))
+    for table, name, column_type in COLUMNS:
+        op.add_column(table, sa.Column(name, column_type, nullable=True))
     _add_remarks()
     _add_record()
     _add_people()
@@ -36,6 +41,7 @@ def upgrade() -> None:
 
 
 def _add_remarks() -> None:
+    """Adds the table for comments on a vote, and for the reasons that voters give."""
     op.create_table(
         "remarks",
         sa.Column("id", big, primary_key=True),
@@ -62,6 +68,11 @@ def _add_remarks() -> None:
 
 
 def _add_record() -> None:
+    """Adds two tables for the record, which is the tamper-evident log of events.
+
+    `quotes` has the members' texts that events contain only as digests. `witnesses` has the size and root
+    hash of the record's tree when a vote closed.
+    """
     op.create_table(
         "quotes",
         sa.Column("digest", sa.Text, primary_key=True),
@@ -90,6 +101,7 @@ def _add_record() -> None:
 
 
 def _add_people() -> None:
+    """Adds `erasures` of members' data, and `reads`, the log of who exported votes."""
     op.create_table(
         "erasures",
         sa.Column("member_id", big, sa.ForeignKey("members.id"), primary_key=True, autoincrement=False),
@@ -112,6 +124,7 @@ def _add_people() -> None:
 
 
 def _add_tools() -> None:
+    """Adds the workspaces that have installed the app, API tokens, and webhooks."""
     op.create_table(
         "installations",
         sa.Column("platform", sa.Text, primary_key=True),

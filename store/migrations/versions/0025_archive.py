@@ -1,4 +1,7 @@
-"""What was decided, voted on and shared can be found by its words."""
+"""Adds the table `archive` and its full-text index, for searching votes, decisions, updates and outputs.
+
+It also indexes those that exist already.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +28,11 @@ SEARCH = {
     ),
     "postgresql": ("CREATE INDEX archive_words ON archive USING gin (to_tsvector('simple', words))",),
 }
+"""The statements that create each database's full-text index. On SQLite, triggers keep it up to date."""
 
 DATES = "SELECT max(at) FROM output_versions WHERE output_id = outputs.id"
-# As (kind, number, at, group_id, meeting_id, said).
+"""A subquery for the time of an output's latest version."""
+# Each of these queries returns (kind, number, at, group_id, meeting_id, text).
 STORED = (
     "SELECT 'decision', id, at, 0, meeting_id, text FROM minutes WHERE kind = 'decision'",
     "SELECT 'update', id, posted_at, group_id, meeting_id, text FROM updates WHERE withdrawn_at IS NULL",
@@ -37,10 +42,10 @@ VOTES = (
     "SELECT id, coalesce(closed_at, opened_at), group_id, meeting_id, rule, "
     "EXISTS (SELECT 1 FROM election_votes WHERE vote_id = votes.id) FROM votes WHERE opened_at IS NOT NULL"
 )
+"""Selects the opened votes. The last column says whether the vote belongs to an election."""
 
 
 def upgrade() -> None:
-    """The words of everything there is, and each database's own search in them."""
     archive = op.create_table(
         "archive",
         sa.Column("id", big, nullable=False),
@@ -59,11 +64,14 @@ def upgrade() -> None:
     for statement in SEARCH[database.dialect.name]:
         database.exec_driver_sql(statement)
     rows = [tuple(row) for query in STORED for row in database.exec_driver_sql(query)]
-    for number, at, group, meeting, rule, people in database.exec_driver_sql(VOTES):
+    for number, at, group, meeting, rule, is_election in database.exec_driver_sql(VOTES):
         rows.append(
-            ("vote", number, at, group, meeting, read_rule(rule).searchable_text(people=bool(people)))
+            ("vote", number, at, group, meeting, read_rule(rule).searchable_text(people=bool(is_election)))
         )
-    names = ("kind", "number", "at", "group_id", "meeting_id", "words")
-    filed = [dict(zip(names, (*row[:-1], " ".join(split_for_index(row[-1]))), strict=True)) for row in rows]
-    if kept := [row for row in filed if row["words"]]:
-        database.execute(sa.insert(archive), kept)
+    column_names = ("kind", "number", "at", "group_id", "meeting_id", "words")
+    # The last value of each row is its text, which is stored as the words for the index.
+    entries = [
+        dict(zip(column_names, (*row[:-1], " ".join(split_for_index(row[-1]))), strict=True)) for row in rows
+    ]
+    if searchable_entries := [row for row in entries if row["words"]]:
+        database.execute(sa.insert(archive), searchable_entries)

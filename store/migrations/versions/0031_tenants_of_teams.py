@@ -1,4 +1,8 @@
-"""Conversations in Teams belong to the tenant they are in, no longer to that of our bot."""
+"""Moves each Teams conversation from the bot's own tenant to the tenant that the conversation is in.
+
+The conversation's `reference` names that tenant. Pending messages need no change, because they look up their
+connection again when Plenary starts.
+"""
 
 from __future__ import annotations
 
@@ -16,21 +20,22 @@ CONVERSATIONS = sa.table(
 
 
 def upgrade() -> None:
-    """Their reference names the tenant. At the start, waiting messages look up their connection again."""
     database = op.get_bind()
     conversations = database.execute(
         sa.select(CONVERSATIONS).where(CONVERSATIONS.c.platform == "teams")
     ).all()
-    taken = {(row.tenant, row.external) for row in conversations}
+    used_keys = {(row.tenant, row.external) for row in conversations}
     for row in conversations:
         tenant = _tenant(row.reference)
-        if tenant and (tenant, row.external) not in taken:
-            taken.add((tenant, row.external))
-            moved = sa.update(CONVERSATIONS).where(CONVERSATIONS.c.id == row.id)
-            database.execute(moved.values(tenant=tenant))
+        # Tenant and external id are unique together, so skip a row that would become a duplicate.
+        if tenant and (tenant, row.external) not in used_keys:
+            used_keys.add((tenant, row.external))
+            statement = sa.update(CONVERSATIONS).where(CONVERSATIONS.c.id == row.id)
+            database.execute(statement.values(tenant=tenant))
 
 
 def _tenant(reference: str) -> str:
+    """Returns the tenant in a conversation's JSON reference, or "" if it has none."""
     try:
         return str(json.loads(reference)["tenant"])
     except (ValueError, KeyError, TypeError):

@@ -1,4 +1,13 @@
-"""Adds quick polls, delegates who vote until their successors sign in, and chosen closes of votes."""
+"""Adds polls, successors of delegates, and columns for votes and the community.
+
+- `quick_polls` and `quick_answers` store polls.
+- `successions` has newly appointed delegates without an account. The current delegate votes until they sign
+  in.
+- `votes.edition` counts how often a name was erased from a vote's rule.
+- `votes.chose_close` says whether the mover chose the deadline. It stays NULL for existing drafts, for which
+  `bot.domain.votes.drafts.has_chosen_deadline` infers the answer.
+- `community.instead_of` is the configured community that an operator replaced by loading another.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +21,6 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
-    """`bot.domain.votes.drafts.has_chosen_deadline` tells for older drafts whether their close was chosen."""
     op.add_column("votes", sa.Column("edition", sa.Integer, nullable=True))
     op.add_column("votes", sa.Column("chose_close", sa.Integer, nullable=True))
     op.add_column("community", sa.Column("instead_of", sa.Text, nullable=True))

@@ -1,4 +1,8 @@
-"""Adds what a half-year needs, from joining a group to the minutes."""
+"""Adds tables and columns for joining groups, calls, typed replies, sign-ups for meetings, and reports.
+
+It also adds `members.wants_fewer`, for members who want fewer messages, and turns some existing updates into
+reports.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,6 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
-    """Each subject has its own step."""
     _add_joining()
     _add_calls()
     op.add_column("members", sa.Column("wants_fewer", sa.Integer, nullable=True))
@@ -24,6 +27,13 @@ def upgrade() -> None:
 
 
 def _add_joining() -> None:
+    """Adds tables and columns for newcomers, imported lists and groups.
+
+    - `unlisted` says why an organisation is not a member of the community.
+    - `class_word` is an imported list's own word for the organisation's class.
+    - `wishes` has the groups that people will join once their organisation is confirmed.
+    - `group_links` has a group's links, such as its shared folder.
+    """
     op.add_column("organisations", sa.Column("unlisted", sa.Text, nullable=True))
     op.add_column("organisations", sa.Column("former_names", sa.Text, nullable=True))
     op.add_column("organisations", sa.Column("class_word", sa.Text, nullable=True))
@@ -47,6 +57,7 @@ def _add_joining() -> None:
 
 
 def _add_calls() -> None:
+    """Adds the calls of groups, who was present in them, and the group of an action item."""
     op.create_table(
         "calls",
         sa.Column("id", big, primary_key=True),
@@ -79,6 +90,7 @@ def _add_calls() -> None:
 
 
 def _add_meetings() -> None:
+    """Adds each person's sign-up, and `backgrounds`: reading material for an item, a vote or a meeting."""
     op.create_table(
         "sign_ups",
         sa.Column("id", big, primary_key=True),
@@ -103,6 +115,7 @@ def _add_meetings() -> None:
 
 
 def _add_reports() -> None:
+    """Lets a row in `updates` be a group's report for a meeting, and adds drafts of updates and reports."""
     op.add_column("updates", sa.Column("kind", sa.Text, nullable=False, server_default="news"))
     for name in ("state", "request", "links", "hidden"):
         op.add_column("updates", sa.Column(name, sa.Text, nullable=True))
@@ -150,7 +163,9 @@ def _add_reports() -> None:
 
 
 EIGHT_WEEKS = 8 * 7 * 24 * 3600 * 10**6
+"""In microseconds, like all stored times."""
 LAST_RUN = "SELECT max(fired_at) FROM timers UNION ALL SELECT max(at) FROM events"
+"""Selects the times of the last timer and the last event."""
 FOR_PAST_MEETINGS = """
     UPDATE updates SET kind = 'earlier' WHERE meeting_id IN (SELECT id FROM meetings WHERE starts_at <= :now)
 """
@@ -166,9 +181,12 @@ BY_LEADS = """
 
 
 def _count_updates_as_reports() -> None:
-    """Past meetings keep all their updates. For a coming one, a lead's latest recent update is the report.
+    """Decides which existing updates count as reports.
 
-    A migration has no clock, so it takes the time at which the previous version last did something.
+    A past meeting keeps all its updates, which get the kind "earlier". For a coming meeting, the latest
+    update by a group's lead or focal point becomes the report, if it is from the last eight weeks.
+
+    A migration has no clock, so "now" is the time at which the previous version last did something.
     """
     database = op.get_bind()
     now = max(at or 0 for at in database.execute(sa.text(LAST_RUN)).scalars())
@@ -177,6 +195,11 @@ def _count_updates_as_reports() -> None:
 
 
 def _add_typing() -> None:
+    """Adds two tables for typed messages.
+
+    `questions` has what Plenary last asked each account, so that a typed reply can answer it. `enquiries` has
+    the messages to the secretariat.
+    """
     op.create_table(
         "questions",
         sa.Column("identity_id", big, sa.ForeignKey("identities.id"), primary_key=True, autoincrement=False),
@@ -205,11 +228,17 @@ def _add_typing() -> None:
 
 
 def _index_news_of_groups() -> None:
-    """Webhooks also get calls, reports and updates."""
-    news = sa.text(
+    """Adds an index of the events that webhooks can receive, which include calls, reports and updates."""
+    is_webhook_event = sa.text(
         "kind IN ('call-cancelled', 'call-changed', 'call-planned', 'note-published', 'report-edited', "
         "'report-hidden', 'report-sent', 'report-withdrawn', 'update-edited', 'update-hidden', "
         "'update-posted', 'update-withdrawn', 'vote-certified', 'vote-closed', 'vote-opened', "
         "'webhook-tried')"
     )
-    op.create_index("ix_events_news_2", "events", ["number"], sqlite_where=news, postgresql_where=news)
+    op.create_index(
+        "ix_events_news_2",
+        "events",
+        ["number"],
+        sqlite_where=is_webhook_event,
+        postgresql_where=is_webhook_event,
+    )

@@ -1,4 +1,8 @@
-"""Adds what keeps answering a poll, checking in and joining from reading the rows of everybody else."""
+"""Adds `quick_counts`, the running totals of polls, and two indexes.
+
+With these, answering a poll, checking in to a call and joining a group need not read everybody else's rows.
+Existing polls get no totals: their answers are counted when they are shown.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,6 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 
 def upgrade() -> None:
-    """Polls that exist already get no counts. Their answers are counted when they are shown."""
     op.create_table(
         "quick_counts",
         sa.Column("poll_id", big, sa.ForeignKey("quick_polls.id"), primary_key=True),

@@ -1,4 +1,7 @@
-"""Lets a person be a member of the community in their own right."""
+"""Adds `organisations.person_id`, so that a person can be a member of the community in their own right.
+
+Their membership is stored as an organisation that refers to them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Keeps the names and the purpose that a secretary has given a group."""
+"""Adds `groups.changes`: the names and the purpose that a secretary has given a group."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Keeps which updates a lead has left out of a report."""
+"""Adds `left_out` to reports and their drafts: the updates that a lead has not attached to the report."""
 
 from __future__ import annotations
 
@@ -12,7 +12,10 @@ NOTHING_TO_REPORT = """
     UPDATE updates SET state = NULL
     WHERE text = '' AND state = 'on-track' AND coalesce(request, '') = '' AND coalesce(links, '') = ''
 """
-"""Until now, a report without a text had nothing to report. From now on its state would be its news."""
+"""Clears the state of empty reports, so that they still mean “nothing to report”.
+
+From this revision on, a report with a state but no text reports that state.
+"""
 
 
 def upgrade() -> None:

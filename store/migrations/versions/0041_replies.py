@@ -1,4 +1,7 @@
-"""Lets a remark answer an update instead of a vote, and be Markdown."""
+"""Lets a remark be a reply to an update (`update_id`), and be written in Markdown (`is_markdown`).
+
+`vote_id` becomes nullable, and each remark must have exactly one of the two ids.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +17,7 @@ COPIED = (
     "id, vote_id, kind, member_id, organisation_id, text, at, edited_at, withdrawn_at, hidden, unit, rank, "
     "choice, conversation_id, message"
 )
+"""The columns that the old and the new table share."""
 
 
 def upgrade() -> None:
@@ -28,7 +32,10 @@ def upgrade() -> None:
 
 
 def _rebuild_table() -> None:
-    """SQLite cannot change a column. Only one process opens its file, so no earlier version is running."""
+    """Recreates the table and copies its rows, because SQLite cannot alter a column.
+
+    This is safe because only one process opens a SQLite file, so no earlier version is running.
+    """
     op.rename_table("remarks", "earlier_remarks")
     op.create_table(
         "remarks",
@@ -55,7 +62,7 @@ def _rebuild_table() -> None:
         sqlite_strict=True,
         sqlite_autoincrement=True,
     )
-    # Old buttons still name the numbers of deleted remarks, so the counter must go on.
+    # Keep the id counter, because old buttons still carry the ids of deleted remarks.
     op.execute("UPDATE sqlite_sequence SET name = 'remarks' WHERE name = 'earlier_remarks'")
     op.execute(f"INSERT INTO remarks ({COPIED}) SELECT {COPIED} FROM earlier_remarks")  # noqa: S608
     op.drop_table("earlier_remarks")

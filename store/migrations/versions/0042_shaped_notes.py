@@ -1,4 +1,7 @@
-"""Says from which version on a point of discussion is Markdown. Earlier ones stay plain text."""
+"""Adds `minutes.markdown_from`: the first version of a discussion note that is Markdown.
+
+Earlier versions stay plain text.
+"""
 
 from __future__ import annotations
 

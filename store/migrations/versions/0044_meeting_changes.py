@@ -1,4 +1,7 @@
-"""Keeps what has changed about a meeting, so that its channels can show it."""
+"""Adds `meeting_changes`, so that a meeting's channels can show what has changed about it.
+
+`heard` has the earlier values of the changed facts.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Stores who is in the channels that follow a group. Plenary asks the platforms after the upgrade."""
+"""Adds the tables that store who is in the channels that follow a group.
+
+`channel_members` has a hash of each account, and `rosters` says when each channel's list was read and is due
+again. Both start empty, and Plenary asks the platforms after the upgrade.
+"""
 
 from __future__ import annotations
 

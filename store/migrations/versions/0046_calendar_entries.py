@@ -1,4 +1,10 @@
-"""Keeps what each calendar was mailed, who wants invitations, and who has stopped all mails."""
+"""Adds `calendar_entries`: the calendar invitation that each member was last sent for a call or session.
+
+It also adds whether a member wants invitations, and whether they have stopped all emails.
+
+The previous version attached plain calendar files to emails. The table is filled with the files that members
+have probably received, so that the upgrade sends nothing, and later changes still reach them.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +20,7 @@ down_revision = "0045"
 
 big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 DAY = timedelta(days=1) // timedelta(microseconds=1)
+"""In microseconds, like all stored times."""
 
 READERS = """
     WITH readers AS (
@@ -22,6 +29,7 @@ READERS = """
         AND NOT EXISTS (SELECT 1 FROM identities i WHERE i.member_id = m.id AND i.platform <> 'web')
     )
 """
+"""A prefix for the two queries below: the confirmed members who have an email address and no chat account."""
 CALLS = """
     SELECT r.id AS member_id, c.id, c.group_id, c.planned_at, c.starts_at, c.ends_at, c.revision,
         c.cancelled_at, EXISTS (
@@ -32,6 +40,10 @@ CALLS = """
     WHERE c.ends_at > :since AND EXISTS (
         SELECT 1 FROM memberships g WHERE g.group_id = c.group_id AND g.member_id = r.id AND g.until IS NULL
     )
+"""
+"""Selects the calls of each reader's groups.
+
+`is_untold` says that a message about the call is still pending.
 """
 SESSIONS = """
     SELECT r.id AS member_id, s.uid, s.starts_at, s.ends_at, s.revision, s.dropped_at AS cancelled_at,
@@ -50,6 +62,10 @@ SESSIONS = """
             WHERE d.kind = 'briefing' AND d.subject_id = s.meeting_id AND d.sent_to = r.id),
         'no'
     )
+"""
+"""Selects the sessions that each reader is expected at.
+
+Their own sign-up decides, then a registration that they made, and then whether they got the briefing.
 """
 
 
@@ -70,14 +86,15 @@ def upgrade() -> None:
         sqlite_strict=True,
         sqlite_with_rowid=False,
     )
-    if mailed := [*_list_mailed()]:
-        op.get_bind().execute(entries.insert(), mailed)
+    if rows := [*_list_mailed()]:
+        op.get_bind().execute(entries.insert(), rows)
 
 
 def _list_mailed() -> Iterator[dict[str, Any]]:
-    """What readers of mail may have got as a file. The upgrade then sends nothing, and changes reach them.
+    """Yields an entry for each calendar file that a member may have received by email.
 
-    Files of sessions came only with the briefing, so their invitations come a week before they begin.
+    The files for sessions came only with the briefing, so an invitation is scheduled for a week before the
+    session.
     """
     connection = op.get_bind()
     # Reminders are planned at least once a day, so this says when the earlier version last ran.
@@ -94,16 +111,20 @@ def _list_mailed() -> Iterator[dict[str, Any]]:
 
 
 def _is_mailed(row: sa.Row[Any]) -> bool:
-    """If a message about it still waits, the reader has only the revision before this one."""
+    """Whether the reader has the event in their calendar.
+
+    If a message about it is still pending, they have only the previous revision, if there is one.
+    """
     return bool(row.revision > 0 if row.is_untold else row.cancelled_at is None)
 
 
-def _build_entry(row: sa.Row[Any], **more: object) -> dict[str, Any]:
+def _build_entry(row: sa.Row[Any], **other_columns: object) -> dict[str, Any]:
     return {
         "member_id": row.member_id,
         "starts_at": row.starts_at,
         "ends_at": row.ends_at,
         "sequence": row.revision - bool(row.is_untold),
+        # This marks a plain calendar file, as opposed to an invitation.
         "digest": "file",
-        **more,
+        **other_columns,
     }

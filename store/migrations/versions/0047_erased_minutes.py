@@ -1,4 +1,8 @@
-"""Says what an erasure has changed in published minutes, also for the erasures of earlier versions."""
+"""Adds `notes.erased`, which says what an erasure has changed in a meeting's published minutes.
+
+It also fills the column for earlier erasures. The value is "text" if the text no longer has the hash that was
+logged at publication. It is "person" if the minutes refer to a member who was erased after publication.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +20,7 @@ SELECT notes.meeting_id, notes.published_at, note_versions.content FROM notes JO
 ON note_versions.meeting_id = notes.meeting_id WHERE notes.published_at IS NOT NULL
 AND note_versions.version = (SELECT max(version) FROM note_versions v WHERE v.meeting_id = notes.meeting_id)
 """
+"""Selects the latest version of all published minutes."""
 _LOGGED = "SELECT subject, payload FROM events WHERE kind = 'note-published' AND payload LIKE '%\"hash\"%'"
 _ERASED = "SELECT member_id, done_at FROM erasures WHERE done_at IS NOT NULL"
 _CHANGE = "UPDATE notes SET erased = :erased WHERE meeting_id = :meeting"
@@ -24,12 +29,13 @@ _CHANGE = "UPDATE notes SET erased = :erased WHERE meeting_id = :meeting"
 def upgrade() -> None:
     op.add_column("notes", sa.Column("erased", sa.Text, nullable=True))
     database = op.get_bind()
-    logged = {row.subject: row.payload for row in database.execute(sa.text(_LOGGED))}
-    gone = database.execute(sa.text(_ERASED)).all()
+    payload_by_subject = {row.subject: row.payload for row in database.execute(sa.text(_LOGGED))}
+    erasures = database.execute(sa.text(_ERASED)).all()
     for meeting, published_at, content in database.execute(sa.text(_PUBLISHED)).all():
         digest = hashlib.sha256(content.encode()).hexdigest()
-        named = {int(number) for number in re.findall(r'"member_id":(\d+)', content)}
-        if digest not in logged.get(f"note:{meeting}", digest):
+        member_ids = {int(number) for number in re.findall(r'"member_id":(\d+)', content)}
+        # If no hash was logged, the default makes the text count as unchanged.
+        if digest not in payload_by_subject.get(f"note:{meeting}", digest):
             database.execute(sa.text(_CHANGE), {"erased": "text", "meeting": meeting})
-        elif any(member in named and done_at > published_at for member, done_at in gone):
+        elif any(member in member_ids and done_at > published_at for member, done_at in erasures):
             database.execute(sa.text(_CHANGE), {"erased": "person", "meeting": meeting})

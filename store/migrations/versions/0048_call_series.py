@@ -1,4 +1,4 @@
-"""Adds calls that repeat, and who cannot come to a call."""
+"""Adds `call_series`, the templates of recurring calls, and `call_absences`: who cannot come to a call."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Adds the place and the chair of a meeting."""
+"""Adds where a meeting takes place (`place`), and the name of the person who chairs it (`chair`)."""
 
 from __future__ import annotations
 

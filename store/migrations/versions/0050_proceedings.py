@@ -1,4 +1,4 @@
-"""Adds the item of an action and of a vote, and when the notes on an item were saved."""
+"""Links action items and votes to an agenda item (`item_id`), and adds when an item's notes were saved."""
 
 from __future__ import annotations
 

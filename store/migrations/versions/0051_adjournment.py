@@ -1,4 +1,4 @@
-"""Adds when a meeting was ended."""
+"""Adds `meetings.adjourned_at`: when the chair or the secretariat ended the meeting."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds the routine steps that Plenary has announced, and those that it has left to people."""
+"""Adds two tables for routine steps, such as opening a vote, which Plenary can take automatically.
+
+`routine_notices` has the steps that it has announced to the secretaries, and `routine_holds` has those that
+it leaves to people.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Adds the session of an agenda item, the usual items, and whether an agenda was ordered by hand."""
+"""Adds three columns to agenda items.
+
+- `session_id` is the session in which the item is discussed.
+- `placed_at` is when a person last ordered the agenda.
+- `usual` marks the opening and other business, each of which a meeting has at most once.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Adds the time at which a prompt was planned."""
+"""Adds `deliveries.planned_at`: when a prompt was put into the outbox, which can be after it was due."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds how to open a chat with an account, and what was withdrawn by deleting its chat message."""
+"""Adds `identities.contact`, and `is_deleted` to updates and remarks.
+
+`contact` has the details that are needed to open a private chat with the account. `is_deleted` says that a
+text is withdrawn only because its chat message was deleted.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds what has become of a closed account, and when to ask its platform about an account again."""
+"""Adds two columns for accounts that their platform has closed.
+
+`closure` says how the closed account was dealt with. `check_at` says when to ask the platform again whether
+an account is closed.
+"""
 
 from __future__ import annotations
 

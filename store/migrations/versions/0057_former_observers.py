@@ -1,4 +1,7 @@
-"""Ends the role of observers and guests who have since become members or leads, so that they can vote."""
+"""Ends the role of observers and guests who later became members or leads of the same group.
+
+Earlier versions kept both roles, and the first would prevent them from voting.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +20,7 @@ UPDATE memberships SET until = (
 )
 WHERE role IN ('observer', 'guest') AND until IS NULL
 """
+"""Ends the role when the later one began. Without a later role, the subquery leaves `until` NULL."""
 
 
 def upgrade() -> None:

@@ -1,4 +1,4 @@
-"""Adds who wants no reminders of a group's calls."""
+"""Adds `muted_calls`: the members who have turned off the reminders of a group's calls."""
 
 from __future__ import annotations
 

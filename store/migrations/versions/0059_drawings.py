@@ -1,4 +1,8 @@
-"""Adds what each sent message shows, what each transaction has written, and a way to find a slot."""
+"""Adds the tables that keep sent messages up to date.
+
+`drawings` stores what each sent message shows, and which tables it has read. `writes` is the write log, which
+has the tables that each transaction has changed. A new index finds a channel message by the platform's id.
+"""
 
 from __future__ import annotations
 
@@ -30,8 +34,10 @@ def upgrade() -> None:
     for column in ("recent_until", "subject_id"):
         op.create_index(f"ix_drawings_{column}", "drawings", [column])
     for name, columns in {"due": ("due_at", sa.text("id DESC")), "wake": ("wake_at",)}.items():
-        only = sa.text(f"{name}_at IS NOT NULL")
-        op.create_index(f"ix_drawings_{name}", "drawings", columns, sqlite_where=only, postgresql_where=only)
+        condition = sa.text(f"{name}_at IS NOT NULL")
+        op.create_index(
+            f"ix_drawings_{name}", "drawings", columns, sqlite_where=condition, postgresql_where=condition
+        )
     op.create_table(
         "writes",
         sa.Column("id", big, primary_key=True),

@@ -1,4 +1,4 @@
-"""Adds ways to find the waiting prompts of one reader, and those of one kind."""
+"""Adds two indexes of pending prompts: by reader, and by kind."""
 
 from __future__ import annotations
 
@@ -15,6 +15,6 @@ INDEXES = {
 
 
 def upgrade() -> None:
-    waiting = sa.text("state = 'new'")
+    is_pending = sa.text("state = 'new'")
     for name, columns in INDEXES.items():
-        op.create_index(name, "deliveries", columns, sqlite_where=waiting, postgresql_where=waiting)
+        op.create_index(name, "deliveries", columns, sqlite_where=is_pending, postgresql_where=is_pending)

@@ -1,4 +1,7 @@
-"""Adds the offices that a club creates by electing somebody, and the agenda item of an election."""
+"""Adds `office` to seats and elections, and the agenda item under which an election is held.
+
+`office` is the name of an office that a club creates by electing somebody to it.
+"""
 
 from __future__ import annotations
 

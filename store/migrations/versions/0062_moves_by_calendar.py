@@ -1,4 +1,4 @@
-"""Lets a meeting move without a member, because a changed calendar moves it."""
+"""Makes `meeting_moves.member_id` nullable, because a change to the calendar can also move a meeting."""
 
 from __future__ import annotations
 
@@ -19,7 +19,10 @@ def upgrade() -> None:
 
 
 def _rebuild_table() -> None:
-    """SQLite cannot change a column. Only one process opens its file, so no earlier version is running."""
+    """Recreates the table and copies its rows, because SQLite cannot alter a column.
+
+    This is safe because only one process opens a SQLite file, so no earlier version is running.
+    """
     op.rename_table("meeting_moves", "earlier_moves")
     op.create_table(
         "meeting_moves",

@@ -1,4 +1,7 @@
-"""Notes when somebody has given an agenda item its length, which may be the usual one."""
+"""Adds `agenda_items.timed_at`: when a person last set an item's duration.
+
+The duration alone does not show this, because they may have chosen the default.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Notes when a sent message was last drawn again."""
+"""Adds `drawings.checked_at`: when a sent message was last rendered again to check it for changes."""
 
 from __future__ import annotations
 

@@ -1,6 +1,11 @@
-"""Stores how things were when a meeting ended. For earlier meetings, the log tells what has changed since.
+"""Adds three tables that record how things were when a meeting ended.
 
-A meeting that has ended after the log's last event is left to the running product, as nothing has changed.
+- `day_organisations` has the organisations that were members.
+- `day_people` has each person's organisation and community role.
+- `day_owners` has the owners of the meeting's action items that were reassigned later.
+
+For past meetings, the rows are reconstructed from the event log. A meeting that ended after the log's last
+event is skipped: nothing has changed since, so the running application will store its rows.
 """
 
 from __future__ import annotations
@@ -20,6 +25,10 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 ENDED = """
 SELECT * FROM (SELECT id, coalesce(adjourned_at, ends_at + 3600000000) AS at FROM meetings) AS ends
 WHERE at <= (SELECT max(at) FROM events)
+"""
+"""Selects the id and the end of each past meeting.
+
+Unless it was adjourned, a meeting counts as ended an hour after its planned end.
 """
 EVENTS = """
 SELECT at, kind, subject, payload FROM events WHERE payload <> '{}' AND kind IN (
@@ -73,10 +82,15 @@ def read(query: str) -> Sequence[Any]:
 
 
 class Past:
+    """Reconstructs earlier states from the current rows and the event log. Times are in microseconds."""
+
     def __init__(self) -> None:
-        self.organisations = {one.id: one for one in read("SELECT * FROM organisations")}
+        self.organisations = {
+            organisation.id: organisation for organisation in read("SELECT * FROM organisations")
+        }
         self.people = read(PEOPLE)
         self.homes = {person.id: person.organisation_id for person in self.people}
+        """Each member's current organisation."""
         self.actions = read("SELECT id, meeting_id FROM actions")
         self.events = read(EVENTS)
         self.by_subject: dict[str, list[Any]] = {}
@@ -84,18 +98,27 @@ class Past:
             self.by_subject.setdefault(event.subject, []).append(event)
 
     def list_organisations(self, meeting_id: int, end: int) -> list[dict[str, object]]:
-        listed = {one for one in self.organisations.values() if one.unlisted is None}
+        """Returns the rows for `day_organisations`, by undoing the events since `end`, newest first."""
+        member_organisations = {
+            organisation for organisation in self.organisations.values() if organisation.unlisted is None
+        }
         for event in reversed(self.events):
-            one = self.organisations.get(json.loads(event.payload).get("organisation"))
-            if one is None or event.at < end:
+            organisation = self.organisations.get(json.loads(event.payload).get("organisation"))
+            if organisation is None or event.at < end:
                 continue
             if event.kind in ("organisation-added", "enrolled"):
-                listed.discard(one)
-            elif event.kind == "organisation-ended" or (event.kind == "left-organisation" and one.person_id):
-                listed.add(one)
+                member_organisations.discard(organisation)
+            elif event.kind == "organisation-ended" or (
+                event.kind == "left-organisation" and organisation.person_id
+            ):
+                member_organisations.add(organisation)
         return [
-            {"meeting_id": meeting_id, "organisation_id": one.id, "name": "" if one.person_id else one.name}
-            for one in listed
+            {
+                "meeting_id": meeting_id,
+                "organisation_id": organisation.id,
+                "name": "" if organisation.person_id else organisation.name,
+            }
+            for organisation in member_organisations
         ]
 
     def list_people(self, meeting_id: int, end: int) -> list[dict[str, object]]:
@@ -111,20 +134,30 @@ class Past:
         ]
 
     def list_owners(self, meeting_id: int, end: int) -> list[dict[str, object]]:
+        """Returns a row for each of the meeting's action items that was reassigned after `end`."""
         owners: list[dict[str, object]] = []
         for action in (action for action in self.actions if action.meeting_id == meeting_id):
             events = self.by_subject.get(f"action:{action.id}", [])
-            agreed = [event for event in events if event.kind != "action-reassigned" or event.at <= end]
-            if not agreed or agreed[-1] is events[-1]:
+            # A later correction of the owner counts for the meeting, but a later reassignment does not.
+            counted_events = [
+                event for event in events if event.kind != "action-reassigned" or event.at <= end
+            ]
+            if not counted_events or counted_events[-1] is events[-1]:
                 continue
-            facts = json.loads(agreed[-1].payload)
-            member_id = facts["member"] if facts["member"] in self.homes else None
-            home = facts.get("organisation", self.find_home(member_id, agreed[-1].at))
-            owners.append({"action_id": action.id, "member_id": member_id, "organisation_id": home or None})
+            payload = json.loads(counted_events[-1].payload)
+            member_id = payload["member"] if payload["member"] in self.homes else None
+            organisation_id = payload.get("organisation", self.find_home(member_id, counted_events[-1].at))
+            owners.append(
+                {"action_id": action.id, "member_id": member_id, "organisation_id": organisation_id or None}
+            )
         return owners
 
     def find_home(self, member_id: int | None, at: int) -> int | None:
-        """The organisation that a member had at an instant."""
+        """Returns the member's organisation at a time: the first that they left since, or else their current
+        one.
+        """
         events = self.by_subject.get(f"member:{member_id}", [])
-        left = (event for event in events if event.kind == "left-organisation" and event.at >= at)
-        return next((json.loads(event.payload)["organisation"] for event in left), self.homes.get(member_id))
+        departures = (event for event in events if event.kind == "left-organisation" and event.at >= at)
+        return next(
+            (json.loads(event.payload)["organisation"] for event in departures), self.homes.get(member_id)
+        )

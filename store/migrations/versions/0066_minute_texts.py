@@ -1,4 +1,4 @@
-"""Adds the wordings and translations of the texts in the minutes."""
+"""Adds `minute_texts`: the secretariat's own wordings and translations of texts in the minutes."""
 
 from __future__ import annotations
 

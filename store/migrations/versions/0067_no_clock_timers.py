@@ -1,4 +1,4 @@
-"""Deletes the timers that only made messages follow the clock."""
+"""Deletes the timers of the kind "clock", whose only job was to update sent messages as time passed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Changes no table. Every migration clears the digests of sent messages, and their formula has changed."""
+"""Changes no table, and exists only to clear the digests of sent messages, whose formula has changed.
+
+A digest is the hash by which Plenary detects that a sent message needs an edit. `store.engine.migrating`
+clears them after every migration.
+"""
 
 from __future__ import annotations
 

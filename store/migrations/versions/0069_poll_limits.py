@@ -1,4 +1,4 @@
-"""Stores how many options a person may choose in a quick poll."""
+"""Adds `quick_polls.most_choices`: how many options one person may choose in a poll."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Stores which published minutes say “a representative of” an organisation in place of a name."""
+"""Adds `notes.says_representative`, so that published minutes keep their wording.
+
+It says whether their public edition replaces a name with “a representative of” the organisation. Minutes that
+were published earlier show only the organisation.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Stores the people in a club's channels whom a secretary can add, and those who are left out."""
+"""Adds what a secretary needs to add the people in a club's channels as members.
+
+`channel_members` gets each person's profile. `rosters` gets the channel's name, and whether profiles are
+still missing. `left_out_accounts` has the accounts that are not suggested again.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds withdrawn actions, and stores the facts of unpublished minutes so that corrections can be found."""
+"""Adds `minuted_facts`, and the time at which an action item was withdrawn.
+
+`minuted_facts` stores the facts as they were at the latest version of unpublished minutes, so that later
+corrections can be found by comparison. It is filled for the existing unpublished minutes.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +21,7 @@ SELECT notes.meeting_id, note_versions.content FROM notes JOIN note_versions
 ON note_versions.meeting_id = notes.meeting_id WHERE notes.published_at IS NULL
 AND note_versions.version = (SELECT max(version) FROM note_versions v WHERE v.meeting_id = notes.meeting_id)
 """
+"""Selects the latest version of all unpublished minutes."""
 _COPIES = (
     """INSERT INTO minuted_facts (meeting_id, kind, key, text, detail)
     SELECT id, 'chair', '', coalesce(chair, ''), '' FROM meetings WHERE id = :meeting
@@ -31,6 +36,7 @@ _COPIES = (
     CASE WHEN o.action_id IS NULL THEN actions.member_id ELSE o.member_id END, due_at
     FROM actions LEFT JOIN day_owners o ON o.action_id = actions.id WHERE meeting_id = :meeting""",
 )
+"""Copies a meeting's chair, place, reworded texts, number of attendance marks, and action items."""
 _ENTRIES = "SELECT id, kind, number, text, markdown_from FROM minutes WHERE meeting_id = :meeting"
 _EARLIER = "SELECT version, text FROM minute_versions WHERE minute_id = :entry"
 
@@ -50,20 +56,30 @@ def upgrade() -> None:
     )
     database = op.get_bind()
     for meeting, content in database.execute(sa.text(_UNPUBLISHED)).all():
-        for copy in _COPIES:
-            database.execute(sa.text(copy), {"meeting": meeting})
+        for statement in _COPIES:
+            database.execute(sa.text(statement), {"meeting": meeting})
         _copy_entries(database, facts, meeting, json.loads(content).get("entries"))
 
 
-def _copy_entries(database: sa.Connection, facts: sa.Table, meeting: int, names: list[str] | None) -> None:
-    """Copies each decision and note in the version that the minutes name, as in "1.3 decision 2"."""
-    versions = {(words[0], words[1]): int(words[2]) for words in map(str.split, names or ())}
+def _copy_entries(
+    database: sa.Connection, facts: sa.Table, meeting: int, references: list[str] | None
+) -> None:
+    """Copies each decision and note in the version that the minutes refer to.
+
+    A reference such as "1.3 decision 2" means version 2 of decision 3 of meeting 1. If `references` is None,
+    the current versions are copied.
+    """
+    versions = {(parts[0], parts[1]): int(parts[2]) for parts in map(str.split, references or ())}
     for entry in database.execute(sa.text(_ENTRIES), {"meeting": meeting}).all():
-        earlier = {row.version: row.text for row in database.execute(sa.text(_EARLIER), {"entry": entry.id})}
+        earlier_texts = {
+            row.version: row.text for row in database.execute(sa.text(_EARLIER), {"entry": entry.id})
+        }
         version = (
-            len(earlier) + 1 if names is None else versions.get((f"{meeting}.{entry.number}", entry.kind))
+            len(earlier_texts) + 1
+            if references is None
+            else versions.get((f"{meeting}.{entry.number}", entry.kind))
         )
-        if version and (text := earlier.get(version, entry.text)):
+        if version and (text := earlier_texts.get(version, entry.text)):
             is_markdown = entry.markdown_from is not None and version >= entry.markdown_from
             values = {"key": str(entry.id), "text": text, "detail": "" if is_markdown else "plain"}
             database.execute(facts.insert().values(meeting_id=meeting, kind="entry", **values))

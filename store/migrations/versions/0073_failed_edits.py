@@ -1,4 +1,4 @@
-"""Counts how often a platform has not found a message that Plenary wants to edit."""
+"""Adds `misses` to sent messages: how often in a row the platform has not found a message to edit."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Indexes the hidden and withdrawn texts, which the server notes outside the database every second."""
+"""Indexes the hidden and withdrawn updates and remarks.
+
+The server lists them every second and saves the list outside the database, so that they stay removed after a
+restore.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Adds when a quick poll was deleted, and how often it was reworded."""
+"""Adds when a poll was deleted (`withdrawn_at`), and how often it was reworded (`rewordings`)."""
 
 from __future__ import annotations
 

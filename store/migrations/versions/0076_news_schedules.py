@@ -1,4 +1,4 @@
-"""Adds the regular requests for news, and who has turned them off."""
+"""Adds `news_schedules`, the groups' recurring update requests, and `muted_news`: who has turned them off."""
 
 from __future__ import annotations
 

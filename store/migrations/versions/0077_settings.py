@@ -1,4 +1,4 @@
-"""Adds the values that a secretary has set in chat, next to the community's file."""
+"""Adds `community.settings`, for the values that a secretary sets in chat instead of the community file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Adds whether a channel is private. The next reading of its roster fills it in."""
+"""Adds `rosters.is_private`, which says whether only invited people can read a channel.
+
+It is filled in when Plenary next reads the channel's list of people.
+"""
 
 from __future__ import annotations
 

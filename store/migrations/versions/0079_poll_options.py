@@ -1,4 +1,7 @@
-"""Adds options that others add to a poll, whether a secretary closed it, and an index for voters' names."""
+"""Lets people add options to a poll, and records whether a secretary closed it.
+
+`quick_additions` says who added each option. A new index of the answers serves to list the voters' names.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Adds members' files, and lets previews and drafts of reports carry them."""
+"""Adds members' files, and lets drafts of updates and reports carry them (`file_ids`).
+
+`files` describes each file, and `file_chunks` has its content. `file_downloads` is the queue of files to
+fetch from a platform, and `attachments` says what each file is attached to. The draft of an update also gets
+the `objective` that it is about.
+"""
 
 from __future__ import annotations
 
@@ -67,5 +72,5 @@ def _create_files() -> None:
     )
     for column in ("member_id", "secret", "origin"):
         op.create_index(f"ix_files_{column}", "files", [column])
-    removed = sa.text("removed_at IS NOT NULL")
-    op.create_index("ix_files_removed", "files", ["id"], sqlite_where=removed, postgresql_where=removed)
+    is_removed = sa.text("removed_at IS NOT NULL")
+    op.create_index("ix_files_removed", "files", ["id"], sqlite_where=is_removed, postgresql_where=is_removed)

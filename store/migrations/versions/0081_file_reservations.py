@@ -1,4 +1,4 @@
-"""Adds the reservations of the quota for files."""
+"""Adds `file_reservations`, which reserves a part of the storage quota while a file is being written."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds that a vote stays on an earlier version, and the version that an update is about."""
+"""Adds columns for new versions of an output.
+
+`subjects.kept_over` is the version that was the newest when somebody chose to keep an endorsement vote on an
+earlier one. `updates.output_id` and `output_version` mark an update that announces a new version.
+"""
 
 from __future__ import annotations
 

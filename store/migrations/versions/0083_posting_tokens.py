@@ -1,4 +1,8 @@
-"""Adds tokens that can post, their recent posts, and the token's name on an update or a poll."""
+"""Lets API tokens post updates and polls.
+
+`can_post` permits it, and `via` stores the token's name on the update or poll. `token_posts` has each token's
+recent posts, so that a retry is recognised.
+"""
 
 from __future__ import annotations
 

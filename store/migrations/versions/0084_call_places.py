@@ -1,4 +1,4 @@
-"""Adds the place of a call and of a series."""
+"""Adds `place` to calls and to series of calls: where people meet in person."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Adds the guests of a meeting, and whether a sign-up only follows from a mark of attendance."""
+"""Adds the guests of meetings, and `sign_ups.is_from_mark`.
+
+That column says that a sign-up is not the person's own answer, but follows from their recorded attendance.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Adds whether a mark of attendance says that somebody has left early."""
+"""Adds `marks.has_left`, which records in a session's attendance that somebody has left early."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds the counted hands of a decision, and how many were present."""
+"""Adds the show of hands and the headcount to the decisions of a meeting.
+
+`present` and `quorum` say how many voters were present and how many had to be. `is_late` says that the
+decision was recorded after the meeting.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Adds agenda items that repeat at every meeting."""
+"""Adds `item_series`, the agenda items that repeat at every meeting, and links each item to its series."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Adds the rule for the quorum with which a club's meeting began. Earlier meetings have none."""
+"""Adds `day_quorums`: the quorum rule that applied when a club's meeting began.
+
+`non_voters` has the organisations that do not count. Earlier meetings get no row.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Changes no table. Migrating clears the digests of sent messages, so that reworded ones are not edited."""
+"""Changes no table, and exists only to clear the digests of sent messages after a change of wording.
+
+A digest is the hash by which Plenary detects that a sent message needs an edit. `store.engine.migrating`
+clears them after every migration, so messages with the old wording are not edited.
+"""
 
 from __future__ import annotations
 

@@ -12,7 +12,7 @@ import pytest
 from adapters.demo.cast import CAST
 from adapters.demo.story import PRESENT
 from bot.people import erasure
-from store.engine.inline import BEGINNING, set_aside
+from store.engine.inline import BEGINNING_FILE_NAME, move_aside_if_not_rewindable
 from tests.adapters.web.rig import Browser, Page, Website, events, website
 from tests.adapters.web.uploading import QUOTA, upload
 from tests.rigs.office import WORDS
@@ -106,7 +106,7 @@ def test_a_form_opens_over_the_chat_and_its_ballot_counts(demo: Website, program
         page = browser.press(page, "Submit vote")
 
     assert "on behalf of Lakeshore Medical Aid" in page.text
-    assert demo.run(lambda tx: tx.ballots.turnout(5)).cast == 1
+    assert demo.run(lambda tx: tx.ballots.count_turnout(5)).cast == 1
 
 
 def test_a_text_in_a_form_is_not_taken_for_a_typed_line(demo: Website) -> None:
@@ -282,7 +282,7 @@ def test_a_second_start_goes_on_where_the_first_stood_and_can_start_again(demo_f
         browser, _ = become(site, 1)
         step(browser, "close")
         at = site.clock.now()
-    set_aside(demo_file)
+    move_aside_if_not_rewindable(demo_file)
     with website(demo_file, demo=True) as site:
         assert abs((site.clock.now() - at).total_seconds()) < 60
         browser, _ = become(site, 4)
@@ -290,13 +290,13 @@ def test_a_second_start_goes_on_where_the_first_stood_and_can_start_again(demo_f
 
         browser.post("/demo/tour/1", browser.get("/").form("token").fields)
         until(lambda: "Join Training" in browser.get("/").text)
-        assert site.run(lambda tx: tx.ballots.turnout(4)).cast == 2
+        assert site.run(lambda tx: tx.ballots.count_turnout(4)).cast == 2
 
 
 def test_a_demonstration_that_cannot_start_again_is_set_aside(demo_file: Path) -> None:
-    demo_file.with_name(BEGINNING).unlink()
+    demo_file.with_name(BEGINNING_FILE_NAME).unlink()
 
-    set_aside(demo_file)
+    move_aside_if_not_rewindable(demo_file)
 
     assert not demo_file.exists()
     assert len(list(demo_file.parent.parent.glob("demo-*/plenary.sqlite"))) == 1

@@ -81,7 +81,7 @@ def test_the_marked_buttons_lead_from_joining_to_an_endorsement(
 
 def assert_ended(demo: Website, page: Page, endorsed: str) -> None:
     expect(page.locator("#step")).to_contain_text("plenary setup")
-    assert demo.run(lambda tx: tx.ballots.turnout(3)).cast == 9
+    assert demo.run(lambda tx: tx.ballots.count_turnout(3)).cast == 9
     for pane in ("#slack", "#teams"):
         expect(page.locator(f"{pane} li").last).to_contain_text(endorsed)
 

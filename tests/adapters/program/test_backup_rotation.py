@@ -12,7 +12,7 @@ from adapters.program import cli
 from adapters.program.backup_rotation import delete_old_backups, name_backup
 from adapters.program.startup import Program
 from store import BackupRefused
-from store.engine.backup import read_back
+from store.engine.backup import verify_backup
 
 NOW = datetime(2027, 3, 20, 12, tzinfo=UTC)
 HOUR = timedelta(hours=1)
@@ -62,6 +62,6 @@ def test_the_command_deletes_old_backups_only_after_a_new_one(
     monkeypatch.setenv("PLENARY_DATA", str(tmp_path))
     result = CliRunner().invoke(cli.build(Program()), ["backup", "--rotate", str(folder)])
     assert "Old backups deleted: 8." in result.output
-    assert read_back(max(folder.iterdir())).rows
+    assert verify_backup(max(folder.iterdir())).rows
     with pytest.raises(BackupRefused, match="cannot be used as a backup folder"):
         Program().rotate_backups(max(folder.iterdir()), print)

@@ -20,7 +20,7 @@ from adapters.program.settings import Settings
 from adapters.text.catalogues import load_localizers
 from bot.people import erasure
 from bot.ports import Transaction
-from store.epochs import SKIPPED_NUMBERS
+from store.epochs import MIN_SKIPPED_IDS
 from tests.rigs.communities import described
 from tests.rigs.waiting import until
 from tests.store.scene import draft
@@ -56,7 +56,7 @@ class Installation:
         return self.does(drafted)
 
     def epoch(self) -> int:
-        return self.does(lambda tx: tx.epochs.current().number)
+        return self.does(lambda tx: tx.epochs.get_current().number)
 
     def problems(self) -> list[str]:
         return [problem.code for problem in asyncio.run(diagnose(self.settings)).problems]
@@ -81,8 +81,8 @@ def test_an_older_copy_goes_on_beyond_what_was_given_and_only_once(
 
     shutil.copy(tmp_path / "copy", bot.file)
     assert bot.problems() == ["copy"]
-    assert bot.drafts() == lost + SKIPPED_NUMBERS + 1
-    assert bot.drafts() == lost + SKIPPED_NUMBERS + 2
+    assert bot.drafts() == lost + MIN_SKIPPED_IDS + 1
+    assert bot.drafts() == lost + MIN_SKIPPED_IDS + 2
 
     assert [m.partition(" from ")[0] for m in caplog.messages] == [
         "The database was replaced with an older copy"
@@ -113,7 +113,7 @@ def test_a_restored_backup_is_no_older_copy(
     monkeypatch.setattr("adapters.program.maintenance.read_settings", lambda: bot.settings)
     bot.drafts()
     maintenance.Maintenance().backup(tmp_path / "backup", lambda *_: None)
-    bot.does(lambda tx: tx.epochs.skip_numbers({"votes": 5 * SKIPPED_NUMBERS}))
+    bot.does(lambda tx: tx.epochs.skip_ids({"votes": 5 * MIN_SKIPPED_IDS}))
     lost = bot.drafts()
 
     told = maintenance.Maintenance().restore(tmp_path / "backup", True, lambda *_: None)
@@ -224,7 +224,7 @@ def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
     shutil.copy(bot.file, tmp_path / "copy")
 
     def gone(tx: Transaction) -> None:
-        tx.erasures.request(ana, ana, tx.now)
+        tx.erasures.schedule(ana, ana, tx.now)
         erasure.erase_member(tx, ana, load_localizers())
 
     bot.does(gone)

@@ -22,7 +22,7 @@ def test_somebody_with_only_a_browser_gets_what_is_due(tmp_path: Path) -> None:
     def prepare(tx: Transaction) -> int:
         founding.load_community(tx, community.read_community(source, label), source)
         member = tx.people.add("Sol", "en", "Africa/Nairobi")
-        tx.accounts.introduce(IdentityKey(Platform.WEB, "web", "sol"), member.id, Hints())
+        tx.accounts.add(IdentityKey(Platform.WEB, "web", "sol"), member.id, Hints())
         prompt = Prompt("refused:1", "refused-claim", 1, tx.now, tx.now, member_id=member.id)
         tx.deliveries.plan([prompt])
         return member.id

@@ -29,7 +29,7 @@ def endorsement(tmp_path_factory: pytest.TempPathFactory) -> Exported:
     with Timely(tmp_path_factory.mktemp("endorsement")) as office:
         assert isinstance(office, Timely)
         endorse_switched_version(office)
-        office.do(lambda tx: tx.log.sequence(1000))
+        office.do(lambda tx: tx.log.number_events(1000))
         exported = export_record(office, "vote", 1)
     for word in (b'"file":', b'"papers":', b"version-kept", b"version-switched", b"vote-closed"):
         assert word in exported["log.jsonl"]
@@ -50,7 +50,7 @@ def entered_ballots(tmp_path_factory: pytest.TempPathFactory) -> Exported:
             club.does(name, "vote 1 no")
         club.does("Sam", "close 1 The meeting goes on.")
         club.later(minutes=1)
-        club.do(lambda tx: tx.log.sequence(1000))
+        club.do(lambda tx: tx.log.number_events(1000))
         exported = export_record(club, "vote", 1)
     for word in (b"ballot-recorded", b"entered_in_room", b"vote-closed"):
         assert word in exported["log.jsonl"]
@@ -70,7 +70,7 @@ def lapse(tmp_path_factory: pytest.TempPathFactory) -> Exported:
         club.wait(days=8)
         assert club.result is Result.AGREED
         assert club.call.ends_at > first_deadline
-        club.do(lambda tx: tx.log.sequence(1000))
+        club.do(lambda tx: tx.log.number_events(1000))
         exported = export_record(club, "vote", 1)
     (withdrawal,) = (line for line in exported["log.jsonl"].splitlines() if b"objection-withdrawn" in line)
     assert b'"actor"' not in withdrawal

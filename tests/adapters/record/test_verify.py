@@ -46,7 +46,7 @@ def test_every_vote_of_a_community_in_its_second_year_is_accepted(years: Years) 
 
 def test_each_vote_by_itself_is_accepted_and_fits_the_root_in_its_message(years: Years) -> None:
     for vote in years.held():
-        seen = years.do(lambda tx, number=vote.id: tx.record.witness(number))
+        seen = years.do(lambda tx, number=vote.id: tx.record.find_witness(number))
         roots = (f"{seen.size}:{seen.root}",) if seen else ()
 
         assert wrong(years.exported("vote", vote.id), roots) == []
@@ -112,7 +112,7 @@ def test_a_changed_file_is_named(years: Years) -> None:
 
 def test_a_record_rewritten_from_the_beginning_does_not_fit_the_root_in_a_message(years: Years) -> None:
     vote = next(vote for vote in years.held() if vote.rule.secrecy.value == "open")
-    seen = years.do(lambda tx: tx.record.witness(vote.id))
+    seen = years.do(lambda tx: tx.record.find_witness(vote.id))
     assert seen
 
     reasons = wrong(years.exported(), (f"{seen.size}:{'0' * 64}",))
@@ -183,7 +183,7 @@ def test_the_record_holds_after_a_name_has_left_a_question_and_a_roll(
     assert "Muñoz Consulting".encode() in years.exported()["votes.jsonl"]
     if is_numbered:
         years.sequence()
-    years.do(lambda tx: tx.erasures.request(person.id, person.id, tx.now))
+    years.do(lambda tx: tx.erasures.schedule(person.id, person.id, tx.now))
     years.forget()
     years.sequence()
 

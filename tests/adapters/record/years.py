@@ -123,7 +123,7 @@ class Years(Harbour):
 
     def sequence(self) -> None:
         """Numbers the entries of the record."""
-        while self.do(lambda tx: tx.log.sequence(1000)):
+        while self.do(lambda tx: tx.log.number_events(1000)):
             pass
 
     def held(self) -> Iterator[Vote]:

@@ -52,13 +52,13 @@ class Hall:
     def store_member(self, tenant: str, user: str, *roles: str) -> None:
         member = self.club.member(f"{user} of {tenant}", *roles)
         key = IdentityKey(Platform.SLACK, tenant, user)
-        self.club.do(lambda tx: tx.accounts.introduce(key, member.id, Hints()))
+        self.club.do(lambda tx: tx.accounts.add(key, member.id, Hints()))
 
     def describe(self, user: str) -> tuple[list[str], list[bool]]:
         """The workspaces of a user's accounts, and for each person behind them whether they are a member."""
 
         def read(tx: Transaction) -> tuple[list[str], list[bool]]:
-            accounts = tx.accounts.list_with_id(Platform.SLACK, user)
+            accounts = tx.accounts.list_by_user_id(Platform.SLACK, user)
             owners = map(tx.people.member, sorted({account.member_id for account in accounts}))
             return [account.key.tenant for account in accounts], [one.is_in_community for one in owners]
 

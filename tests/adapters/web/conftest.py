@@ -57,8 +57,8 @@ def mail_site(story: Path, mail_port: int, monkeypatch: pytest.MonkeyPatch) -> I
 def _add_sol(tx: Transaction) -> None:
     member = tx.people.add(SOL, "en", "UTC")
     tx.people.set(member.id, mail=SOL)
-    tx.accounts.introduce(IdentityKey(Platform.WEB, "web", SOL), member.id, Hints())
-    tx.people.grant(member.id, "secretary")
+    tx.accounts.add(IdentityKey(Platform.WEB, "web", SOL), member.id, Hints())
+    tx.people.grant_role(member.id, "secretary")
 
 
 @pytest.fixture
@@ -116,7 +116,7 @@ def sized_site(
             site.member(SECRETARY).says("action “Translate the module” Lucia Ferrante 2026-10-01")
             yield SizedSite(size, site, "Lucia Ferrante")
         else:
-            meeting = site.run(lambda tx: tx.meetings.next())
+            meeting = site.run(lambda tx: tx.meetings.current_or_next())
             assert meeting is not None
             site.clock.step(meeting.starts_at + timedelta(minutes=10))
             site.run(lambda tx: crowd(tx, KeyFolder(file.with_name("keys"))))

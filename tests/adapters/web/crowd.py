@@ -37,8 +37,10 @@ ORGANISATIONS, VOTES, ITEMS = 40, 25, 15
 
 def crowd(tx: Transaction, seals: KeyFolder) -> None:
     """Adds the community to the story's store."""
-    people = [_comes(tx, number) for number in range(1, ORGANISATIONS - len(tx.organisations.all()) + 1)]
-    tx.people.grant(people[0].id, "secretary")
+    people = [
+        _comes(tx, number) for number in range(1, ORGANISATIONS - len(tx.organisations.all_listed()) + 1)
+    ]
+    tx.people.grant_role(people[0].id, "secretary")
     _meets(tx, people)
     votes = [_opened(tx, people[1], number, seals) for number in range(VOTES)]
     for vote in votes[:4]:
@@ -62,7 +64,7 @@ def _comes(tx: Transaction, number: int) -> Member:
 
 def _meets(tx: Transaction, people: list[Member]) -> None:
     """Adds a running meeting with a full agenda, and a past meeting with its note."""
-    meeting, last = tx.meetings.next(), tx.meetings.get(1)
+    meeting, last = tx.meetings.current_or_next(), tx.meetings.get(1)
     assert meeting is not None and last is not None  # noqa: PT018
     session = tx.sessions.of_meeting(meeting.id)[0]
     tx.meetings.set_link(meeting.id, "https://meet.example.org/" + "katastrophenhilfslogistik" * 3)
@@ -91,7 +93,7 @@ def _opened(tx: Transaction, mover: Member, number: int, seals: KeyFolder) -> Vo
     rules = tx.community.find_profile(profile)
     assert rules is not None
     group = find_group(tx, slug)
-    meeting = tx.meetings.next() if rules.body is Body.PLENARY else None
+    meeting = tx.meetings.current_or_next() if rules.body is Body.PLENARY else None
     options = (
         tuple(Option(build_option_key(at), (("en", f"{NAME}{at}"), ("fr", f"{NAME}{at}"))) for at in range(8))
         if profile == "group-ranking"

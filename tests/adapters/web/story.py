@@ -253,7 +253,7 @@ def _draft(tx: Transaction, motion: Motion) -> int:
     profile = tx.community.find_profile(motion.profile)
     mover = tx.people.find_by_name(motion.mover)[0]
     assert profile is not None
-    meeting = tx.meetings.next() if motion.group == "global-meeting" else None
+    meeting = tx.meetings.current_or_next() if motion.group == "global-meeting" else None
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
     rule = draft_rule(profile, motion.question, _options(tx, motion))
     vote = tx.votes.add_draft(
@@ -295,4 +295,4 @@ def _subject(tx: Transaction, title: str) -> str:
 
 
 def _next_meeting(tx: Transaction) -> int:
-    return expect(tx.meetings.next()).id
+    return expect(tx.meetings.current_or_next()).id

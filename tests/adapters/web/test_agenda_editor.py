@@ -63,7 +63,7 @@ def editor(site: Website, secretary: Browser) -> Editor:
     form = secretary.press(secretary.get("/meetings"), "Schedule a meeting").form("form")
     fields = {"field-title": "Extra", "field-date": "in 120h", "field-days": "2"}
     secretary.post(form.action, form.fields | fields)
-    meeting = expect(site.run(lambda tx: tx.meetings.next()))
+    meeting = expect(site.run(lambda tx: tx.meetings.current_or_next()))
     sessions = site.run(lambda tx: tx.sessions.of_meeting(meeting.id))
     assert sessions[1].starts_at - sessions[0].starts_at == timedelta(days=1)
     return Editor(site, secretary, meeting.id, [session.id for session in sessions])

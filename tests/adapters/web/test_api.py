@@ -272,7 +272,7 @@ def test_reading_writes_nothing_but_the_day_of_a_tokens_last_use(site: Website) 
     assert digest(site.database, {"codes", "tokens"}) == before
 
     def used() -> dict[str, datetime | None]:
-        return site.run(lambda tx: {one.name: one.used_at for one in tx.tokens.list_since(tx.now)})
+        return site.run(lambda tx: {one.name: one.used_at for one in tx.tokens.list_expiring_after(tx.now)})
 
     first = until(lambda: used()["members"])
     assert used()["public"] is None

@@ -27,7 +27,7 @@ def script(site: Website) -> Script:
 @pytest.fixture
 def deputys_script(site: Website) -> Script:
     """The token of a second secretary, who is in Training."""
-    site.run(lambda tx: tx.people.grant(tx.people.find_by_name(DEPUTY)[0].id, "secretary"))
+    site.run(lambda tx: tx.people.grant_role(tx.people.find_by_name(DEPUTY)[0].id, "secretary"))
     return create_script(site, owner=DEPUTY)
 
 

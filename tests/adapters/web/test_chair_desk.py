@@ -269,7 +269,7 @@ def test_the_room_is_asked_and_the_result_appears_under_the_item(hall: Website, 
 
     clerk = hall.member(SECRETARY)  # she votes for her organisation
     clerk.press(clerk.get(PAGE), "Yes")
-    assert hall.run(lambda tx: tx.ballots.turnout(vote.id)).cast == 1
+    assert hall.run(lambda tx: tx.ballots.count_turnout(vote.id)).cast == 1
     wait(hall, minutes=3)
     hall.wait(hall.jobs.tick())
 

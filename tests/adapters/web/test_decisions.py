@@ -145,7 +145,7 @@ def test_only_the_people_of_a_group_can_say_on_its_calls_page_that_they_stay_awa
     ingrid, ana = site.member("Ingrid Solberg"), site.member("Ana Reyes")
     ingrid.says("role preparedness Ana Reyes as member")
     ingrid.says("call preparedness Friday 15:00")
-    number = site.run(lambda tx: tx.calls.list_coming([group.id for group in tx.groups.all()])[-1].id)
+    number = site.run(lambda tx: tx.calls.list_upcoming([group.id for group in tx.groups.all()])[-1].id)
 
     assert "I can’t come" in ana.get(f"/calls/{number}").text
     ana.says("leave preparedness yes")

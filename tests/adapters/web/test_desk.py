@@ -20,7 +20,7 @@ LIST = "name,class,parent\nÉtoile Relief,ngo,\nOtter,academia,Étoile Relief\n"
 
 
 def names(site: Website) -> set[str]:
-    return site.run(lambda tx: {organisation.name for organisation in tx.organisations.all()})
+    return site.run(lambda tx: {organisation.name for organisation in tx.organisations.all_listed()})
 
 
 def test_the_desk_is_one_press_away_for_the_secretariat_and_for_nobody_else(
@@ -124,7 +124,9 @@ def test_a_large_community_is_loaded_with_its_roles_in_four_presses(
     assert len(names(site) - before) == 40
     assert wanted <= site.run(list_roles)
     unrepresented = site.run(
-        lambda tx: {o.name for o in tx.organisations.all() if o.id not in tx.delegations.list_represented()}
+        lambda tx: {
+            o.name for o in tx.organisations.all_listed() if o.id not in tx.delegations.list_represented()
+        }
     )
     assert unrepresented <= before
 

@@ -83,7 +83,7 @@ def test_the_public_reads_a_certified_result_of_the_global_meeting_without_its_r
 def test_the_public_reads_no_other_vote(site: Website) -> None:
     def elect(tx: Transaction) -> None:
         question = (("en", "Who?"),)
-        held = tx.elections.call(1, (), "seat-election", ElectionRules(), question, 1, tx.now, None)
+        held = tx.elections.add(1, (), "seat-election", ElectionRules(), question, 1, tx.now, None)
         tx.elections.add_vote(held.id, 2)
         tx.votes.set_state(2, VoteState.CERTIFIED)
         tx.vote_history.add_step(2, StepKind.CERTIFIED)

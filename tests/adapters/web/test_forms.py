@@ -118,7 +118,7 @@ BUTTONS_OF_0_1_0 = ({}, {"shown": "vote5"})
 
 
 def ballots(site: Website, vote: int) -> int:
-    return site.run(lambda tx: tx.ballots.turnout(vote).cast)
+    return site.run(lambda tx: tx.ballots.count_turnout(vote).cast)
 
 
 @pytest.mark.parametrize("button", [*BUTTONS_OF_0_1_0, {"arg-look": "1"}])

@@ -34,7 +34,7 @@ def save(site: Website, writer: Browser, page: Page, choices: dict[str, str], **
 
 
 def test_one_save_replaces_the_lead_and_adds_a_guest(site: Website, secretary: Browser) -> None:
-    guest = site.run(lambda tx: add_person(tx, "Kim Lowe", tx.organisations.all()[0].id))
+    guest = site.run(lambda tx: add_person(tx, "Kim Lowe", tx.organisations.all_listed()[0].id))
     page = secretary.get(PEOPLE)
     assert "No changes were made" in save(site, secretary, page, {}).text
 
@@ -73,7 +73,7 @@ def test_readers_are_offered_only_what_they_may_change(site: Website) -> None:
 
 def test_a_large_group_is_listed_in_parts_and_can_be_searched(site: Website, secretary: Browser) -> None:
     def fill(tx: Transaction) -> None:
-        home = tx.organisations.all()[0].id
+        home = tx.organisations.all_listed()[0].id
         for number in range(400):
             person = add_person(tx, f"Person {number:03}", home)
             tx.memberships.join(find_group(tx).id, person.id, home, Role.REPRESENTATIVE)

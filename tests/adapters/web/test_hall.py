@@ -181,7 +181,7 @@ def end_with_open_vote(hall: Website) -> Meeting:
     chair.press(chair.says("motion plenary “Adopt the budget?”"), "Open voting")
     chair.press(chair.says(f"end-meeting {NUMBER}"), "End meeting")
     hall.clock.step(hall.clock.now() + timedelta(minutes=1))
-    return expect(hall.run(lambda tx: tx.meetings.next()))
+    return expect(hall.run(lambda tx: tx.meetings.current_or_next()))
 
 
 def test_the_tab_stays_with_an_ended_meeting_and_shows_its_open_votes(hall: Website) -> None:

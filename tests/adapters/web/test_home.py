@@ -9,7 +9,7 @@ from adapters.mail.render import Writer
 from bot.facts.prompts import replan_prompts
 from bot.people.cards.own_entries import LABELS
 from bot.ports import Transaction
-from store.schema.inventory import HOLDINGS
+from store.schema.inventory import INVENTORY
 from tests.adapters.web.rig import Browser, Website, website
 from tests.adapters.web.story import CAST
 from tests.rigs.finding import find_in
@@ -146,7 +146,7 @@ def test_the_page_of_own_data_has_plain_words_and_the_download_every_column(site
 
 
 def test_every_table_with_personal_data_has_a_label() -> None:
-    assert LABELS.keys() == {table for table, holding in HOLDINGS.items() if holding.kept}
+    assert LABELS.keys() == {table for table, holding in INVENTORY.items() if holding.data_kind}
 
 
 def test_a_former_member_learns_why_a_page_is_closed(site: Website) -> None:
@@ -215,7 +215,7 @@ def read_fingerprint(site: Website, browser: Browser) -> str:
 
 def test_the_fingerprint_ignores_a_notice_and_changes_with_a_question(site: Website) -> None:
     (reader,) = site.run(lambda tx: tx.people.find_by_name("Chloé Bernard"))  # she gets her messages on pages
-    site.run(lambda tx: tx.people.grant(reader.id, "secretary"))
+    site.run(lambda tx: tx.people.grant_role(reader.id, "secretary"))
     chloe, ana = site.member(reader.name), site.member("Ana Reyes")
     chloe.says("language en")
     chloe.says("attend 2 online")

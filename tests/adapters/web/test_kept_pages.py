@@ -53,8 +53,8 @@ def replicas(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Replica
 def add_meeting(tx: Transaction) -> tuple[int, int]:
     """Returns the numbers of a meeting that is over, and of a report to it."""
     harbour = organisation(tx, "Harbour")
-    tx.people.grant(person(tx, "Sol Vega", harbour).id, "secretary")
-    tx.people.grant(person(tx, "Eva Lind").id, "secretary")
+    tx.people.grant_role(person(tx, "Sol Vega", harbour).id, "secretary")
+    tx.people.grant_role(person(tx, "Eva Lind").id, "secretary")
     author = person(tx, AUTHOR, harbour)
     meeting = tx.meetings.add("Lima", tx.now - timedelta(days=2), tx.now, "UTC", "lima")
     report = tx.updates.add(list_reporting_groups(tx)[0].id, author.id, harbour.id, REPORT, meeting.id)

@@ -221,7 +221,7 @@ def test_a_stream_ends_with_its_session(hall: Website, follow: Follow) -> None:
 
 def test_the_stream_of_the_desk_ends_with_the_office(hall: Website, follow: Follow) -> None:
     (ana,) = hall.run(lambda tx: tx.people.find_by_name("Ana Reyes"))
-    hall.run(lambda tx: tx.people.grant(ana.id, "secretary"))
+    hall.run(lambda tx: tx.people.grant_role(ana.id, "secretary"))
     secretary = hall.member(SECRETARY)
     stream = follow(hall.member("Ana Reyes"), "/desk")
 

@@ -46,7 +46,7 @@ def filed_site(story: Path) -> Iterator[Website]:
 
 def _publish_minutes(tx: Transaction) -> None:
     content = draft_content(tx, read_meeting(tx, HELD), None, [WORDS("en")])
-    tx.minutes.add(HELD, content.to_json(), None)
+    tx.minutes.add_version(HELD, content.to_json(), None)
     tx.minutes.publish(HELD, 2026)
 
 

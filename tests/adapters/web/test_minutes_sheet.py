@@ -38,7 +38,7 @@ def draft(site: Website, chair: str = "") -> int:
 def test_a_cancelled_meeting_gets_no_draft_when_its_day_has_come(site: Website) -> None:
     def cancel(tx: Transaction) -> int:
         meeting = tx.meetings.add("Dakar", tx.now - timedelta(days=2), tx.now, "Africa/Dakar", "dakar")
-        tx.meetings.drop(meeting.id)
+        tx.meetings.cancel(meeting.id)
         return meeting.id
 
     assert site.member(SECRETARY).get(f"/notes/{site.run(cancel)}").status == 404
@@ -46,7 +46,7 @@ def test_a_cancelled_meeting_gets_no_draft_when_its_day_has_come(site: Website) 
 
 def test_minutes_that_were_begun_before_a_cancellation_have_no_editor(site: Website) -> None:
     number = draft(site)
-    site.run(lambda tx: tx.meetings.drop(number))
+    site.run(lambda tx: tx.meetings.cancel(number))
 
     page = site.member(SECRETARY).get(f"/notes/{number}")
 
@@ -134,7 +134,7 @@ def test_a_mail_address_names_no_chair_and_no_candidate(site: Website) -> None:
 
     def rename(tx: Transaction) -> str:
         (omar,) = tx.people.find_by_name("Omar Haddad")
-        tx.people.correct(omar.id, name="omar@example.org")
+        tx.people.override_profile(omar.id, name="omar@example.org")
         return name_with_organisation(tx, omar.id, omar.organisation_id)
 
     assert site.run(rename) == "omar (Nations Air Bridge)"

@@ -10,7 +10,7 @@ SECRETARY, ADDRESS = "Ingrid Solberg", "office@example.org"
 
 def take_name(tx: Transaction) -> None:
     (member,) = tx.people.find_by_name(SECRETARY)
-    tx.people.correct(member.id, name=ADDRESS)
+    tx.people.override_profile(member.id, name=ADDRESS)
 
 
 def test_home_asks_for_a_name_until_it_is_given(site: Website) -> None:

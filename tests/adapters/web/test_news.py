@@ -141,7 +141,7 @@ def test_the_page_of_a_report_leads_through_its_updates(site: Website) -> None:
 
     def report(tx: Transaction) -> int:
         lead = tx.people.find_by_name(AUTHOR)[0]
-        meeting = expect(tx.meetings.next())
+        meeting = expect(tx.meetings.current_or_next())
         return add_report(tx, find_group(tx).id, lead.id, expect(lead.organisation_id), meeting.id).id
 
     ana = site.member(READER)

@@ -60,7 +60,7 @@ def test_one_press_adds_the_organisation_of_a_newcomer(site: Website) -> None:
 def test_a_long_list_has_pages_that_stay_small(site: Website) -> None:
     site.run(_arrange)
     rows = [OrganisationRow(f"Zebra {n:03}", "ngo", True, delegate=f"Person {n}") for n in range(400)]
-    site.run(lambda tx: tx.organisations.add_all(rows, "en", "UTC"))
+    site.run(lambda tx: tx.organisations.import_all(rows, "en", "UTC"))
     member = site.member("Ana Reyes")
 
     first = member.get("/people?q=zebra")
@@ -77,7 +77,7 @@ def test_a_page_reads_about_as_many_rows_as_it_shows(
     site: Website, monkeypatch: pytest.MonkeyPatch, path: str
 ) -> None:
     rows = [OrganisationRow(f"Zebra {n:03}", "ngo", True, delegate=f"Person {n}") for n in range(400)]
-    site.run(lambda tx: tx.organisations.add_all(rows, "en", "UTC"))
+    site.run(lambda tx: tx.organisations.import_all(rows, "en", "UTC"))
     member = site.member("Ana Reyes")
     built: list[object] = []
     for module, kind in ((store.people, Member), (store.organisations, Organisation)):

@@ -156,7 +156,7 @@ def test_a_draft_is_nobodys_page(site: Website) -> None:
 def test_the_page_of_an_announcement_offers_no_edit_after_the_office(site: Website) -> None:
     ana = site.member("Ana Reyes")
     (member,) = site.run(lambda tx: tx.people.find_by_name("Ana Reyes"))
-    site.run(lambda tx: tx.people.grant(member.id, "secretary"))
+    site.run(lambda tx: tx.people.grant_role(member.id, "secretary"))
     ana.press(ana.says("announce everybody: The hall is closed"), "Send")
     (update,) = site.run(lambda tx: tx.updates.list_by_author(member.id, 1))
     assert "Edit" in ana.get(f"/updates/{update.id}").text

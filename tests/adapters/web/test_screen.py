@@ -23,7 +23,7 @@ def ask_room(
     chair = site.member("Helena Brandt")
     preview = chair.says(f"motion plenary {words}")
     draft = site.run(lambda tx: tx.votes.of_meeting(NUMBER)[-1])
-    site.run(lambda tx: tx.votes.redraft(draft.id, replace(draft.rule, secrecy=secrecy)))
+    site.run(lambda tx: tx.votes.set_rule(draft.id, replace(draft.rule, secrecy=secrecy)))
     chair.press(preview, "Open voting")
 
     def read(tx: Transaction) -> tuple[int, list[str]]:
@@ -159,7 +159,7 @@ def test_the_next_day_opens_with_a_welcome_and_without_the_last_item(hall: Websi
         first, *others = tx.sessions.of_meeting(NUMBER)
         tx.sessions.change(first, replace(first.sitting, ends_at=now + quarter))
         for other in others:
-            tx.sessions.drop(other)
+            tx.sessions.cancel(other)
         tx.sessions.add(NUMBER, replace(first.sitting, starts_at=now + day, ends_at=now + day + quarter))
 
     hall.run(plan_two_days)

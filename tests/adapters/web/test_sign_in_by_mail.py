@@ -117,7 +117,7 @@ def test_somebody_listed_with_an_address_and_no_account_yet_comes_in_by_it(
 ) -> None:
     def listed(tx: Transaction) -> None:
         member = tx.people.add("Lena Listed", "en", "UTC")
-        tx.people.set(member.id, mail="lena@example.org", organisation_id=tx.organisations.all()[0].id)
+        tx.people.set(member.id, mail="lena@example.org", organisation_id=tx.organisations.all_listed()[0].id)
 
     mail_site.run(listed)
     browser = mail_site.visitor()
@@ -215,7 +215,7 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
     mail_site: Website, host: MailHost
 ) -> None:
     def listed(tx: Transaction) -> None:
-        organisation = tx.organisations.all()[0]
+        organisation = tx.organisations.all_listed()[0]
         for name, mail in (("Lena Listed", "lena@example.org"), ("Noa Nowhere", "")):
             member = tx.people.add(name, "fr", "UTC")
             tx.people.set(member.id, mail=mail, organisation_id=organisation.id)
@@ -273,8 +273,8 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
     mail_site: Website, host: MailHost
 ) -> None:
     def invite(tx: Transaction) -> int:
-        ida = tx.people.find_by_address("ida@example.org") or [tx.people.add("Ida", "en", "UTC")]
-        tx.people.set(ida[0].id, mail="ida@example.org", organisation_id=tx.organisations.all()[0].id)
+        ida = tx.people.find_by_email("ida@example.org") or [tx.people.add("Ida", "en", "UTC")]
+        tx.people.set(ida[0].id, mail="ida@example.org", organisation_id=tx.organisations.all_listed()[0].id)
         send_invitation(tx, ida[0].id, ida[0].id)
         return ida[0].id
 

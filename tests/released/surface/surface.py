@@ -275,7 +275,7 @@ def served(environment: Mapping[str, str], work: Callable[..., Awaitable[T]]) ->
 
 async def _served(asked: Questions, front: Any, dispatcher: Any, clock: Any) -> Tree:
     browser = Browser(front)
-    organisations = await dispatcher.store.read(lambda tx: tx.organisations.all())
+    organisations = await dispatcher.store.read(lambda tx: tx.organisations.all_listed())
     return {
         "organisations": {one.name: {"class": one.kind, "votes": one.votes} for one in organisations},
         "lines": {line: heard for line in asked["lines"] if (heard := await _heard(dispatcher, line))},

@@ -39,7 +39,7 @@ def usual_patience() -> Iterator[None]:
     """Uses the product's time-outs while the block runs."""
     with pytest.MonkeyPatch.context() as patch:
         for module in ("store.engine.jobs", "store.engine.writer"):
-            patch.setattr(f"{module}.LONGEST_QUEUEING", PATIENCE)
+            patch.setattr(f"{module}.MAX_QUEUE_SECONDS", PATIENCE)
         yield
 
 

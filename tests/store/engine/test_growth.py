@@ -20,7 +20,7 @@ from bench.ballots import name_voter
 from bench.presses import ACTS, dispatch_act, prepare_hall
 from bench.seeding import build_core, opened
 from bot.ports import Transaction
-from store.schema.tools import NEWS
+from store.schema.tools import IS_WEBHOOK_EVENT
 from store.statements.prepared import Prepared
 from tests.rigs.databases import PostgresServer, libpq_url
 from tests.rigs.outgoing import HERE
@@ -55,10 +55,10 @@ BRIEFINGS = "WHERE deliveries.member_id IS NOT NULL AND deliveries.kind IN"
 
 def look_for_work(tx: Transaction) -> None:
     """What the server asks after every press."""
-    tx.log.sequence(10)
+    tx.log.number_events(10)
     tx.deliveries.list_unrouted(10)
-    tx.deliveries.has_waiting(HERE)
-    tx.slots.has_waiting(HERE)
+    tx.deliveries.has_due(HERE)
+    tx.slots.has_due(HERE)
     tx.slots.claim(HERE, 10, timedelta(minutes=1))
     tx.deliveries.claim(HERE, 10, timedelta(minutes=1))
 
@@ -170,7 +170,10 @@ def test_what_is_due_is_found_by_an_index(sqlite: Database) -> None:
             "ix_events_subject_nonce",
         ),
         ("SELECT * FROM events WHERE kind = 'entries-erased' AND number IS NOT NULL", "ix_events_erasures"),
-        (f"SELECT * FROM events WHERE {NEWS} AND number > 1 ORDER BY number LIMIT 1", "ix_events_news"),
+        (
+            f"SELECT * FROM events WHERE {IS_WEBHOOK_EVENT} AND number > 1 ORDER BY number LIMIT 1",
+            "ix_events_news",
+        ),
         ("UPDATE slots SET want = want + 1 WHERE key = 'vote:1'", "ix_slots_key"),
     )
     with engine.connect() as connection:

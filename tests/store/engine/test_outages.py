@@ -54,7 +54,7 @@ def test_a_connection_lost_during_the_commit_leaves_everybody_unsure(postgres: D
 
     strange(postgres, "DROP TRIGGER dawdling ON organisations")
     postgres.run(lambda tx: organisation(tx, "After"))
-    assert [o.name for o in postgres.read(lambda tx: tx.organisations.all())] == ["After"]
+    assert [o.name for o in postgres.read(lambda tx: tx.organisations.all_listed())] == ["After"]
 
 
 def test_a_commit_that_is_refused_is_an_error_like_any_other(postgres: Database) -> None:
@@ -63,7 +63,7 @@ def test_a_commit_that_is_refused_is_an_error_like_any_other(postgres: Database)
     with pytest.raises(Exception, match="never"):
         postgres.run(lambda tx: organisation(tx, "Refused"))
 
-    assert postgres.read(lambda tx: tx.organisations.all()) == []
+    assert postgres.read(lambda tx: tx.organisations.all_listed()) == []
 
 
 def test_a_connection_lost_before_the_commit_means_that_nothing_was_done(postgres: Database) -> None:
@@ -75,7 +75,7 @@ def test_a_connection_lost_before_the_commit_means_that_nothing_was_done(postgre
     with pytest.raises(Overloaded, match="busy or away"):
         postgres.run(cut)
 
-    assert postgres.read(lambda tx: tx.organisations.all()) == []
+    assert postgres.read(lambda tx: tx.organisations.all_listed()) == []
     postgres.run(lambda tx: organisation(tx, "After"))
 
 
@@ -96,7 +96,7 @@ def test_a_database_that_takes_no_writes_any_more_is_left_for_one_that_does(post
         postgres.run(lambda tx: organisation(tx, "Nowhere"))
 
     postgres.run(lambda tx: organisation(tx, "After"))
-    assert [o.name for o in postgres.read(lambda tx: tx.organisations.all())] == ["After"]
+    assert [o.name for o in postgres.read(lambda tx: tx.organisations.all_listed())] == ["After"]
 
 
 def test_what_one_process_numbers_another_hears_of(postgres: Database) -> None:
@@ -109,16 +109,16 @@ def test_what_one_process_numbers_another_hears_of(postgres: Database) -> None:
         await other.store.run(lambda tx: tx.log.append("thing-done", "vote:1", {}))
         await asyncio.sleep(0.2)
         before = len(heard)
-        await other.store.run(lambda tx: tx.log.sequence(10))
+        await other.store.run(lambda tx: tx.log.number_events(10))
         await said(heard, 2)
         await asyncio.to_thread(
             strange, postgres, f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE {THEM}"
         )
         await said(heard, 3)  # it is open again
         await other.store.run(lambda tx: tx.log.append("thing-done", "vote:1", {}))
-        await other.store.run(lambda tx: tx.log.sequence(10))
+        await other.store.run(lambda tx: tx.log.number_events(10))
         await said(heard, 4)
-        await other.store.run(lambda tx: tx.log.sequence(10))  # nothing to number, so no notification
+        await other.store.run(lambda tx: tx.log.number_events(10))  # nothing to number, so no notification
         await asyncio.sleep(0.2)
         await postgres.store.close()
         return [before, len(heard)]
