@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.people.people import IdentityKey
-from bot.facts.questions import NEVER_MIND, find_question
+from bot.facts.questions import NEVER_MIND_BUTTON, find_question
 from bot.requests import Args, Reply
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card
@@ -20,7 +20,7 @@ class OpenProposals:
     def note(self, person: IdentityKey, reply: Reply, message: str) -> None:
         """Remembers the id of a message in the private conversation, if it is a proposal."""
         if reply.is_question and isinstance(reply.view, Card) and message:
-            buttons = (*reply.view.buttons, find_question(reply).no or NEVER_MIND)
+            buttons = (*reply.view.buttons, find_question(reply).no or NEVER_MIND_BUTTON)
             presses = {(button.command, *Args.from_button(*button.args).to_button()) for button in buttons}
             self._latest[person] = (message, presses)
 

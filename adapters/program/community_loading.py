@@ -9,7 +9,7 @@ from adapters.formats import community
 from adapters.program import client_secrets
 from adapters.program.settings import Settings
 from bot.facts.client_secrets import plan_secret_warnings
-from bot.facts.minutes import plan_indexing
+from bot.facts.minutes import schedule_minutes_indexing
 from bot.facts.prompts import replan_prompts
 from bot.groups.joining import represent_leads
 from bot.meetings.calendar import plan_calendar
@@ -40,7 +40,7 @@ def set_up_community(tx: Transaction, settings: Settings, localizers: Localizers
     load_named_community(tx, settings)
     plan_calendar(tx, list_occurrences)
     replan_prompts(tx)
-    plan_indexing(tx)
+    schedule_minutes_indexing(tx)
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
     identities.rename_ids(tx, localizers)
     for group in tx.groups.all():  # earlier versions named leads without their organisations

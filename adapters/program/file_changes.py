@@ -13,7 +13,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Occurrence, Sitting
 from bot.domain.profiles import Body, Roll
-from bot.facts.calendar import compare_calendar, find_new_sittings, is_needed
+from bot.facts.calendar import compare_calendar, find_new_sittings, has_dependent_vote_or_election
 from bot.ports import Transaction
 
 _LONGEST_VALUE = 120
@@ -141,7 +141,11 @@ def _describe_meetings(tx: Transaction, file: Community) -> Iterator[str]:
     for meeting, occurrence in plan.following:
         yield from _describe_following(tx, meeting, occurrence)
     for meeting in plan.left_over:
-        fate = "will be kept, because a vote depends on it" if is_needed(tx, meeting) else "will be cancelled"
+        fate = (
+            "will be kept, because a vote depends on it"
+            if has_dependent_vote_or_election(tx, meeting)
+            else "will be cancelled"
+        )
         yield f"{_name_meeting(meeting)} has no date in this calendar and {fate}."
     for occurrence in plan.missing:
         yield f"A new meeting will be scheduled for {_write_sittings(occurrence.sittings)}."

@@ -15,7 +15,7 @@ from adapters.web.sharing import share
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
-from bot.facts.page_parts import render_part
+from bot.facts.page_parts import render_or_default
 from bot.ports import Transaction
 
 FREQUENT = frozenset({"checked-in", "registered", "ballot-cast"})
@@ -48,7 +48,7 @@ def read_updates(
     size = tx.record.size()
     acting = None if is_heartbeat else _find_acting_organisations(tx, seen, size)
     steps = (partial(_update, tx, site, page, acting, is_heartbeat=is_heartbeat) for page in pages)
-    return size, [render_part(step, None) for step in steps]
+    return size, [render_or_default(step, None) for step in steps]
 
 
 def _find_acting_organisations(tx: Transaction, seen: int, size: int) -> set[int | None] | None:

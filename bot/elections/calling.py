@@ -21,7 +21,7 @@ from bot.elections.cards.notices import ElectionCalled
 from bot.elections.cards.seats import summarise_seats
 from bot.elections.stages import say_in_each
 from bot.elections.timing import plan_close
-from bot.facts.agenda import suggest_items
+from bot.facts.agenda import add_automatic_items
 from bot.facts.elections import find_voting_group
 from bot.notifications.audience import list_people_in
 from bot.phrases import Localizer
@@ -72,7 +72,7 @@ def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> 
 
 
 def add_item(ctx: Context, meeting: Meeting, office: str) -> Item:
-    suggest_items(ctx.tx, meeting.id)  # an agenda that begins with a typed item gets no usual ones
+    add_automatic_items(ctx.tx, meeting.id)  # an agenda that begins with a typed item gets no usual ones
     title = ctx.localizers(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
     minutes = DEFAULT_ITEM_MINUTES[SourceKind.VOTE]
     item = ctx.tx.agenda.propose(meeting.id, title, ItemKind.DECISION, ctx.member.id, minutes=minutes)

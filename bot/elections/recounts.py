@@ -12,7 +12,7 @@ from bot.domain.keys import Key
 from bot.domain.votes.history import StepKind, awaits_random_draw, is_final
 from bot.domain.votes.votes import Disclosure, Vote
 from bot.facts import votes as facts
-from bot.facts.elections import find_cap, has_ranked, list_withdrawn
+from bot.facts.elections import build_cap, has_ranked_candidates, list_withdrawn_option_keys
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.votes.notifying import send_result
@@ -32,7 +32,7 @@ def _list_to_strike(tx: Transaction, vote: Vote) -> list[str]:
 
     Empty if nobody would be left, or if few secret ballots were cast: a second outcome could reveal them.
     """
-    withdrawn = list_withdrawn(tx, vote)
+    withdrawn = list_withdrawn_option_keys(tx, vote)
     if not 0 < len(withdrawn) < len(vote.rule.options):
         return []
     if facts.find_disclosure(tx, vote) is not Disclosure.FULL:
@@ -55,7 +55,7 @@ def follow_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None
 
 def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
     """Counts an announced result again if a withdrawal affects a seat. Returns whether it did."""
-    keys = _list_to_strike(tx, vote) if has_ranked(vote) else []
+    keys = _list_to_strike(tx, vote) if has_ranked_candidates(vote) else []
     if not keys or not _affects_seat(tx, election, vote, keys):
         return False
     tx.vote_history.add_step(vote.id, StepKind.RECOUNTED, unit=",".join(keys))
@@ -75,5 +75,5 @@ def _affects_seat(tx: Transaction, election: Election, vote: Vote, keys: Sequenc
     seated = {candidate.key for candidate in candidates if candidate.seat}
     places = [[key for key in place if key not in seated] for place in list_places(figures.count)]
     left = len(list_unfilled_seats(election, candidates))
-    filling = fill_seats(places, left, find_cap(tx, election, candidates))
+    filling = fill_seats(places, left, build_cap(tx, election, candidates))
     return not {*figures.count.winners, *filling.elected, *filling.tied}.isdisjoint(keys)

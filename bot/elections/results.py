@@ -28,12 +28,12 @@ from bot.elections.seating import (
     settle_election,
 )
 from bot.facts.elections import (
-    find_cap,
-    has_ranked,
+    build_cap,
+    has_ranked_candidates,
     has_withdrawn,
     list_counted_votes,
     list_current_votes,
-    list_ranked,
+    list_ranked_candidates,
 )
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.votes import find_shown_figures, find_withdrawals, read_vote
@@ -51,7 +51,7 @@ def keep_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
     if election is None:
         return
     options = [option.key for option in vote.rule.options]
-    earlier = [candidate.key for candidate in list_ranked(tx, election, vote)]
+    earlier = [candidate.key for candidate in list_ranked_candidates(tx, election, vote)]
     were_ranked = len(earlier) == len(options)
     winners = contest.count.winners
     losers = [key for key in (earlier if were_ranked else options) if key not in winners]
@@ -117,7 +117,7 @@ def apply_result(tx: Transaction, vote: Vote, seals: Seals) -> None:
         return
     if vote.rule.kind is Kind.MOTION:
         _confirm_candidate(tx, election, vote)
-    elif has_ranked(vote):
+    elif has_ranked_candidates(vote):
         free_seats(tx, election)
         recount(tx, election, vote)
         _fill_by_ranking(tx, election, read_vote(tx, vote.id), seals)
@@ -176,7 +176,7 @@ def _fill_by_ranking(tx: Transaction, election: Election, vote: Vote, seals: Sea
     _store_places(tx, election, candidates.values(), places)
     gone = {key for key, candidate in candidates.items() if has_withdrawn(tx, candidate)}
     remaining = [[key for key in place if key not in gone] for place in places]
-    cap = find_cap(tx, election, all_candidates)
+    cap = build_cap(tx, election, all_candidates)
     filling = fill_seats(remaining, left, cap)
     _log_seats(tx, vote, left, gone, options - candidates.keys(), cap, filling)
     give_seats(tx, election, [candidates[key] for key in filling.elected])
@@ -233,7 +233,7 @@ def _open_run_off(tx: Transaction, election: Election, vote: Vote, tied: Sequenc
     """Opens a run-off between tied candidates. Its method settles ties by lot."""
     all_candidates = tx.elections.list_candidates(election.id)
     left = len(list_unfilled_seats(election, all_candidates))
-    seated = fill_seats([(key,) for key in tied], left, find_cap(tx, election, all_candidates)).elected
+    seated = fill_seats([(key,) for key in tied], left, build_cap(tx, election, all_candidates)).elected
     options = tuple(option for option in vote.rule.options if option.key in tied)
     rule = replace(vote.rule.for_new_draft(), options=options, kind=Kind.STV_SCOTTISH, seats=len(seated))
     window = min(read_profile(tx, vote).window, MAX_RUN_OFF_PERIOD)

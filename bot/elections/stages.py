@@ -34,7 +34,7 @@ from bot.elections.seating import (
 )
 from bot.elections.timing import close_with_meeting, find_close, list_elections_at_items, plan_close
 from bot.facts import elections as facts
-from bot.facts.agenda import suggest_items
+from bot.facts.agenda import add_automatic_items
 from bot.facts.prompts import list_secretary_ids
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
@@ -91,7 +91,7 @@ def continue_election(
     """Declares the candidates elected or drafts their vote, and returns the ids of those who stand."""
     standing = _assign_keys(tx, election)
     candidates = tx.elections.list_candidates(election.id)
-    cap = facts.find_cap(tx, election, candidates)
+    cap = facts.build_cap(tx, election, candidates)
     seated = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
     match choose_seating_method(len(standing), len(seated), election.rules):
         case SeatingMethod.VACANT:
@@ -116,7 +116,9 @@ def continue_election(
 def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
     """The candidates who stand, sorted by name, each with an option key."""
     candidates = tx.elections.list_candidates(election.id)
-    standing = list_qualified_candidates(candidates, election.rules.seconders, facts.find_voting_units(tx))
+    standing = list_qualified_candidates(
+        candidates, election.rules.seconders, facts.map_top_organisations(tx)
+    )
     names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in standing}
     keyed = [
         replace(c, key=build_option_key(at))
@@ -194,7 +196,7 @@ def _draft_vote(
     if election.item_id:
         tx.votes.set_agenda_item(vote.id, election.item_id)
     if election.meeting_id is not None:
-        suggest_items(tx, election.meeting_id)
+        add_automatic_items(tx, election.meeting_id)
     tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
     if scheduled and opens_at:
         schedule_vote(tx, vote, None)
@@ -220,7 +222,7 @@ def withdraw_candidate(
     tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
 ) -> bool:
     """Withdraws a candidate. Returns whether they leave the ballot, which is fixed once the vote opens."""
-    early = facts.may_still_change(tx, election)
+    early = facts.can_candidates_still_change(tx, election)
     key = {"key": ""} if early else {}
     tx.elections.change_candidate(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key)
     if election.state is ElectionState.VOTING:

@@ -12,7 +12,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import find_item_time
 from bot.facts.elections import find_item_meeting
-from bot.facts.hall import BY_HANDS
+from bot.facts.hall import MAX_SHOW_OF_HANDS_WINDOW
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -50,7 +50,7 @@ def close_with_meeting(tx: Transaction, election: Election, vote: Vote) -> Vote:
     if (
         meeting is None
         or profile is None
-        or profile.shortest > BY_HANDS
+        or profile.shortest > MAX_SHOW_OF_HANDS_WINDOW
         or _has_missed(tx, election, meeting)
     ):
         return vote

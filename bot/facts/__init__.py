@@ -1,1 +1,1 @@
-"""Questions about the stored state that several cards and commands share."""
+"""Queries about the stored state, and a few small helpers, that several cards and commands share."""

@@ -1,4 +1,8 @@
-"""Where a member gets private messages: in a chat, by mail or on the web."""
+"""Chooses where a member gets private messages: in a chat, by email or on the web.
+
+An `Address` is the conversation to which a messenger delivers. Its `connection` is the platform and the
+workspace or tenant. Email is a special connection of the web platform, `EMAIL_CONNECTION`.
+"""
 
 from __future__ import annotations
 
@@ -11,79 +15,102 @@ from bot.ports.messenger import EMAIL_CONNECTION, Connection
 from bot.requests import ConversationKey
 
 
-def build_mail_address(to: str, member: Member, person: IdentityKey | None = None) -> Address:
-    """The address for mail. `person` is the account of somebody who reads it there."""
+def build_email_address(to: str, member: Member, person: IdentityKey | None = None) -> Address:
+    """Returns the `Address` for an email to `to`.
+
+    `person` is the recipient's account, if they read their private messages by email.
+    """
     return Address(ConversationKey(Platform.WEB, EMAIL_TENANT, to, personal=True), "", member.zone, person)
 
 
 def find_private_address(
-    tx: Transaction, member: Member, *, mails: bool = False, first: Connection | None = None
+    tx: Transaction, member: Member, *, mails: bool = False, preferred: Connection | None = None
 ) -> Address | None:
-    """The address for private messages: the chat used last, or mail for people who have only a browser.
+    """Returns the address for a member's private messages, or None if they have none.
 
-    Another one is used if it cannot be reached or its connection is cut. `first` is where an earlier attempt
-    may have gone, so that it can be looked up there.
+    This is the chat that they used last, or email if they have only a browser and `mails` allows it. Another
+    address is used if that one is unreachable or its connection is broken.
+
+    `preferred` is the connection on which an earlier attempt may have been sent. It comes first, so that the
+    message can be looked up there.
     """
-    cut = tx.senders.list_broken()
-    ways = _list_ways(tx, member, mails=mails)
-    return min(ways, key=lambda way: (way.connection in cut, way.connection != first), default=None)
+    broken = tx.senders.list_broken()
+    addresses = _list_addresses(tx, member, mails=mails)
+    return min(
+        addresses,
+        key=lambda address: (address.connection in broken, address.connection != preferred),
+        default=None,
+    )
 
 
-def _list_ways(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Address]:
-    """All addresses that may work, the one used last first.
+def _list_addresses(tx: Transaction, member: Member, *, mails: bool) -> Iterator[Address]:
+    """Yields all addresses that may work, the most recently used first.
 
-    The web comes last, because it notifies nobody: a look at a page must not end the messages in a chat.
+    The web comes last, because it notifies nobody: opening a web page must not stop the messages in a chat.
     """
     accounts = (account for account in tx.accounts.of_member(member.id) if not account.is_closed)
     identities = sorted(accounts, key=lambda account: account.key.platform is Platform.WEB)
-    to = tx.mailboxes.get(member.id).address if mails else ""
-    only_browser = all(identity.key.platform is Platform.WEB for identity in identities)
-    if only_browser and member.has_stopped_mail:
+    email = tx.mailboxes.get(member.id).address if mails else ""
+    has_only_browser = all(identity.key.platform is Platform.WEB for identity in identities)
+    if has_only_browser and member.has_stopped_mail:
         return
-    if to and only_browser and not any(identity.unreachable for identity in identities):
-        yield build_mail_address(to, member, identities[0].key if identities else None)
-        return  # they only look at the web after a message
+    if email and has_only_browser and not any(identity.unreachable for identity in identities):
+        yield build_email_address(email, member, identities[0].key if identities else None)
+        return  # they only open the web pages after a message
     for identity in identities:
         if not identity.unreachable:
-            yield address_account(tx, identity, member)
+            yield build_account_address(tx, identity, member)
 
 
-def address_account(tx: Transaction, identity: Identity, member: Member) -> Address:
-    if home := tx.conversations.get_private(identity):
-        return Address(home.key, home.reference, member.zone, identity.key)
-    return _address_new_chat(tx, identity, member)
+def build_account_address(tx: Transaction, identity: Identity, member: Member) -> Address:
+    """Returns the address of the private conversation with one account, even if it is not open yet."""
+    if conversation := tx.conversations.get_private(identity):
+        return Address(conversation.key, conversation.reference, member.zone, identity.key)
+    return _build_new_chat_address(tx, identity, member)
 
 
-def _address_new_chat(tx: Transaction, identity: Identity, member: Member) -> Address:
-    """The messenger opens this chat. In Teams it needs a contact, or conversations in which to find one."""
+def _build_new_chat_address(tx: Transaction, identity: Identity, member: Member) -> Address:
+    """Returns the address of a private chat that the messenger has to open first.
+
+    In Teams the messenger needs the account's `contact`, or shared conversations in which to search for it.
+    """
     platform, tenant = identity.key.platform, identity.key.tenant
     needs_search = platform is Platform.TEAMS and not identity.contact
-    near = tx.conversations.list_shared_references(platform, tenant) if needs_search else ()
+    shared_references = tx.conversations.list_shared_references(platform, tenant) if needs_search else ()
     key = ConversationKey(platform, tenant, "", personal=True)
-    return Address(key, identity.contact, member.zone, identity.key, nearby_references=near)
+    return Address(key, identity.contact, member.zone, identity.key, nearby_references=shared_references)
 
 
 def is_notifying(connection: Connection) -> bool:
-    """Whether people learn of a message without opening Plenary's pages."""
+    """Whether people notice a message on this connection without opening Plenary's web pages."""
     return connection == EMAIL_CONNECTION or connection[0] is not Platform.WEB
 
 
 def is_reachable(tx: Transaction, member: Member) -> bool:
-    cut = tx.senders.list_broken()
-    way = find_private_address(tx, member, mails=EMAIL_CONNECTION in cut)
-    return way is not None and way.connection not in cut
+    """Whether the member has a private address whose connection is not broken."""
+    broken = tx.senders.list_broken()
+    # While email is broken, a member who depends on it must not count as reachable on the web.
+    address = find_private_address(tx, member, mails=EMAIL_CONNECTION in broken)
+    return address is not None and address.connection not in broken
 
 
 def reads_in_chat(tx: Transaction, member: Member) -> bool:
-    """Whether a member can answer a private message by typing. Plenary does not receive mail."""
-    way = find_private_address(tx, member)
-    return way is not None and way.connection[0] is not Platform.WEB
+    """Whether a member can answer a private message by typing. Plenary does not receive email."""
+    address = find_private_address(tx, member)
+    return address is not None and address.connection[0] is not Platform.WEB
 
 
 def find_calendar_address(tx: Transaction, member: Member) -> Address | None:
-    """Where calendar invitations can go, also for people in a chat. None if mail does not reach them."""
-    way = find_private_address(tx, member, mails=True)
-    if way is None or way.connection == EMAIL_CONNECTION:
-        return way
-    to = tx.mailboxes.get(member.id).address or member.mail
-    return build_mail_address(to, member) if is_email_address(to) and not member.has_stopped_mail else None
+    """Returns the email address for calendar invitations, also for members who use a chat.
+
+    Returns None if email does not reach the member.
+    """
+    address = find_private_address(tx, member, mails=True)
+    if address is None or address.connection == EMAIL_CONNECTION:
+        return address
+    email = tx.mailboxes.get(member.id).address or member.mail
+    return (
+        build_email_address(email, member)
+        if is_email_address(email) and not member.has_stopped_mail
+        else None
+    )

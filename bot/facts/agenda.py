@@ -1,4 +1,12 @@
-"""Questions about an agenda: its items, their times and backgrounds, and who may change them."""
+"""Reads and fills a meeting's agenda: its items, their times and backgrounds, and who may change them.
+
+Members type some items. Plenary adds the others, and each of those has a `Source`: the opening, open action
+items, a group, a vote or other business. These are the "usual" items. An item's background is the text, links
+and files to read about it.
+
+An agenda closes some days before its meeting; `tx.agenda.get_freeze` returns None until then. The "global
+meeting" is the plenary, the group of all members.
+"""
 
 from __future__ import annotations
 
@@ -39,36 +47,40 @@ from bot.ports import Transaction
 
 
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
-    """The items on the agenda in order, each with its session.
+    """Returns the items on the agenda in order, each with its session.
 
-    Dropped items are left out, and so are those whose source is gone and that nobody has changed.
+    Dropped items are left out. So are items whose source no longer exists, unless somebody has changed them.
     """
     stored = tx.agenda.of_meeting(meeting.id)
-    is_usual = _is_usual(stored)
-    groups = _list_groups_on_agenda(tx, meeting, is_usual=is_usual) if stored else set()
+    is_usual = _has_usual_items(stored)
+    group_ids = _list_groups_on_agenda(tx, meeting, is_usual=is_usual) if stored else set()
     items = [
-        settle_item(tx, item)
+        resolve_item_state(tx, item)
         for item in stored
         if item.state is not ItemState.DROPPED
-        and (_has_source(tx, item, meeting, groups) or (is_usual and _is_changed(tx, item)))
+        and (_has_source(tx, item, meeting, group_ids) or (is_usual and _is_changed(tx, item)))
     ]
     sessions = _list_sessions(tx, meeting)
     return assign_sessions(shorten_automatic_items(items, sessions), sessions)
 
 
-def read_as_listed(tx: Transaction, item: Item) -> Item:
-    """A stored item with the state and the length that its agenda shows."""
+def read_item_as_listed(tx: Transaction, item: Item) -> Item:
+    """Returns a stored item with the state and the duration that its agenda shows."""
     listed = list_agenda_items(tx, expect(tx.meetings.get(item.meeting_id)))
     minutes = next((other.minutes for other in listed if other.id == item.id), item.minutes)
-    return replace(settle_item(tx, item), minutes=minutes)
+    return replace(resolve_item_state(tx, item), minutes=minutes)
 
 
 def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
+    """Returns the meeting's sessions. Cancelled ones are included only if the whole meeting is cancelled."""
     return tx.sessions.of_meeting(meeting.id, with_cancelled=meeting.dropped_at is not None)
 
 
-def settle_item(tx: Transaction, item: Item) -> Item:
-    """The item with the state that counts. Only a member's item or draft waits to be accepted."""
+def resolve_item_state(tx: Transaction, item: Item) -> Item:
+    """Returns the item with its effective state.
+
+    Only a typed item or a member's draft vote has to be accepted. Any other proposed item counts as accepted.
+    """
     if item.source is None or not item.is_pending:
         return item
     if item.source.kind is SourceKind.VOTE:
@@ -78,8 +90,11 @@ def settle_item(tx: Transaction, item: Item) -> Item:
     return replace(item, state=ItemState.ACCEPTED)
 
 
-def _has_source(tx: Transaction, item: Item, meeting: Meeting, groups: set[int]) -> bool:
-    """Whether the reason for an item still exists. A typed item needs none."""
+def _has_source(tx: Transaction, item: Item, meeting: Meeting, group_ids: set[int]) -> bool:
+    """Whether the reason for an item still exists. A typed item needs none.
+
+    `group_ids` are the groups that have an item on this agenda.
+    """
     if item.source is None:
         return True
     match item.source.kind:
@@ -91,70 +106,89 @@ def _has_source(tx: Transaction, item: Item, meeting: Meeting, groups: set[int])
             vote = tx.votes.get(item.source.id)
             return vote is not None and (vote.state is not VoteState.VOID or item.begun_at is not None)
         case SourceKind.GROUP:
-            return item.source.id in groups
+            return item.source.id in group_ids
 
 
 def _is_changed(tx: Transaction, item: Item) -> bool:
-    """Whether somebody has changed or begun an item. A vote that is withdrawn before it takes it along."""
+    """Whether somebody has edited or begun an item that Plenary added.
+
+    Always False for the item of a vote: if the vote is withdrawn before the item begins, the item disappears
+    too.
+    """
     if item.source is None or item.source.kind is SourceKind.VOTE:
         return False
     has_own_length = item.minutes is not None and not item.has_default_length
     return bool(item.title or has_own_length or item.begun_at or read_background(tx, item))
 
 
-def _is_usual(stored: Sequence[Item]) -> bool:
-    """Whether an agenda began with the usual items. Those of earlier versions did not."""
+def _has_usual_items(stored: Sequence[Item]) -> bool:
+    """Whether an agenda was created with the usual items. Agendas from earlier releases were not."""
     return any(item.source_kind is SourceKind.OPENING for item in stored)
 
 
 def _list_groups_on_agenda(tx: Transaction, meeting: Meeting, *, is_usual: bool) -> set[int]:
-    """The groups that have an item. A group that has nothing to report has none."""
+    """Returns the ids of the groups that have an item.
+
+    These are the advisory group and the groups with something to report. If `is_usual`, the groups that still
+    owe their report are included. A group that has answered “Nothing to report” has no item.
+    """
     groups = tx.groups.all()
-    presenting = _list_presenting(tx, meeting.id) | {g.id for g in groups if g.kind is GroupKind.ADVISORY}
+    presenting_ids = _list_presenting_group_ids(tx, meeting.id) | {
+        g.id for g in groups if g.kind is GroupKind.ADVISORY
+    }
     if not is_usual:
-        return presenting
-    answered = {r.group_id for r in tx.updates.list_reports(meeting.id) if r.withdrawn_at is None}
-    expected = {group.id for group in groups if _is_expected(tx, group, meeting)}
-    return presenting | (expected - answered)
+        return presenting_ids
+    reported_ids = {r.group_id for r in tx.updates.list_reports(meeting.id) if r.withdrawn_at is None}
+    expected_ids = {group.id for group in groups if _is_expected_to_report(tx, group, meeting)}
+    return presenting_ids | (expected_ids - reported_ids)
 
 
-def _is_expected(tx: Transaction, group: Group, meeting: Meeting) -> bool:
-    """Whether a group is expected to report. If it ends or rests after the meeting, it keeps its item."""
+def _is_expected_to_report(tx: Transaction, group: Group, meeting: Meeting) -> bool:
+    """Whether a group is expected to report at a meeting.
+
+    A group that ends or becomes dormant after the meeting keeps its item.
+    """
     if group.kind is not GroupKind.WORKING or group.state is GroupState.PROPOSED:
         return False
-    silent = ENDED_STATES | {GroupState.DORMANT}
-    steps = tx.groups.list_steps(group.id) if group.state in silent else ()
-    earlier = [step for step in steps if step.at < meeting.starts_at]
-    return not earlier or earlier[-1].state not in silent
+    inactive_states = ENDED_STATES | {GroupState.DORMANT}
+    steps = tx.groups.list_steps(group.id) if group.state in inactive_states else ()
+    earlier_steps = [step for step in steps if step.at < meeting.starts_at]
+    return not earlier_steps or earlier_steps[-1].state not in inactive_states
 
 
-def _list_presenting(tx: Transaction, meeting_id: int) -> set[int]:
-    """The groups that have something to report. At meetings from before reports, any update was enough."""
+def _list_presenting_group_ids(tx: Transaction, meeting_id: int) -> set[int]:
+    """Returns the ids of the groups that have something to report.
+
+    Meetings from earlier releases have no reports. For those, any update counts.
+    """
     reports = (report for report in tx.updates.list_reports(meeting_id) if report.withdrawn_at is None)
     return {report.group_id for report in reports if not (report.is_report and report.is_nothing_to_report)}
 
 
-def suggest_items(tx: Transaction, meeting_id: int) -> None:
-    """Adds an item for each source to the agenda, until the agenda closes. It can run again without harm.
+def add_automatic_items(tx: Transaction, meeting_id: int) -> None:
+    """Adds an item for each source to an agenda that is not closed. It is idempotent.
 
-    Sources are the opening, open actions of earlier meetings, the groups, motions of the global meeting,
-    and other business. Items that repeat are added too.
+    The sources are the opening, open action items of earlier meetings, the groups, motions of the global
+    meeting, and other business. Repeating items are added too.
     """
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or tx.agenda.get_freeze(meeting_id) is not None:
         return
     stored = tx.agenda.of_meeting(meeting_id)
-    is_coming = tx.now < meeting.starts_at
-    is_usual = _is_usual(stored) or (is_coming and not _is_handmade(stored))
-    groups = _list_groups_on_agenda(tx, meeting, is_usual=is_usual and is_coming)
-    sources = [Source(SourceKind.ACTIONS), *(Source(SourceKind.GROUP, number) for number in sorted(groups))]
+    is_upcoming = tx.now < meeting.starts_at
+    is_usual = _has_usual_items(stored) or (is_upcoming and not _is_handmade(stored))
+    group_ids = _list_groups_on_agenda(tx, meeting, is_usual=is_usual and is_upcoming)
+    sources = [
+        Source(SourceKind.ACTIONS),
+        *(Source(SourceKind.GROUP, group_id) for group_id in sorted(group_ids)),
+    ]
     if is_usual:
         sources += [Source(SourceKind.OPENING), Source(SourceKind.OTHER_BUSINESS)]
-    if is_usual and not _is_usual(stored):
-        _give_usual_lengths(tx, stored)
-    known = {item.source for item in stored}
+    if is_usual and not _has_usual_items(stored):
+        _set_usual_durations(tx, stored)
+    known_sources = {item.source for item in stored}
     for source in sources:
-        if source not in known:
+        if source not in known_sources:
             is_group = source.kind is SourceKind.GROUP
             kind = ItemKind.INFORMATION if is_group else ItemKind.DISCUSSION
             minutes = DEFAULT_ITEM_MINUTES[source.kind] if is_usual else None
@@ -163,67 +197,78 @@ def suggest_items(tx: Transaction, meeting_id: int) -> None:
         is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
         if not is_draft and not was_discarded_unseen(tx, vote):
             put_on_agenda(tx, vote)
-    if is_coming and meeting.dropped_at is None:
+    if is_upcoming and meeting.dropped_at is None:
         _add_repeating_items(tx, meeting_id)
-    _keep_usual_order(tx, meeting)
+    _apply_usual_order(tx, meeting)
 
 
 def _add_repeating_items(tx: Transaction, meeting_id: int) -> None:
-    """An item that somebody has already typed with the same title joins the series instead."""
+    """Adds an item for each series that is not on the agenda yet.
+
+    If somebody has already typed an item with the same title, that item joins the series instead.
+    """
     stored = tx.agenda.of_meeting(meeting_id)
-    known = {item.series_id for item in stored}
-    typed = {
+    known_series_ids = {item.series_id for item in stored}
+    typed_by_title = {
         fold_text(item.title): item
         for item in stored
         if item.source is None and item.state is not ItemState.DROPPED and not find_series(tx, item)
     }
     for series in tx.agenda.list_series():
-        if series.id in known:
+        if series.id in known_series_ids:
             continue
-        if twin := typed.get(fold_text(series.title)):
-            tx.agenda.change(twin.id, series_id=series.id, state=ItemState.ACCEPTED)
+        if namesake := typed_by_title.get(fold_text(series.title)):
+            tx.agenda.change(namesake.id, series_id=series.id, state=ItemState.ACCEPTED)
         else:
             tx.agenda.add_from_series(meeting_id, series)
 
 
 def find_series(tx: Transaction, item: Item) -> ItemSeries | None:
-    """The series of an item that repeats; None for any other, and once its series has stopped."""
+    """Returns the series of a repeating item, or None if it does not repeat or its series has stopped."""
     if item.series_id is None:
         return None
     return next((series for series in tx.agenda.list_series() if series.id == item.series_id), None)
 
 
 def can_repeat(tx: Transaction, item: Item) -> bool:
-    """Whether an item is accepted and typed. An election's item has no source, but is not typed."""
+    """Whether an item can become a series, for which it must be typed and accepted.
+
+    An election's item has no source either, but does not count as typed.
+    """
     if item.source or item.state is not ItemState.ACCEPTED:
         return False
     elections = tx.elections.list_in_state(*ElectionState, limit=100)
     return all(election.item_id != item.id for election in elections)
 
 
-def suggest_to_coming(tx: Transaction) -> None:
+def fill_upcoming_agendas(tx: Transaction) -> None:
+    """Adds the automatic items to the agenda of every meeting that has not ended."""
     for meeting in tx.meetings.upcoming():
-        suggest_items(tx, meeting.id)
+        add_automatic_items(tx, meeting.id)
 
 
-def _give_usual_lengths(tx: Transaction, stored: Sequence[Item]) -> None:
-    """Earlier versions added items without a length, and no later item would show a time."""
+def _set_usual_durations(tx: Transaction, stored: Sequence[Item]) -> None:
+    """Sets the usual duration on automatic items that have none.
+
+    Earlier releases added items without a duration, and no item after such a one would show a start time.
+    """
     for item in stored:
         if item.source and item.minutes is None:
             tx.agenda.change(item.id, minutes=DEFAULT_ITEM_MINUTES[item.source.kind])
 
 
 def _is_handmade(stored: Sequence[Item]) -> bool:
-    """Whether somebody has written or ordered an agenda that has no usual items. It then gets none."""
+    """Whether somebody has typed or reordered an agenda. If it has no usual items yet, it then gets none."""
     item_ids = [item.id for item in stored]
-    is_written = any(item.source is None and item.state is ItemState.ACCEPTED for item in stored)
-    return is_written or item_ids != sorted(item_ids)
+    has_typed_item = any(item.source is None and item.state is ItemState.ACCEPTED for item in stored)
+    return has_typed_item or item_ids != sorted(item_ids)
 
 
-def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
+def _apply_usual_order(tx: Transaction, meeting: Meeting) -> None:
+    """Sorts the agenda into the usual order, unless somebody has ordered it or the meeting has begun."""
     stored = tx.agenda.of_meeting(meeting.id)
     is_fixed = any(item.placed_at or item.begun_at for item in stored)
-    if is_fixed or not _is_usual(stored) or meeting.starts_at <= tx.now:
+    if is_fixed or not _has_usual_items(stored) or meeting.starts_at <= tx.now:
         return
     reports = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
     order = sort_in_default_order(
@@ -234,7 +279,11 @@ def _keep_usual_order(tx: Transaction, meeting: Meeting) -> None:
 
 
 def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> None:
-    """Puts a motion of the global meeting on its agenda. Only its mover sees a draft before that."""
+    """Puts a motion of the global meeting on that meeting's agenda. Until then only its mover sees a draft.
+
+    Does nothing for other votes, for a vote about the meeting's own minutes, or for one that was opened
+    during another item.
+    """
     minutes = tx.minutes.find_by_consensus_call(tx.vote_history.find_original_id(vote.id) or vote.id)
     is_about_own_minutes = minutes is not None and minutes.meeting_id == vote.meeting_id
     is_motion = vote.rule.body == Body.PLENARY and not is_about_own_minutes
@@ -250,10 +299,10 @@ def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> 
         ItemKind.DECISION,
         vote.group_id,
         vote.mover_id,
-        minutes=DEFAULT_ITEM_MINUTES[SourceKind.VOTE] if _is_usual(stored) else None,
+        minutes=DEFAULT_ITEM_MINUTES[SourceKind.VOTE] if _has_usual_items(stored) else None,
         state=ItemState.ACCEPTED if is_accepted else ItemState.PROPOSED,
     )
-    _keep_usual_order(tx, expect(tx.meetings.get(vote.meeting_id)))
+    _apply_usual_order(tx, expect(tx.meetings.get(vote.meeting_id)))
 
 
 def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
@@ -263,13 +312,17 @@ def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
 
 
 def opens_with_meeting(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote opens at its `opens_at`. A draft that Plenary opens waits for its item instead."""
+    """Whether a vote opens at its `opens_at`.
+
+    If the community has `runs_itself` set, Plenary opens a draft at its agenda item instead, unless the draft
+    belongs to an election.
+    """
     is_left_to_plenary = tx.community.runs_itself and vote.state is VoteState.DRAFT
     return vote.opens_at is not None and not (is_left_to_plenary and tx.elections.of_vote(vote.id) is None)
 
 
-def waits_for_meeting(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:
-    """Whether it is too early to open a motion, because it would begin before its item."""
+def is_too_early_to_open(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:
+    """Whether it is too early to open a draft motion, because the vote would begin before its item."""
     is_early = tx.now < meeting.starts_at and tx.elections.of_vote(draft.id) is None
     return is_early and not opens_with_meeting(tx, draft)
 
@@ -283,7 +336,10 @@ def was_discarded_unseen(tx: Transaction, vote: Vote) -> bool:
 
 
 def locate_background(item: Item) -> tuple[BackgroundSubject, int]:
-    """Where an item's background is stored. An item for a vote has that of the vote."""
+    """Returns the kind and the id under which an item's background is stored.
+
+    The item of a vote shares the vote's background.
+    """
     if item.source and item.source.kind is SourceKind.VOTE:
         return BackgroundSubject.VOTE, item.source.id
     return BackgroundSubject.ITEM, item.id
@@ -293,27 +349,30 @@ def read_background(tx: Transaction, item: Item) -> Background:
     return tx.backgrounds.get(*locate_background(item))
 
 
-def find_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, datetime | None]]:
-    """The items on the agenda, with their planned start if it is known."""
+def build_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, datetime | None]]:
+    """Returns the items on the agenda, each with its planned start, or None if that is unknown."""
     items = list_agenda_items(tx, meeting)
     starts = schedule_items(items, _list_sessions(tx, meeting))
     return [(item, starts.get(item.id)) for item in items]
 
 
 def find_item_time(tx: Transaction, meeting: Meeting, item_id: int | None) -> datetime:
-    """When the room has begun an item, or its planned time if nobody uses the desk.
+    """Returns when the meeting began an item, or its planned time if no item has been marked as begun.
 
-    Without such a time, and at the latest, it is the end of the meeting.
+    Without such a time it returns the meeting's latest end, and it never returns a later time.
     """
-    timetable = find_timetable(tx, meeting)
-    begun = {item.id: item.begun_at for item, _ in timetable if item.begun_at}
-    planned = {item.id: at for item, at in timetable if at}
+    timetable = build_timetable(tx, meeting)
+    actual_starts = {item.id: item.begun_at for item, _ in timetable if item.begun_at}
+    planned_starts = {item.id: at for item, at in timetable if at}
     end = find_latest_end(meeting)
-    return min((begun or planned).get(item_id or 0, end), end)
+    return min((actual_starts or planned_starts).get(item_id or 0, end), end)
 
 
 def choose_editing_right(meeting: Meeting, now: datetime) -> Action:
-    """The right to change a whole agenda, even a closed one. The chair has it while the meeting runs."""
+    """Returns the permission that is needed to change a whole agenda, even a closed one.
+
+    The chair has it while the meeting is under way.
+    """
     return Action.DECIDE if is_under_way(meeting, now) else Action.ADMINISTER
 
 
@@ -321,19 +380,25 @@ def can_edit_agenda(tx: Transaction, actor: Actor, meeting_id: int) -> bool:
     return is_allowed(actor, choose_editing_right(expect(tx.meetings.get(meeting_id)), tx.now))
 
 
-def can_handle(tx: Transaction, actor: Actor, item: Item) -> bool:
-    """Whether somebody may accept, order and drop an item. Its group's lead may until the agenda closes."""
+def can_manage_item(tx: Transaction, actor: Actor, item: Item) -> bool:
+    """Whether the actor may accept, reorder and drop an item.
+
+    The lead of the item's group may do so until the agenda closes.
+    """
     if can_edit_agenda(tx, actor, item.meeting_id):
         return True
     is_open = tx.agenda.get_freeze(item.meeting_id) is None
     return is_open and is_allowed(actor, Action.RUN_GROUP, Target(group_id=item.group_id))
 
 
-def can_describe(tx: Transaction, actor: Actor, item: Item) -> bool:
-    """Whether somebody may describe an item. Its proposer may too, but nobody once its vote opens."""
+def can_edit_background(tx: Transaction, actor: Actor, item: Item) -> bool:
+    """Whether the actor may edit an item's background.
+
+    The item's proposer may do so too. Once the item's vote has opened, nobody may.
+    """
     about, subject_id = locate_background(item)
     is_own = item.member_id is not None and item.member_id == actor.member_id
     if about is BackgroundSubject.VOTE:
-        is_fixed = read_vote(tx, subject_id).state not in UNOPENED_STATES
-        return not is_fixed and (is_own or is_allowed(actor, Action.OPEN_PLENARY_VOTE))
-    return can_handle(tx, actor, item) or (is_own and tx.agenda.get_freeze(item.meeting_id) is None)
+        has_opened = read_vote(tx, subject_id).state not in UNOPENED_STATES
+        return not has_opened and (is_own or is_allowed(actor, Action.OPEN_PLENARY_VOTE))
+    return can_manage_item(tx, actor, item) or (is_own and tx.agenda.get_freeze(item.meeting_id) is None)

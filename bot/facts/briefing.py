@@ -1,4 +1,8 @@
-"""Questions about the briefing of a meeting: what is in it, and when it is sent."""
+"""Decides what a meeting's briefing contains, and when it is sent.
+
+The briefing is what members get to read before a meeting: the agenda, the groups' reports and the votes. It
+is usually sent when the agenda closes. A secretary can also send it early or again.
+"""
 
 from __future__ import annotations
 
@@ -14,22 +18,26 @@ from bot.domain.meetings.agenda import Source, SourceKind
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.agenda import find_timetable, list_agenda_items
+from bot.facts.agenda import build_timetable, list_agenda_items
 from bot.facts.meetings import find_phases, find_preparation_start
 from bot.ports import Transaction
 
-SHORT_NOTICE = timedelta(days=2)
-"""How long before a meeting its briefing is sent, if the agenda stays open until it begins."""
-NOW = "briefing-now"
-"""The kind of the briefing for somebody who signs up late."""
-AGAIN = "briefing-again"
-"""The kind of the secretary's own copy, which also records when they sent the briefing."""
-NOT_RESENT_WITHIN = timedelta(days=1)
-"""News whose time moves by less than this is not sent again."""
+FALLBACK_LEAD_TIME = timedelta(days=2)
+"""How long before a meeting its briefing is sent, if it cannot be sent when the agenda closes."""
+LATE_BRIEFING_KIND = "briefing-now"
+"""The name of the notification that brings the briefing to somebody who signs up late."""
+BRIEFING_COPY_KIND = "briefing-again"
+"""The name of the secretary's own copy, which also records when they sent the briefing."""
+RESEND_THRESHOLD = timedelta(days=1)
+"""A message whose planned time moves by less than this is not sent again."""
 
 
-def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes of a meeting that members may see: a draft only while it is on the agenda."""
+def list_visible_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """Returns the votes of a meeting that members may see.
+
+    A draft is included only while it is on the agenda. Cancelled votes and consensus calls about minutes are
+    left out.
+    """
     on_agenda = {item.source for item in list_agenda_items(tx, meeting)}
     return [
         vote
@@ -39,69 +47,79 @@ def list_votes_to_read(tx: Transaction, meeting: Meeting) -> list[Vote]:
     ]
 
 
-def list_nominating(tx: Transaction, meeting: Meeting) -> list[Election]:
-    """The elections of a meeting that have no vote yet."""
+def list_nominating_elections(tx: Transaction, meeting: Meeting) -> list[Election]:
+    """Returns the elections of a meeting that still take nominations, and so have no vote yet."""
     return [e for e in tx.elections.list_in_state(ElectionState.NOMINATING) if e.meeting_id == meeting.id]
 
 
-def list_news_for(tx: Transaction, meeting: Meeting) -> Mapping[int, Sequence[Update]]:
-    """What was posted for a meeting, by group. It takes the place of a missing report."""
-    news: dict[int, list[Update]] = {}
+def list_meeting_updates(tx: Transaction, meeting: Meeting) -> Mapping[int, Sequence[Update]]:
+    """Returns the updates that were posted for a meeting, by group id. They replace a missing report."""
+    updates_by_group: dict[int, list[Update]] = {}
     for update in tx.updates.of_meeting(meeting.id):
-        news.setdefault(update.group_id, []).append(update)
-    return news
+        updates_by_group.setdefault(update.group_id, []).append(update)
+    return updates_by_group
 
 
 def list_presentations(
     tx: Transaction, meeting: Meeting, member: Member
 ) -> list[tuple[Group, datetime | None]]:
-    """The groups whose report a member presents, and when."""
-    led = {
+    """Returns the groups on the agenda that the member leads, each with its item's planned start."""
+    led_sources = {
         Source(SourceKind.GROUP, m.group_id)
         for m in tx.memberships.of_member(member.id)
         if m.role in LEAD_ROLES
     }
-    timetable = find_timetable(tx, meeting) if led else ()
+    timetable = build_timetable(tx, meeting) if led_sources else ()
     return [
-        (tx.groups.get(item.source.id), at) for item, at in timetable if item.source and item.source in led
+        (tx.groups.get(item.source.id), at)
+        for item, at in timetable
+        if item.source and item.source in led_sources
     ]
 
 
 @dataclass(frozen=True, slots=True)
-class Round:
-    """One sending of a briefing. People who have got one `since` then do not get it."""
+class BriefingRound:
+    """One occasion on which the briefing is sent."""
 
     at: datetime
     since: datetime
+    """People who have received a briefing since this time are skipped."""
 
 
-def list_manual_briefings(tx: Transaction, meeting: Meeting) -> list[datetime]:
-    return [posted.prompt.due_at for posted in tx.deliveries.list_about([AGAIN], meeting.id)]
+def list_manual_briefing_times(tx: Transaction, meeting: Meeting) -> list[datetime]:
+    """Returns the times at which a secretary has sent the briefing."""
+    return [delivery.prompt.due_at for delivery in tx.deliveries.list_about([BRIEFING_COPY_KIND], meeting.id)]
 
 
-def find_round(tx: Transaction, meeting: Meeting) -> Round | None:
-    """The latest sending of the briefing; None before the first."""
-    planned = find_briefing_time(tx, meeting)
+def find_latest_round(tx: Transaction, meeting: Meeting) -> BriefingRound | None:
+    """Returns the latest round that is due, whether planned or manual, or None before the first."""
+    planned_at = find_briefing_time(tx, meeting)
     rounds = [
-        Round(planned, planned - NOT_RESENT_WITHIN),
-        *(Round(at, at) for at in list_manual_briefings(tx, meeting)),
+        BriefingRound(planned_at, planned_at - RESEND_THRESHOLD),
+        *(BriefingRound(at, at) for at in list_manual_briefing_times(tx, meeting)),
     ]
-    return max((past for past in rounds if past.at <= tx.now), key=attrgetter("at"), default=None)
+    return max((round_ for round_ in rounds if round_.at <= tx.now), key=attrgetter("at"), default=None)
 
 
 def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
+    """Returns when the briefing is due.
+
+    This is when the agenda closes, unless that is before the preparation of this meeting begins, or not
+    before the meeting. If the agenda has closed earlier than planned, the briefing moves forward too.
+    """
     closes_at = find_phases(tx, meeting)[Phase.FREEZE]
     earliest = find_preparation_start(tx, meeting)
     is_usual = earliest <= closes_at < meeting.starts_at
-    planned = closes_at if is_usual else max(meeting.starts_at - SHORT_NOTICE, earliest)
-    closed = tx.agenda.get_freeze(meeting.id)
-    if closed is None or (closed.member_id is None and closed.at < earliest):
-        return planned
-    return min(planned, closed.at)
+    planned_at = closes_at if is_usual else max(meeting.starts_at - FALLBACK_LEAD_TIME, earliest)
+    freeze = tx.agenda.get_freeze(meeting.id)
+    # An agenda that closed automatically before the preparation began does not move the briefing.
+    if freeze is None or (freeze.member_id is None and freeze.at < earliest):
+        return planned_at
+    return min(planned_at, freeze.at)
 
 
-def list_votes_to_hold(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes to read, except drafts that wait for the agenda, and those made in the meeting."""
-    proposed = {item.source for item in list_agenda_items(tx, meeting) if item.is_pending}
-    votes = (vote for vote in list_votes_to_read(tx, meeting) if vote.drafted_at < meeting.starts_at)
-    return [vote for vote in votes if Source(SourceKind.VOTE, vote.id) not in proposed]
+def list_announced_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """Returns the visible votes that were drafted before the meeting, except those not yet accepted."""
+    pending_sources = {item.source for item in list_agenda_items(tx, meeting) if item.is_pending}
+    votes = (vote for vote in list_visible_votes(tx, meeting) if vote.drafted_at < meeting.starts_at)
+    return [vote for vote in votes if Source(SourceKind.VOTE, vote.id) not in pending_sources]

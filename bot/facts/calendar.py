@@ -1,4 +1,9 @@
-"""Compares the stored meetings with a calendar: which follow it, which are missing, which are left over."""
+"""Compares the stored meetings with the calendar rule in the community file.
+
+The rule yields dates (`Occurrence`), each with a unique key and the times of its sessions (`Sitting`). A
+meeting that was created from a date is stored under that key, which begins with `CALENDAR_KEY_PREFIX`. The
+comparison tells the caller which meetings to move, to create and to cancel; it changes nothing itself.
+"""
 
 from __future__ import annotations
 
@@ -17,108 +22,143 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.ports import Transaction
 from bot.ports.timers import ListOccurrences
 
-AHEAD = 2
+MIN_PLANNED_MEETINGS = 2
 """How many meetings are always planned ahead."""
-FURTHEST = 20
-"""How many dates to try, because some may have been cancelled or moved."""
-_TODAY = timedelta(days=1)
-"""Dates that are so little past still count, so that an earlier hour does not take tonight's meeting away."""
-_WEEKEND = timedelta(days=4)
-"""An invitation can move forward by so much, to the morning before somebody's weekend."""
-_PERIODS = ("%Y-%m", "%G-%V", "%Y-%m-%d")
-"""A month, a week and a day."""
+MAX_DATES_TO_TRY = 20
+"""How many of the rule's dates are tried, because some meetings may have been cancelled or moved."""
+_LOOK_BACK = timedelta(days=1)
+"""Dates up to this long ago still count, so that changing the rule to an earlier hour keeps tonight's
+meeting.
+"""
+_WEEKEND_MARGIN = timedelta(days=4)
+"""How much earlier an invitation can be sent, to arrive on the morning before somebody's weekend."""
+_PERIOD_FORMATS = ("%Y-%m", "%G-%V", "%Y-%m-%d")
+"""Date formats that identify a month, a week and a day."""
 
 
 @dataclass(frozen=True, slots=True)
 class CalendarPlan:
+    """What has to change so that the stored meetings match the calendar rule."""
+
     following: list[tuple[Meeting, Occurrence]]
-    """the meetings that the calendar may still change, each with the date that it gives them"""
+    """The meetings that the rule may still change, each with the date that it gives them."""
     left_over: list[Meeting]
-    """planned by an earlier calendar; this one has no date for them"""
+    """The meetings that an earlier rule planned, and for which this rule has no date."""
     missing: list[Occurrence] = field(default_factory=list)
-    coming: list[int] = field(default_factory=list)
-    """the ids of the next meetings that exist already"""
+    """The dates for which a meeting has to be created."""
+    upcoming_ids: list[int] = field(default_factory=list)
+    """The ids of the next meetings that already exist."""
 
 
 def compare_calendar(tx: Transaction, community: Community, occurrences: ListOccurrences) -> CalendarPlan:
-    """A meeting follows the calendar that planned it until it begins, or somebody moves or cancels it.
+    """Matches the stored meetings to the next dates of the calendar rule.
 
-    It keeps its day if that is one of the next dates. The others get the remaining dates, in their order.
+    A meeting that the rule planned follows the rule until it begins, or until somebody moves or cancels it.
+    It keeps its day if that is one of the next dates. The other meetings get the remaining dates, in order.
     """
-    dates = list(islice(occurrences(community, tx.now - _TODAY), FURTHEST))
+    dates = list(islice(occurrences(community, tx.now - _LOOK_BACK), MAX_DATES_TO_TRY))
     stored = tx.meetings.map_by_key()
-    moved = tx.meetings.list_ids_moved_by_hand()
-    begun = {one.key for one in dates if one.starts_at <= tx.now}
+    moved_ids = tx.meetings.list_ids_moved_by_hand()
+    begun_keys = {occurrence.key for occurrence in dates if occurrence.starts_at <= tx.now}
     movable = {
         key: meeting
         for key, meeting in stored.items()
-        if key.startswith(CALENDAR_KEY_PREFIX) and key not in begun and meeting.id not in moved
+        if key.startswith(CALENDAR_KEY_PREFIX) and key not in begun_keys and meeting.id not in moved_ids
         if meeting.dropped_at is None and meeting.starts_at > tx.now
     }
-    taken = _find_taken_dates(dates, stored, {key: stored[key] for key in stored if key not in movable})
-    ahead = _count_ahead(community, [one for one in dates if one.key not in begun])
-    free = [one for one in dates if one.key not in taken and one.key not in begun][:ahead]
-
-    displaced = [key for key in movable if all(key != one.key for one in free)]
-    following = []
-    for one in free:
-        if one.key in movable or displaced:
-            taken[one.key] = movable[one.key if one.key in movable else displaced.pop(0)]
-            following.append((taken[one.key], one))
-
-    # A clock that was ahead has planned later dates too, and these stay.
-    plan = CalendarPlan(
-        following, [movable[key] for key in displaced if all(key != one.key for one in dates)]
+    meetings_by_date = _find_taken_dates(
+        dates, stored, {key: stored[key] for key in stored if key not in movable}
     )
-    for one in dates:
-        if len(plan.coming) + len(plan.missing) == ahead:
+    wanted_count = _count_meetings_to_plan(
+        community, [occurrence for occurrence in dates if occurrence.key not in begun_keys]
+    )
+    free_dates = [
+        occurrence
+        for occurrence in dates
+        if occurrence.key not in meetings_by_date and occurrence.key not in begun_keys
+    ][:wanted_count]
+
+    # A movable meeting whose own date is not among the free ones takes a free date that has no meeting.
+    displaced_keys = [key for key in movable if all(key != occurrence.key for occurrence in free_dates)]
+    following = []
+    for occurrence in free_dates:
+        if occurrence.key in movable or displaced_keys:
+            meetings_by_date[occurrence.key] = movable[
+                occurrence.key if occurrence.key in movable else displaced_keys.pop(0)
+            ]
+            following.append((meetings_by_date[occurrence.key], occurrence))
+
+    # If the system clock was once ahead, it has planned meetings for later dates too. These are kept.
+    plan = CalendarPlan(
+        following,
+        [movable[key] for key in displaced_keys if all(key != occurrence.key for occurrence in dates)],
+    )
+    for occurrence in dates:
+        if len(plan.upcoming_ids) + len(plan.missing) == wanted_count:
             break
-        if meeting := taken.get(one.key):
+        if meeting := meetings_by_date.get(occurrence.key):
             if meeting.is_ahead(tx.now):
-                plan.coming.append(meeting.id)
-        elif one.key not in begun or (not movable and one.sittings[-1].ends_at > tx.now):
-            plan.missing.append(one)
-    plan.coming.extend(meeting.id for meeting, _ in following if meeting.id not in plan.coming)
+                plan.upcoming_ids.append(meeting.id)
+        # A date that has begun is only missing if it has not ended, and there is no movable meeting.
+        elif occurrence.key not in begun_keys or (not movable and occurrence.sittings[-1].ends_at > tx.now):
+            plan.missing.append(occurrence)
+    plan.upcoming_ids.extend(meeting.id for meeting, _ in following if meeting.id not in plan.upcoming_ids)
     return plan
 
 
-def _count_ahead(community: Community, coming: Sequence[Occurrence]) -> int:
-    """How many meetings to plan. It includes all whose notice is due before the next meeting has ended."""
-    notices = [max(rule.before) for rule in community.prompts if rule.is_notice]
-    if not (notices and coming):
-        return AHEAD
-    limit = coming[0].sittings[-1].ends_at + max(notices) + _WEEKEND
-    return max(AHEAD, sum(one.starts_at <= limit for one in coming))
+def _count_meetings_to_plan(community: Community, dates: Sequence[Occurrence]) -> int:
+    """Returns how many meetings to plan.
+
+    This includes every meeting whose formal notice is due before the next meeting has ended.
+    """
+    notice_periods = [max(rule.before) for rule in community.prompts if rule.is_notice]
+    if not (notice_periods and dates):
+        return MIN_PLANNED_MEETINGS
+    limit = dates[0].sittings[-1].ends_at + max(notice_periods) + _WEEKEND_MARGIN
+    return max(MIN_PLANNED_MEETINGS, sum(occurrence.starts_at <= limit for occurrence in dates))
 
 
 def _find_taken_dates(
     dates: Sequence[Occurrence], stored: Mapping[str, Meeting], fixed: Mapping[str, Meeting]
 ) -> dict[str, Meeting]:
-    """The meetings that the calendar may not change, by the key of the date that each takes the place of.
+    """Returns the `fixed` meetings, which the rule may not change, by the key of the date that each replaces.
 
-    A meeting takes the day on which it is. If a calendar planned it, it also takes the date in the month for
-    which it was planned, or in the week or on the day if the calendar has several dates in a month.
+    A meeting replaces the date on its own day. If the rule planned it, it also replaces the date in the month
+    for which it was planned. If the rule has several dates in a month, the week or the day is used instead.
     """
-    period = next(
-        (form for form in _PERIODS if len({f"{one.day:{form}}" for one in dates}) == len(dates)), _PERIODS[-1]
+    # The longest period in which no two of the dates fall.
+    period_format = next(
+        (
+            date_format
+            for date_format in _PERIOD_FORMATS
+            if len({f"{occurrence.day:{date_format}}" for occurrence in dates}) == len(dates)
+        ),
+        _PERIOD_FORMATS[-1],
     )
     by_period: dict[str, Meeting] = {}
     by_day: dict[date, Meeting] = {}
     for key, meeting in fixed.items():
         if day := read_planned_day(key):
-            by_period[f"{day:{period}}"] = meeting
-        if day or not key.startswith(CALENDAR_KEY_PREFIX):  # one that a calendar has cancelled takes no date
+            by_period[f"{day:{period_format}}"] = meeting
+        if day or not key.startswith(CALENDAR_KEY_PREFIX):  # one that the rule has cancelled replaces no date
             by_day[to_local(meeting.starts_at, meeting.zone).date()] = meeting
     taken = {}
-    for one in dates:
-        other = None if one.key in stored else by_period.get(f"{one.day:{period}}") or by_day.get(one.day)
-        if holder := fixed.get(one.key, other):
-            taken[one.key] = holder
+    for occurrence in dates:
+        substitute = (
+            None
+            if occurrence.key in stored
+            else by_period.get(f"{occurrence.day:{period_format}}") or by_day.get(occurrence.day)
+        )
+        if holder := fixed.get(occurrence.key, substitute):
+            taken[occurrence.key] = holder
     return taken
 
 
 def find_new_sittings(tx: Transaction, meeting: Meeting, occurrence: Occurrence) -> Sequence[Sitting]:
-    """The sessions that a date gives a meeting. Empty if it has them, or somebody has changed its own."""
+    """Returns the session times that the meeting should take over from a date of the rule.
+
+    The result is empty if the meeting already has these times, or if somebody has changed its sessions.
+    """
     current = [session.sitting.times for session in tx.sessions.of_meeting(meeting.id)]
     is_same = current == [sitting.times for sitting in occurrence.sittings]
     if is_same or tx.log.has_actor("sessions-changed", Key.MEETING.of(meeting.id)):
@@ -127,17 +167,19 @@ def find_new_sittings(tx: Transaction, meeting: Meeting, occurrence: Occurrence)
 
 
 def list_dependent_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    over = (*COUNTED_STATES, VoteState.VOID)
-    return [vote for vote in tx.votes.of_meeting(meeting.id) if vote.state not in over]
+    """Returns the votes of a meeting that are neither counted nor cancelled."""
+    finished_states = (*COUNTED_STATES, VoteState.VOID)
+    return [vote for vote in tx.votes.of_meeting(meeting.id) if vote.state not in finished_states]
 
 
 def has_dependent_election(tx: Transaction, meeting: Meeting) -> bool:
+    """Whether an election at this meeting is under way."""
     return any(
-        one.meeting_id == meeting.id
-        for one in tx.elections.list_in_state(*ACTIVE_ELECTION_STATES, limit=1000)
+        election.meeting_id == meeting.id
+        for election in tx.elections.list_in_state(*ACTIVE_ELECTION_STATES, limit=1000)
     )
 
 
-def is_needed(tx: Transaction, meeting: Meeting) -> bool:
+def has_dependent_vote_or_election(tx: Transaction, meeting: Meeting) -> bool:
     """Whether a vote or an election depends on a meeting, so that it cannot be cancelled."""
     return bool(list_dependent_votes(tx, meeting)) or has_dependent_election(tx, meeting)

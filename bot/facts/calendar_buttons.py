@@ -1,4 +1,4 @@
-"""The button *Add to calendar*."""
+"""Builds the button *Add to calendar*."""
 
 from __future__ import annotations
 
@@ -10,12 +10,15 @@ from bot.domain.meetings.sessions import Session
 from bot.phrases import Localizer
 from bot.views import Button
 
-_FOLDERS = {Call: "calls", Meeting: "meetings", Session: "sessions"}
+_PATH_PREFIXES = {Call: "calls", Meeting: "meetings", Session: "sessions"}
+"""The first part of the button's argument, as in "meetings/3"."""
 
 
-def offer_calendar(subject: Call | Meeting | Session, now: datetime, l10n: Localizer) -> Button | None:
-    """None once it is over or cancelled."""
+def add_to_calendar_button(
+    subject: Call | Meeting | Session, now: datetime, l10n: Localizer
+) -> Button | None:
+    """Returns the button, or None once the call, meeting or session is over or cancelled."""
     is_ahead = subject.ends_at > now if isinstance(subject, Session) else subject.is_ahead(now)
     if not is_ahead:
         return None
-    return l10n.button("Add to calendar", "add-to-calendar", f"{_FOLDERS[type(subject)]}/{subject.id}")
+    return l10n.button("Add to calendar", "add-to-calendar", f"{_PATH_PREFIXES[type(subject)]}/{subject.id}")

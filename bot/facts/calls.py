@@ -1,4 +1,7 @@
-"""Whom a call is for. A call of the plenary is for all members, although nobody joins that group."""
+"""Decides who is invited to a call, which is an informal meeting without an agenda or minutes.
+
+A call belongs to a group. A call of the plenary group is for all members, although nobody joins that group.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +14,6 @@ def is_for_everybody(tx: Transaction, group_id: int) -> bool:
 
 
 def list_call_group_ids(tx: Transaction, member: Member) -> set[int]:
-    """The groups whose calls are for a member."""
-    own = tx.memberships.list_group_ids(member.id)
-    return own | {tx.groups.plenary.id} if member.is_in_community else own
+    """Returns the ids of the groups to whose calls a member is invited."""
+    group_ids = tx.memberships.list_group_ids(member.id)
+    return group_ids | {tx.groups.plenary.id} if member.is_in_community else group_ids

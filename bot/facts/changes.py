@@ -1,4 +1,7 @@
-"""Compares what people have heard about a subject with what is true now."""
+"""Compares what people were told about a subject, such as a meeting, with what is true now.
+
+A message about a change uses this to name only the facts that are out of date for its reader.
+"""
 
 from __future__ import annotations
 
@@ -13,20 +16,23 @@ Facts = Mapping[str, str]
 A missing fact is the same as an empty one. Facts are stored, so give a link as its `hash_text`.
 """
 
-CORRECTIONS = timedelta(minutes=10)
-"""How long the message about a change waits for the next correction."""
+CORRECTION_WINDOW = timedelta(minutes=10)
+"""How long the message about a change is delayed, in case another correction follows."""
 
 
-def find_telling_time(now: datetime, starts_at: datetime) -> datetime:
-    """When the wait for corrections ends."""
-    return max(now, min(now + CORRECTIONS, starts_at - MIN_TIME_TO_ACT))
+def find_change_notice_time(now: datetime, starts_at: datetime) -> datetime:
+    """Returns when to send the message about a change.
+
+    It waits for further corrections, but not so long that readers have no time to act before `starts_at`.
+    """
+    return max(now, min(now + CORRECTION_WINDOW, starts_at - MIN_TIME_TO_ACT))
 
 
-def find_outdated(heard: Facts, current: Facts) -> Facts:
-    """The heard facts that are not true now. If there are none, a card has nothing to say."""
-    return {name: value for name, value in heard.items() if value != current.get(name, "")}
+def find_outdated_facts(announced: Facts, current: Facts) -> Facts:
+    """Returns the `announced` facts that are no longer true. If there are none, no message is needed."""
+    return {name: value for name, value in announced.items() if value != current.get(name, "")}
 
 
 def find_differences(before: Facts, after: Facts) -> Facts:
-    """The earlier values of all facts that have changed, including those that were missing."""
-    return find_outdated({**dict.fromkeys(after, ""), **before}, after)
+    """Returns the earlier values of all facts that have changed. A fact that is new has the value ""."""
+    return find_outdated_facts({**dict.fromkeys(after, ""), **before}, after)

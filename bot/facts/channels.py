@@ -1,4 +1,8 @@
-"""The channels of a group: what they show, and whom they reach."""
+"""Shows messages in the channels that follow a group, and finds out whom those channels reach.
+
+A channel message is queued only as a key, such as "update:12", and is rendered when it is sent. `tx.rosters`
+knows who is in each channel, according to its platform.
+"""
 
 from __future__ import annotations
 
@@ -16,35 +20,38 @@ def show_in_channels(tx: Transaction, key: str, group_id: int) -> None:
 
 
 def show_to_community(tx: Transaction, key: str) -> None:
-    """Shows a message in all conversations that follow the global meeting."""
+    """Shows a message in all conversations that follow the plenary, the group of all members."""
     show_in_channels(tx, key, tx.groups.plenary.id)
 
 
 def warn_if_private(tx: Transaction, conversation_id: int, group_id: int) -> None:
-    """Tells a private channel that all members can read what its people post to the group."""
+    """Warns a private channel that all members can read what its people post to the group."""
     if tx.rosters.is_private(conversation_id):
         tx.slots.show(Key.NOT_PRIVATE.of(group_id), conversation_id)
 
 
-def list_outside_channels(tx: Transaction, group_id: int, members: Collection[int]) -> set[int]:
-    """Those of these members whom no channel of the group reaches, as far as we know."""
-    return {*members} - tx.rosters.list_members_in(_list_working(tx, group_id), members)
+def list_members_outside_channels(tx: Transaction, group_id: int, member_ids: Collection[int]) -> set[int]:
+    """Returns those of these members who are not known to be in any working channel of the group."""
+    return {*member_ids} - tx.rosters.list_members_in(_list_working_channels(tx, group_id), member_ids)
 
 
 def find_channel_link(tx: Transaction, group_id: int, member_id: int) -> str:
-    """The link to a channel of the group that the member is in or can enter; "" if there is none.
+    """Returns the link to a channel of the group that the member is in or can enter, or "".
 
-    A channel where they last wrote to us comes first.
+    A channel in the workspace from which they last wrote to Plenary is preferred.
     """
-    homes = [(account.key.platform, account.key.tenant) for account in tx.accounts.of_member(member_id)]
-    linked = (channel for channel in _list_working(tx, group_id) if channel.entrance.link)
-    for channel in sorted(linked, key=lambda channel: channel.connection not in homes[:1]):
-        can_enter = channel.entrance.is_open and channel.connection in homes
+    own_connections = [
+        (account.key.platform, account.key.tenant) for account in tx.accounts.of_member(member_id)
+    ]
+    linked_channels = (channel for channel in _list_working_channels(tx, group_id) if channel.entrance.link)
+    for channel in sorted(linked_channels, key=lambda channel: channel.connection not in own_connections[:1]):
+        can_enter = channel.entrance.is_open and channel.connection in own_connections
         if can_enter or tx.rosters.list_members_in([channel], [member_id]):
             return channel.entrance.link
     return ""
 
 
-def _list_working(tx: Transaction, group_id: int) -> list[KnownChannel]:
+def _list_working_channels(tx: Transaction, group_id: int) -> list[KnownChannel]:
+    """Returns the group's channels whose people are known and whose connection is not broken."""
     known = tx.rosters.list_channels(group_id)
     return [channel for channel in known if channel.connection not in tx.senders.list_broken()]

@@ -1,4 +1,8 @@
-"""Questions about people whose account Slack or Teams has closed (RULES §2, Closed accounts)."""
+"""Queries about people whose account Slack or Teams has closed (RULES §2, Closed accounts).
+
+The secretaries are then asked whether the owner has left. If the owner stays, the account is "given up", and
+they count as somebody without it.
+"""
 
 from __future__ import annotations
 
@@ -13,24 +17,25 @@ def list_closed_accounts(tx: Transaction, member_id: int) -> list[Identity]:
     ]
 
 
-def list_kept_accounts(tx: Transaction, member_id: int) -> list[Identity]:
-    """Somebody's accounts, without the closed ones that an invitation or another account has replaced."""
+def list_retained_accounts(tx: Transaction, member_id: int) -> list[Identity]:
+    """Returns a member's accounts, except closed ones that an invitation or another account has replaced."""
     return [account for account in tx.accounts.of_member(member_id) if not account.is_given_up]
 
 
-def is_in_question(tx: Transaction, member: Member) -> bool:
-    """Whether the secretaries still have to say if this person has left."""
+def may_have_left(tx: Transaction, member: Member) -> bool:
+    """Whether the secretaries still have to say if this member has left."""
     is_unanswered = any(not account.is_given_up for account in list_closed_accounts(tx, member.id))
     return is_unanswered and member.organisation_id is not None
 
 
-def list_in_question(tx: Transaction) -> list[Member]:
+def list_possible_leavers(tx: Transaction) -> list[Member]:
+    """Returns the members about whom the secretaries still have to say if they have left."""
     members = tx.people.list_by_ids(tx.accounts.list_members_with_closed_account())
     return [member for member in members if member.organisation_id is not None]
 
 
-def has_way_in(tx: Transaction, member_id: int) -> bool:
-    """Whether somebody has an open account in a chat, or a proven address from which no mail came back."""
+def can_still_sign_in(tx: Transaction, member_id: int) -> bool:
+    """Whether a member has an open chat account, or a verified email address that has not bounced."""
     accounts = tx.accounts.of_member(member_id)
     if any(account.is_in_chat and not account.is_closed for account in accounts):
         return True
@@ -39,9 +44,13 @@ def has_way_in(tx: Transaction, member_id: int) -> bool:
 
 
 def list_locked_out_units(tx: Transaction) -> set[str]:
-    """The units that a club's new votes leave out. An organisation keeps its vote."""
+    """Returns the ids of the units (voters) that a club's new votes leave out.
+
+    These are the members who may have left and cannot sign in. In a coalition the result is empty, because an
+    organisation keeps its vote.
+    """
     units: set[str] = set()
-    for member in list_in_question(tx) if tx.community.is_club else ():
-        if member.organisation_id is not None and not has_way_in(tx, member.id):
+    for member in list_possible_leavers(tx) if tx.community.is_club else ():
+        if member.organisation_id is not None and not can_still_sign_in(tx, member.id):
             units |= {organisation_unit(member.organisation_id), build_personal_voter(member.id).unit}
     return units

@@ -1,4 +1,8 @@
-"""Questions about what meetings and groups have decided, and when that is known."""
+"""Lists what meetings and groups have decided, and finds when a meeting's outcome is known.
+
+A meeting decides by votes, or without ballots. In that case the decision is recorded as an `Entry`, as are
+the notes on the discussion.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from bot.ports import Transaction
 
 
 def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes of the whole meeting that are planned, open or counted, without those about its minutes."""
+    """Returns a meeting's plenary votes that are scheduled, open or counted, except those about minutes."""
     return [
         vote
         for vote in tx.votes.of_meeting(meeting.id)
@@ -27,10 +31,16 @@ def list_motions(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def list_unused_motions(tx: Transaction, item: Item) -> list[Vote]:
-    """An item's votes on yes or no in which nobody has voted. Hands replace no endorsement or election."""
-    own = tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
-    asked = (vote for vote in tx.votes.of_meeting(item.meeting_id) if vote.item_id == item.id)
-    votes = {vote.id: vote for vote in (own, *asked) if vote}
+    """Returns an item's unfinished yes/no votes in which nobody has voted.
+
+    A decision by show of hands can replace these. It cannot replace an endorsement or an election, so those
+    are left out.
+    """
+    source_vote = (
+        tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
+    )
+    opened_during_item = (vote for vote in tx.votes.of_meeting(item.meeting_id) if vote.item_id == item.id)
+    votes = {vote.id: vote for vote in (source_vote, *opened_during_item) if vote}
     return [
         vote
         for vote in votes.values()
@@ -42,14 +52,23 @@ def list_unused_motions(tx: Transaction, item: Item) -> list[Vote]:
     ]
 
 
-def list_unopposed(tx: Transaction, meeting: Meeting) -> list[Candidate]:
-    """Those whom the meeting has elected without a vote."""
-    declared = (one for one in list_minuted_elections(tx, meeting) if not tx.elections.list_votes(one.id))
-    return [winner for one in declared for winner in tx.elections.list_candidates(one.id) if winner.seat]
+def list_unopposed_winners(tx: Transaction, meeting: Meeting) -> list[Candidate]:
+    """Returns the candidates whom the meeting has elected without a vote."""
+    uncontested = (
+        election
+        for election in list_minuted_elections(tx, meeting)
+        if not tx.elections.list_votes(election.id)
+    )
+    return [
+        winner
+        for election in uncontested
+        for winner in tx.elections.list_candidates(election.id)
+        if winner.seat
+    ]
 
 
 def list_group_decisions(tx: Transaction, limit: int) -> list[Vote]:
-    """The latest counted votes of groups. Straw polls decide nothing."""
+    """Returns the latest counted votes of groups, without straw polls, which decide nothing."""
     counted = tx.votes.list_in_state(states=tuple(COUNTED_STATES), latest=True)
     plenary = tx.groups.plenary
     return [vote for vote in counted if vote.group_id != plenary.id and not vote.rule.straw][:limit]
@@ -59,18 +78,24 @@ def list_decisions(tx: Transaction, meeting: Meeting) -> list[Entry]:
     return [entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision and entry.text]
 
 
-def list_discussion(tx: Transaction, meeting: Meeting) -> list[Entry]:
+def list_discussion_notes(tx: Transaction, meeting: Meeting) -> list[Entry]:
     return [entry for entry in tx.decisions.of_meeting(meeting.id) if not entry.is_decision and entry.text]
 
 
 def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:
-    """When the meeting is over, its last vote has a result, and something is recorded."""
-    ends = [_find_result_time(vote) for vote in list_motions(tx, meeting)]
-    recorded = ends or [entry.at for entry in list_decisions(tx, meeting)[:1]]
-    return max([meeting.ends_at + MAX_OVERRUN, *recorded])
+    """Returns when the meeting is over and its last motion has a result.
+
+    For a meeting without motions, the time of its first recorded decision, if any, counts instead.
+    """
+    result_times = [_find_result_time(vote) for vote in list_motions(tx, meeting)]
+    outcome_times = result_times or [entry.at for entry in list_decisions(tx, meeting)[:1]]
+    return max([meeting.ends_at + MAX_OVERRUN, *outcome_times])
 
 
 def _find_result_time(vote: Vote) -> datetime:
+    """Returns when a vote's result is or will be known, including any time that the chair has to
+    break a tie.
+    """
     if vote.state not in COUNTED_STATES:
         return vote.closes_at
     return find_chair_deadline(vote) or vote.ended_at

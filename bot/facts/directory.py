@@ -1,4 +1,7 @@
-"""The organisations of the community with their people and groups."""
+"""Reads and searches the directory: the community's organisations with their people and groups.
+
+Searches compare folded text (`fold_text`), which ignores case and accents.
+"""
 
 from __future__ import annotations
 
@@ -13,48 +16,59 @@ from bot.domain.people.people import Member
 from bot.domain.spelling import fold_text
 from bot.ports import Transaction
 
-AT_ONCE = 64
-"""Organisations that one query reads. A page needs no more."""
-MOST_WORDS = 5
-"""Words of a search by which the query narrows it."""
+BATCH_SIZE = 64
+"""How many organisations one query reads. This is enough for one page."""
+MAX_QUERY_WORDS = 5
+"""How many words of a search the database filters by. All words are then checked in Python."""
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
+    """One organisation in the directory."""
+
     organisation: Organisation
     people: Sequence[Member]
-    """by name"""
+    """Its people, sorted by name."""
     groups: Sequence[Group]
 
 
 Hit = tuple[Entry, list[Member]]
-"""An entry with its people who match a search; none if the organisation does."""
+"""An entry and those of its people who match a search.
+
+The list is empty if the organisation itself matches.
+"""
 
 
 def read_entry(tx: Transaction, organisation: Organisation) -> Entry:
     return _read_entries(tx, [organisation])[0]
 
 
-def find_entries(tx: Transaction, words: str, *, by_address: bool, skip: int = 0) -> Iterator[Hit]:
-    """The entries with all of these words by name, or an office's holders. It reads only as far as asked."""
-    wanted = fold_text(words.replace("\0", " ")).split()  # PostgreSQL refuses this character
-    if not wanted:
+def search_directory(tx: Transaction, query: str, *, by_email: bool, skip: int = 0) -> Iterator[Hit]:
+    """Yields the entries that contain all words of the query, sorted by name. It reads them lazily.
+
+    If the query is the name of an office or seat, it yields the holders instead. With `by_email`, the words
+    may also be in a person's email address. `skip` is the number of hits to leave out at the start.
+    """
+    terms = fold_text(query.replace("\0", " ")).split()  # PostgreSQL refuses this character
+    if not terms:
         return ((entry, []) for entry in _walk_entries(tx, skip))
-    if holders := _find_holders(tx, " ".join(wanted)):
+    if holders := _find_holders(tx, " ".join(terms)):
         return iter(holders[skip:])
-    candidates = _walk_entries(tx, 0, [fold_text(word) for word in wanted[:MOST_WORDS]])
-    hits = (_match_entry(entry, wanted, by_address=by_address) for entry in candidates)
+    candidates = _walk_entries(tx, 0, [fold_text(word) for word in terms[:MAX_QUERY_WORDS]])
+    hits = (_match_entry(entry, terms, by_email=by_email) for entry in candidates)
     return islice(filter(None, hits), skip, None)
 
 
 def _find_holders(tx: Transaction, name: str) -> list[Hit]:
-    """The holders of the office or seat with exactly this folded name."""
+    """Returns the holders of the office or seat with exactly this folded name."""
     slugs = {
         entry.slug
         for entry in tx.seats.list_entries()
         if name in map(fold_text, (entry.office, *dict(entry.names).values()))
     }
-    holders = (tx.people.member(s.holder_id) for s in tx.seats.all() if s.holder_id and s.slug in slugs)
+    holders = (
+        tx.people.member(seat.holder_id) for seat in tx.seats.all() if seat.holder_id and seat.slug in slugs
+    )
     return [
         (read_entry(tx, tx.organisations.get(holder.organisation_id)), [holder])
         for holder in holders
@@ -63,10 +77,11 @@ def _find_holders(tx: Transaction, name: str) -> list[Hit]:
 
 
 def _walk_entries(tx: Transaction, skip: int, words: Sequence[str] = ()) -> Iterator[Entry]:
-    for start in count(skip, AT_ONCE):
-        organisations = tx.directory.list_organisations(AT_ONCE, start, words)
+    """Yields the entries that may contain these words, reading one batch at a time."""
+    for start in count(skip, BATCH_SIZE):
+        organisations = tx.directory.list_organisations(BATCH_SIZE, start, words)
         yield from _read_entries(tx, organisations)
-        if len(organisations) < AT_ONCE:
+        if len(organisations) < BATCH_SIZE:
             return
 
 
@@ -75,21 +90,23 @@ def _read_entries(tx: Transaction, organisations: Sequence[Organisation]) -> lis
     people = defaultdict(list)
     for member in sorted(tx.directory.list_people(ids), key=lambda member: fold_text(member.name)):
         people[member.organisation_id].append(member)
-    joined = tx.directory.list_group_memberships(ids)
+    memberships = tx.directory.list_group_memberships(ids)
     groups = tx.groups.all()
     return [
-        Entry(listed, people[listed.id], [group for group in groups if (listed.id, group.id) in joined])
+        Entry(listed, people[listed.id], [group for group in groups if (listed.id, group.id) in memberships])
         for listed in organisations
     ]
 
 
-def _match_entry(entry: Entry, wanted: Sequence[str], *, by_address: bool) -> Hit | None:
+def _match_entry(entry: Entry, terms: Sequence[str], *, by_email: bool) -> Hit | None:
+    """Returns a hit if the organisation or any of its people matches all terms, and otherwise None."""
+
     def has_words(*texts: str) -> bool:
         text = fold_text(" ".join(texts))
-        return all(word in text for word in wanted)
+        return all(word in text for word in terms)
 
     names = (entry.organisation.name, *entry.organisation.former_names)
     if has_words(*names):
         return entry, []
-    people = [m for m in entry.people if has_words(m.name, m.mail if by_address else "", *names)]
+    people = [m for m in entry.people if has_words(m.name, m.mail if by_email else "", *names)]
     return (entry, people) if people else None

@@ -1,4 +1,12 @@
-"""Whether a vote can close early, because everybody has answered or after a notice (RULES §4)."""
+"""Decides whether a vote can close before its deadline (RULES §4).
+
+There are three ways. A vote whose rule says so closes automatically when all have voted. A show of hands,
+which is a short vote during a meeting, can be closed once all have voted. And the chair can give a minute's
+notice.
+
+A unit is one voter: an organisation, a seat or a person. An "entered" ballot is one that a secretary has
+entered for a member in the room.
+"""
 
 from __future__ import annotations
 
@@ -9,78 +17,92 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.delegations import Rank
 from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
-from bot.facts.entered_ballots import count_entered
+from bot.facts.entered_ballots import count_entered_ballots
 from bot.facts.hall import is_show_of_hands
 from bot.facts.item_votes import find_running_meeting
 from bot.facts.quorum import count_present
-from bot.facts.votes import list_silent_units
+from bot.facts.votes import list_units_without_ballot
 from bot.ports import Transaction
 
-LAST_MINUTE = timedelta(minutes=1)
-"""The notice with which the chair can end a vote in the room."""
+CLOSING_NOTICE_PERIOD = timedelta(minutes=1)
+"""The notice with which the chair can end a vote during a meeting."""
 
 
-def is_answered(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote is an open show of hands that waits for nobody."""
-    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote) or count_entered(tx, vote):
+def is_show_of_hands_complete(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote is an open show of hands in which everybody has voted, and no ballot was entered."""
+    if vote.state is not VoteState.OPEN or not is_show_of_hands(tx, vote) or count_entered_ballots(tx, vote):
         return False
-    return tx.ballots.count_turnout(vote.id).cast > 0 and count_awaited(tx, vote) == 0
+    return tx.ballots.count_turnout(vote.id).cast > 0 and count_awaited_units(tx, vote) == 0
 
 
-def can_give_notice(tx: Transaction, vote: Vote) -> bool:
-    """Whether the room can end an open vote in a minute, sooner than planned."""
-    closes_at = tx.now + LAST_MINUTE
+def can_give_closing_notice(tx: Transaction, vote: Vote) -> bool:
+    """Whether the meeting can end an open vote in one minute, which is sooner than planned.
+
+    A show of hands must have been open for its shortest allowed time by then. For any other vote, the rule
+    must allow it, and the meeting must have its quorum.
+    """
+    closes_at = tx.now + CLOSING_NOTICE_PERIOD
     if vote.state is not VoteState.OPEN or closes_at >= vote.closes_at:
         return False
     if is_show_of_hands(tx, vote):
         profile = expect(tx.community.find_profile(vote.rule.profile))
         return is_open_long_enough(profile, expect(vote.opened_at), closes_at)
     meeting = find_ending_meeting(tx, vote)
-    if meeting is None or tx.now < find_earliest_notice(vote):
+    if meeting is None or tx.now < find_earliest_notice_time(vote):
         return False
     return not count_present(tx, meeting).missing
 
 
 def find_ending_meeting(tx: Transaction, vote: Vote) -> Meeting | None:
-    """The running meeting, if the vote's rule allows it to end the vote."""
+    """Returns the vote's meeting if it is under way and the vote's rule allows it to end the vote."""
     return find_running_meeting(tx, vote) if vote.rule.room_minutes else None
 
 
-def find_earliest_notice(vote: Vote) -> datetime:
+def find_earliest_notice_time(vote: Vote) -> datetime:
+    """Returns the time from which the chair can give notice that the vote ends."""
     return expect(vote.opened_at) + timedelta(minutes=vote.rule.room_minutes)
 
 
 def closes_when_all_voted(tx: Transaction, vote: Vote) -> bool:
-    """A vote with an entered ballot stays open, so that its member has time to replace that ballot."""
-    return vote.rule.closes_when_all_voted and not count_entered(tx, vote)
+    """Whether a vote closes automatically once everybody has voted.
+
+    A vote with an entered ballot stays open, so that the member has time to replace that ballot.
+    """
+    return vote.rule.closes_when_all_voted and not count_entered_ballots(tx, vote)
 
 
-def is_complete(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote closes by itself now. An alternate's ballot does not cut the delegate's time short."""
+def can_close_automatically(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote closes automatically now, because everybody has voted.
+
+    An alternate's ballot is not enough, because it must not cut the delegate's time short.
+    """
     if vote.state is not VoteState.OPEN or not closes_when_all_voted(tx, vote):
         return False
     turnout = tx.ballots.count_turnout(vote.id)
-    if not (turnout.cast or turnout.recused) or any(_list_awaited(tx, vote)):
+    if not (turnout.cast or turnout.recused) or any(_list_awaited_units(tx, vote)):
         return False
-    delegated, voted = list_delegated_units(tx, vote)
-    return delegated <= voted
+    units_with_delegate, delegate_voted_units = list_delegated_units(tx, vote)
+    return units_with_delegate <= delegate_voted_units
 
 
-def count_awaited(tx: Transaction, vote: Vote) -> int:
-    return len([*_list_awaited(tx, vote)])
+def count_awaited_units(tx: Transaction, vote: Vote) -> int:
+    return len([*_list_awaited_units(tx, vote)])
 
 
-def _list_awaited(tx: Transaction, vote: Vote) -> Iterator[str]:
-    """The units that could still vote. Those that stay out, or have nobody to vote, cannot."""
-    return (unit.id for unit in list_silent_units(tx, vote) if tx.voters.of_unit(vote, unit.id))
+def _list_awaited_units(tx: Transaction, vote: Vote) -> Iterator[str]:
+    """Yields the units that could still vote. Units that are recused or have nobody to vote cannot."""
+    return (unit.id for unit in list_units_without_ballot(tx, vote) if tx.voters.of_unit(vote, unit.id))
 
 
 def list_delegated_units(tx: Transaction, vote: Vote) -> tuple[set[str], set[str]]:
-    """The units with a delegate, and the units whose delegate has voted."""
+    """Returns the ids of the unrecused units that have a delegate, and of the units whose delegate
+    has voted.
+    """
     recused = tx.ballots.list_recused_units(vote.id)
     units = {
         unit.id
         for unit in tx.rolls.of_vote(vote.id)
-        if unit.id not in recused and any(r is Rank.DELEGATE for _, r in tx.voters.of_unit(vote, unit.id))
+        if unit.id not in recused
+        and any(rank is Rank.DELEGATE for _, rank in tx.voters.of_unit(vote, unit.id))
     }
     return units, {ballot.unit for ballot in tx.ballots.list_current(vote.id) if ballot.rank is Rank.DELEGATE}

@@ -1,4 +1,10 @@
-"""Questions about elections: their votes, the cap on seats, and who follows on a vacant seat."""
+"""Queries about elections: their votes and winners, the cap on seats, and who fills a vacant seat.
+
+An election fills seats, which are identified by slugs. It takes nominations and then holds one or more votes,
+under the rules that its profile in the community file sets. The cap is the maximum number of seats for one
+voting unit, which is a topmost organisation with all those below it. A seat that becomes vacant soon after an
+election is offered to the runners-up.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +37,7 @@ from bot.ports import Transaction
 
 
 def find_voting_group(tx: Transaction, election: Election) -> Group:
-    """The group that votes: the plenary or the body itself."""
+    """Returns the group that votes: the plenary, or the group to which the seats belong."""
     profile = tx.community.find_profile(election.profile)
     if profile is None or profile.body is not Body.PLENARY:
         return tx.groups.get(election.group_id)
@@ -39,54 +45,62 @@ def find_voting_group(tx: Transaction, election: Election) -> Group:
 
 
 def find_opening_meeting(tx: Transaction, election: Election) -> Meeting | None:
-    """The meeting with which the vote opens and terms begin, if its rules say so.
+    """Returns the meeting with which the vote opens and the terms begin, if the election's rules say so.
 
     If everybody votes, an election only has a meeting because its rules said so when it was called.
     """
     profile = tx.community.find_profile(election.profile)
     if election.meeting_id is None or election.office or profile is None:
         return None
-    waits = profile.from_meeting or profile.roll is Roll.EVERYBODY
-    return tx.meetings.get(election.meeting_id) if waits else None
+    opens_with_meeting = profile.from_meeting or profile.roll is Roll.EVERYBODY
+    return tx.meetings.get(election.meeting_id) if opens_with_meeting else None
 
 
 def find_item_meeting(tx: Transaction, election: Election) -> Meeting | None:
-    """The meeting on whose agenda an election has its item."""
+    """Returns the meeting on whose agenda the election has an item, if any."""
     return tx.meetings.get(election.meeting_id) if election.item_id and election.meeting_id else None
 
 
 def find_constituency(tx: Transaction, election: Election) -> str:
-    """The constituency of its candidates; "" for any. All its seats have the same one."""
+    """Returns the constituency to which candidates must belong, or "" for any.
+
+    All seats of an election have the same constituency.
+    """
     entry = tx.seats.find_entry(election.seats[0])
     return entry.constituency if entry else ""
 
 
-def find_voting_units(tx: Transaction) -> dict[int, int]:
-    units = tx.organisations.by_id()
-    return {o: find_top_organisation(o, units).id for o in units}
+def map_top_organisations(tx: Transaction) -> dict[int, int]:
+    """Maps each organisation's id to the id of its topmost parent, which is its voting unit."""
+    organisations = tx.organisations.by_id()
+    return {
+        organisation_id: find_top_organisation(organisation_id, organisations).id
+        for organisation_id in organisations
+    }
 
 
 def list_current_votes(tx: Transaction, election: Election) -> list[Vote]:
-    """The latest votes of an election: one, or one for each candidate to confirm."""
-    held = tx.elections.list_votes(election.id)
-    latest = [round_ for round_ in held if round_.candidate_id is not None] or held[-1:]
-    return [vote for round_ in latest if (vote := _find_latest(tx, round_.vote_id))]
+    """Returns the latest votes of an election: a single one, or one to confirm each unopposed candidate."""
+    rounds = tx.elections.list_votes(election.id)
+    latest = [round_ for round_ in rounds if round_.candidate_id is not None] or rounds[-1:]
+    return [vote for round_ in latest if (vote := _find_latest_rerun(tx, round_.vote_id))]
 
 
-def _find_latest(tx: Transaction, vote_id: int) -> Vote | None:
-    """The vote, or the last one that repeated it."""
-    while again := tx.vote_history.find_rerun_id(vote_id):
-        vote_id = again
+def _find_latest_rerun(tx: Transaction, vote_id: int) -> Vote | None:
+    """Returns the last rerun of a vote, or the vote itself if it was never rerun."""
+    while rerun_id := tx.vote_history.find_rerun_id(vote_id):
+        vote_id = rerun_id
     return tx.votes.get(vote_id)
 
 
 def list_counted_votes(tx: Transaction, election: Election) -> list[Vote]:
-    """The votes that have ranked candidates, oldest first. The later ones are run-offs."""
-    votes = (_find_latest(tx, round_.vote_id) for round_ in tx.elections.list_votes(election.id))
-    return [vote for vote in votes if vote and has_ranked(vote)]
+    """Returns the votes that have ranked the candidates, oldest first. All but the first are run-offs."""
+    votes = (_find_latest_rerun(tx, round_.vote_id) for round_ in tx.elections.list_votes(election.id))
+    return [vote for vote in votes if vote and has_ranked_candidates(vote)]
 
 
-def has_ranked(vote: Vote) -> bool:
+def has_ranked_candidates(vote: Vote) -> bool:
+    """Whether a vote between candidates has ended with winners or a tie."""
     return vote.rule.kind is not Kind.MOTION and vote.result in (Result.DECIDED, Result.TIED)
 
 
@@ -95,7 +109,7 @@ def awaits_terms(tx: Transaction, election: Election) -> bool:
     return tx.timers.get_due_time(Key.ELECTION.of(election.id, "terms")) is not None
 
 
-def may_still_change(tx: Transaction, election: Election) -> bool:
+def can_candidates_still_change(tx: Transaction, election: Election) -> bool:
     """Whether candidates can still leave the ballot or change their statement."""
     if list_counted_votes(tx, election):
         return False
@@ -103,68 +117,87 @@ def may_still_change(tx: Transaction, election: Election) -> bool:
 
 
 def has_withdrawn(tx: Transaction, candidate: candidates.Candidate) -> bool:
-    """Whether a candidate has withdrawn or left the organisation they stood for."""
-    organisation = tx.people.member(candidate.member_id).organisation_id
-    return candidate.consent is not candidates.Consent.ACCEPTED or organisation != candidate.organisation_id
+    """Whether a candidate has withdrawn, or has left the organisation for which they were nominated."""
+    organisation_id = tx.people.member(candidate.member_id).organisation_id
+    return (
+        candidate.consent is not candidates.Consent.ACCEPTED or organisation_id != candidate.organisation_id
+    )
 
 
-def list_withdrawn(tx: Transaction, vote: Vote) -> list[str]:
-    """The keys of a vote's options whose candidates have withdrawn. Empty outside elections."""
+def list_withdrawn_option_keys(tx: Transaction, vote: Vote) -> list[str]:
+    """Returns the keys of a vote's options whose candidates have withdrawn. Empty outside elections."""
     election = None if vote.rule.kind is Kind.MOTION else tx.elections.of_vote(vote.id)
     if election is None:
         return []
-    gone = {c.key for c in tx.elections.list_candidates(election.id) if c.key and has_withdrawn(tx, c)}
-    return [option.key for option in vote.rule.options if option.key in gone]
+    withdrawn_keys = {
+        c.key for c in tx.elections.list_candidates(election.id) if c.key and has_withdrawn(tx, c)
+    }
+    return [option.key for option in vote.rule.options if option.key in withdrawn_keys]
 
 
-def list_ranked(tx: Transaction, election: Election, vote: Vote) -> list[candidates.Candidate]:
-    """The candidates of a vote whose place is stored, best first."""
+def list_ranked_candidates(tx: Transaction, election: Election, vote: Vote) -> list[candidates.Candidate]:
+    """Returns the candidates of a vote whose position in the ranking is stored, best first."""
     keys = {option.key for option in vote.rule.options}
     return candidates.sort_ranked(tx.elections.list_candidates(election.id), keys)
 
 
 def list_winners(tx: Transaction, vote: Vote) -> list[candidates.Candidate]:
-    """The candidates who have won a vote, whether or not they get a seat. Empty outside elections."""
+    """Returns the candidates who have won a vote, whether or not they get a seat. Empty outside elections."""
     if vote.result is Result.PASSED:
         confirmed = tx.elections.find_candidate_to_confirm(vote.id)
         return [confirmed] if confirmed else []
     election = tx.elections.of_vote(vote.id) if vote.result in (Result.DECIDED, Result.TIED) else None
     if election is None:
         return []
-    figures = find_shown_figures(tx, replace(vote, meeting_id=None))  # attendance takes long to read
+    # The meeting is left out, because its attendance is slow to read.
+    figures = find_shown_figures(tx, replace(vote, meeting_id=None))
     if isinstance(figures, Contest):
         return [c for c in tx.elections.list_candidates(election.id) if c.key in figures.count.winners]
-    return list_ranked(tx, election, vote)[: vote.rule.seats] if vote.result is Result.DECIDED else []
+    return (
+        list_ranked_candidates(tx, election, vote)[: vote.rule.seats] if vote.result is Result.DECIDED else []
+    )
 
 
 def has_secret_ranking(tx: Transaction, election: Election) -> bool:
-    """Whether a vote has chosen its winners with too few secret ballots to rank the others."""
+    """Whether a vote has chosen its winners, but had too few secret ballots to rank the other candidates."""
     return any(
         vote.result is Result.DECIDED
         and find_disclosure(tx, vote) is Disclosure.OUTCOME
-        and len(list_ranked(tx, election, vote)) < len(vote.rule.options)
+        and len(list_ranked_candidates(tx, election, vote)) < len(vote.rule.options)
         for vote in list_current_votes(tx, election)
     )
 
 
-def find_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> SeatCap:
-    """The cap for the remaining seats. Seats that are kept or already won count."""
-    units, all_candidates = find_voting_units(tx), tuple(candidates)
-    won = [c.organisation_id for c in all_candidates if c.seat]
+def build_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> SeatCap:
+    """Returns the cap for the remaining seats.
+
+    Seats that are not up for election or are already won count.
+    """
+    units, all_candidates = map_top_organisations(tx), tuple(candidates)
+    winner_organisation_ids = [c.organisation_id for c in all_candidates if c.seat]
     return SeatCap(
         election.rules.cap,
         {c.key: units[c.organisation_id] for c in all_candidates if c.key},
-        Counter(units[o] for o in (*_list_seated(tx, election.group_id, election.seats), *won)),
+        Counter(
+            units[o]
+            for o in (
+                *_list_seated_organisations(tx, election.group_id, election.seats),
+                *winner_organisation_ids,
+            )
+        ),
     )
 
 
-def _list_seated(tx: Transaction, group_id: int, but: Collection[str]) -> list[int]:
+def _list_seated_organisations(tx: Transaction, group_id: int, excluded_seats: Collection[str]) -> list[int]:
+    """Returns the id of the holder's organisation for each elected seat of a group, except the
+    given seats.
+    """
     return [
         term.organisation_id
         for term in tx.seats.terms(group_id)
         if term.ended_at is None
         and term.organisation_id is not None
-        and term.seat not in but
+        and term.seat not in excluded_seats
         and is_election_seat(tx, term.seat)
     ]
 
@@ -176,7 +209,7 @@ def is_election_seat(tx: Transaction, slug: str) -> bool:
 
 
 def find_last_election(tx: Transaction, seat: Seat) -> Election | None:
-    """The election that last filled a seat, while its runners-up still follow."""
+    """Returns the election that last filled a seat, or None once its runners-up can no longer take it."""
     elections = (
         e for e in tx.elections.list_in_state(ElectionState.SETTLED, limit=100) if seat.slug in e.seats
     )
@@ -185,49 +218,53 @@ def find_last_election(tx: Transaction, seat: Seat) -> Election | None:
 
 
 def find_asked_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
-    """The runner-up who was offered a seat and has not answered."""
+    """Returns the runner-up who was offered the seat and has not answered yet."""
     election = find_last_election(tx, seat)
     candidates = tx.elections.list_candidates(election.id) if election else ()
     return next((c for c in candidates if c.seat == seat.slug and c.consent is Consent.ASKED), None)
 
 
 def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | None:
-    """The next runner-up who can take a seat: from its constituency, on no other seat, and within the cap."""
+    """Returns the next runner-up who can take a seat.
+
+    They must belong to its constituency, hold no other seat in the group, and stay within the cap.
+    """
     election = find_last_election(tx, seat)
     entry = tx.seats.find_entry(seat.slug)
     if election is None or entry is None:
         return None
-    units = find_voting_units(tx)
+    units = map_top_organisations(tx)
     holders = {other.holder_id for other in tx.seats.all() if other.group_id == seat.group_id}
-    seats_held = Counter(units[o] for o in _list_seated(tx, seat.group_id, (seat.slug,)))
+    seats_held = Counter(units[o] for o in _list_seated_organisations(tx, seat.group_id, (seat.slug,)))
     for candidate in list_runners_up(tx.elections.list_candidates(election.id)):
         organisation = tx.organisations.get(candidate.organisation_id)
-        is_full = election.rules.cap and seats_held[units[organisation.id]] >= election.rules.cap
+        is_at_cap = election.rules.cap and seats_held[units[organisation.id]] >= election.rules.cap
         if not (
-            has_withdrawn(tx, candidate) or candidate.member_id in holders or is_full
+            has_withdrawn(tx, candidate) or candidate.member_id in holders or is_at_cap
         ) and is_in_constituency(organisation, entry.constituency):
             return candidate
     return None
 
 
 def name_candidate(tx: Transaction, candidate: candidates.Candidate) -> str:
-    """A candidate's name and organisation."""
+    """Returns a candidate's name with their organisation."""
     return name_with_organisation(tx, candidate.member_id, candidate.organisation_id)
 
 
 def name_seat(tx: Transaction, slug: str, l10n: Localizer) -> str:
-    """What a seat is called, also once the file does not name it any more."""
+    """Returns the name of a seat, even if the community file no longer lists it."""
     entry = tx.seats.find_entry(slug)
     return choose_name(entry.names, l10n.language) if entry else slug
 
 
 def name_held_seats(tx: Transaction, member_id: int, l10n: Localizer) -> str:
-    held = (seat for seat in tx.seats.of_member(member_id) if seat.holder_id == member_id)
-    return ", ".join(name_seat(tx, seat.slug, l10n) for seat in held)
+    """Returns the names of the seats that a member holds, separated by commas."""
+    seats = (seat for seat in tx.seats.of_member(member_id) if seat.holder_id == member_id)
+    return ", ".join(name_seat(tx, seat.slug, l10n) for seat in seats)
 
 
 def list_contested_seats(tx: Transaction) -> set[str]:
-    """The seats of the elections that are under way. No other election can be called for them."""
+    """Returns the seats of the elections that are under way. No other election can be called for them."""
     return {
         slug
         for election in tx.elections.list_in_state(*ACTIVE_ELECTION_STATES, limit=100)

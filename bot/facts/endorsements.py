@@ -1,4 +1,9 @@
-"""Questions about endorsements: which versions of outputs and mandates have one."""
+"""Finds out which versions of outputs and mandates are endorsed.
+
+An output is a document that a group publishes, and a mandate sets the group's objectives. Both have versions.
+A final vote of the plenary can endorse one version, which is the vote's `Subject`, such as "output:3:2". An
+endorsement is not stored, but derived from the votes about its subject.
+"""
 
 from __future__ import annotations
 
@@ -17,13 +22,14 @@ from bot.ports import Transaction
 
 
 def find_endorsement(tx: Transaction, subject: EndorsementSubject) -> Endorsement:
+    """Returns the current state of a version's endorsement, which may be that it has none."""
     return determine_endorsement(
         subject, tx.votes.about_subject(subject.unversioned), tx.now, tx.community.zone
     )
 
 
 def is_endorsing(tx: Transaction, vote: Vote) -> bool:
-    """Whether an endorsement that holds now is based on this vote."""
+    """Whether an endorsement that is valid now is based on this vote."""
     if not vote.rule.subject:
         return False
     endorsement = find_endorsement(tx, EndorsementSubject.parse(vote.rule.subject))
@@ -31,13 +37,13 @@ def is_endorsing(tx: Transaction, vote: Vote) -> bool:
 
 
 def list_endorsed_versions(tx: Transaction) -> list[EndorsementSubject]:
-    """All versions that are endorsed now, the latest request first."""
-    named = map(EndorsementSubject.parse, tx.votes.subjects())
-    return [subject for subject in named if find_endorsement(tx, subject).is_endorsed]
+    """Returns all versions that are endorsed now, the most recently requested first."""
+    subjects = map(EndorsementSubject.parse, tx.votes.subjects())
+    return [subject for subject in subjects if find_endorsement(tx, subject).is_endorsed]
 
 
 def list_endorsements(tx: Transaction, output: Output) -> dict[EndorsementSubject, Endorsement]:
-    """The endorsement of the latest version of an output, and of earlier versions that are endorsed."""
+    """Returns the endorsement state of an output's latest version, and of earlier ones that are endorsed."""
     votes = tx.votes.about_subject(EndorsementSubject.of_output(output).unversioned)
     subjects = (EndorsementSubject.of_output(output, version.number) for version in reversed(output.versions))
     endorsements = {
@@ -50,8 +56,8 @@ def list_endorsements(tx: Transaction, output: Output) -> dict[EndorsementSubjec
     }
 
 
-def keep_endorsed(tx: Transaction, output: Output) -> Output | None:
-    """The output with only its endorsed versions; None if it has none."""
+def filter_endorsed_versions(tx: Transaction, output: Output) -> Output | None:
+    """Returns the output with only its endorsed versions, or None if it has none."""
     endorsements = list_endorsements(tx, output).items()
     numbers = {subject.version for subject, endorsement in endorsements if endorsement.is_endorsed}
     versions = tuple(version for version in output.versions if version.number in numbers)
@@ -59,19 +65,22 @@ def keep_endorsed(tx: Transaction, output: Output) -> Output | None:
 
 
 def find_version_file(tx: Transaction, output_id: int, version: int) -> StoredFile | None:
-    """The file of a version, which may be waiting or removed. A file that was not kept does not count."""
+    """Returns the file of an output's version, even if its download is pending or it was removed.
+
+    A file that could not be stored does not count.
+    """
     attached = tx.files.list_attached(Key.OUTPUT.of(output_id, version))
     return next((file for file in attached if file.state is not FileState.NOT_KEPT), None)
 
 
 def find_subject_file(tx: Transaction, subject: EndorsementSubject) -> StoredFile | None:
-    """The same for what a vote is about. A mandate has no file."""
+    """Returns the file of the version that a vote is about, if any. A mandate has no file."""
     is_output = subject.kind is SubjectKind.OUTPUT
     return find_version_file(tx, int(subject.key), subject.version) if is_output else None
 
 
 def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:
-    """Whether it is the file of a version that is endorsed now."""
+    """Whether this is the stored file of a version that is endorsed now."""
     keys = [key for key in tx.files.list_subjects(file.id) if split_key(key)[0] == Key.OUTPUT]
     return file.is_kept and any(
         find_endorsement(tx, EndorsementSubject.parse(key)).is_endorsed for key in keys
@@ -79,13 +88,16 @@ def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:
 
 
 def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, EndorsementSubject]:
-    """The versions of the mandates in force, by group id."""
+    """Returns the version of each group's mandate that is in force, by group id."""
     in_force = tx.mandates.map_current()
     return {
         g.id: EndorsementSubject.of_mandate(g, in_force[g.id].version) for g in groups if g.id in in_force
     }
 
 
-def select_offered(tx: Transaction, profiles: Iterable[Profile]) -> list[Profile]:
-    """The profiles that forms and buttons offer. People can type the name of any other."""
+def select_offered_profiles(tx: Transaction, profiles: Iterable[Profile]) -> list[Profile]:
+    """Returns the vote profiles (types of vote) that forms and buttons offer.
+
+    Those that endorse are left out until the community uses mandates. People can still type their names.
+    """
     return [profile for profile in profiles if not profile.endorses or uses_mandates(tx)]

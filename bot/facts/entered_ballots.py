@@ -1,4 +1,9 @@
-"""Whose ballots a club's secretary can enter during a meeting, and how many (RULES §4)."""
+"""Decides whose ballots a club's secretary can enter during a meeting, and how many (RULES §4).
+
+A secretary can enter the ballot of a member who is present. Such a ballot `is_recorded`, and the member can
+replace it with their own. In a club, each member is stored as an organisation, and is one voting unit with an
+id such as "o12".
+"""
 
 from __future__ import annotations
 
@@ -13,24 +18,25 @@ from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import organisation_unit, read_unit_id
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.hall import find_room_session, list_in_room
+from bot.facts.hall import find_current_session_id, list_present_now
 from bot.facts.meetings import list_votes_held
 from bot.ports import Transaction
 
 
 @dataclass(frozen=True, slots=True)
 class EntryLimit:
-    """Keeps a secretary from deciding a vote alone. The sets contain ids of units."""
+    """Prevents a secretary from deciding a vote alone. The sets contain the ids of units."""
 
     present: frozenset[str]
-    """the voters who are present now"""
+    """The voters who are present now."""
     headcount: int
-    """how many of them count for the limit"""
+    """How many of those present count for the limit."""
     voted: frozenset[str]
-    """those who have voted themselves"""
+    """The voters who have cast their own ballot."""
     entered: frozenset[str]
+    """The voters whose ballot a secretary has entered."""
     secretaries: frozenset[str]
-    """the secretary and everybody who has entered a ballot. They count even before they have voted"""
+    """This secretary and everybody else who has entered a ballot. They count even before they have voted."""
 
     @property
     def candidates(self) -> frozenset[str]:
@@ -38,6 +44,9 @@ class EntryLimit:
         return self.present - self.voted - self.secretaries
 
     def allows(self, unit_id: str) -> bool:
+        """Whether, with this unit's ballot, the secretaries still control fewer than half of the
+        headcount.
+        """
         controlled = self.entered | self.secretaries | {unit_id}
         return 2 * len(controlled) < self.headcount
 
@@ -45,17 +54,20 @@ class EntryLimit:
         return frozenset(filter(self.allows, self.candidates))
 
 
-def count_entered(tx: Transaction, vote: Vote) -> int:
-    """How many ballots were entered in the room and not replaced by their members."""
+def count_entered_ballots(tx: Transaction, vote: Vote) -> int:
+    """Returns how many ballots were entered in the room and not replaced by their members."""
     return tx.ballots.count_recorded(vote.id) if vote.rule.entered_in_room else 0
 
 
 def find_entered_votes(tx: Transaction, meeting: Meeting, session: Session | None = None) -> dict[int, int]:
-    """The vote in which a ballot was entered for each organisation, during a session or the whole meeting."""
-    held = (vote for vote in list_votes_held(tx, meeting) if vote.state is not VoteState.VOID)
+    """Maps each organisation's id to the id of a vote in which a ballot was entered for it.
+
+    It covers one session, or the whole meeting if `session` is None.
+    """
+    votes = (vote for vote in list_votes_held(tx, meeting) if vote.state is not VoteState.VOID)
     return {
         read_unit_id(ballot.unit): vote.id
-        for vote in held
+        for vote in votes
         if vote.rule.entered_in_room
         for ballot in tx.ballots.list_current(vote.id)
         if ballot.is_recorded
@@ -64,17 +76,20 @@ def find_entered_votes(tx: Transaction, meeting: Meeting, session: Session | Non
 
 
 def _find_session_at(tx: Transaction, meeting: Meeting, at: datetime) -> Session | None:
-    """The last session that had begun, because a meeting may run over."""
+    """Returns the last session that had begun at that time.
+
+    Its end is ignored, because a meeting may overrun.
+    """
     begun = [session for session in tx.sessions.of_meeting(meeting.id) if session.has_begun(at)]
     return begun[-1] if begun else None
 
 
 def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id: int) -> EntryLimit:
     eligible = frozenset(vote.rule.units) - tx.ballots.list_recused_units(vote.id)
-    present = _to_units(list_in_room(tx, meeting)) & eligible
+    present = _to_units(list_present_now(tx, meeting)) & eligible
     ballots = tx.ballots.list_current(vote.id)
     voted = frozenset(ballot.unit for ballot in ballots if not ballot.is_recorded)
-    confirmed = voted | _list_confirmed(tx, vote, meeting)
+    confirmed = voted | _list_confirmed_present(tx, vote, meeting)
     return EntryLimit(
         present=present,
         headcount=len(present & confirmed),
@@ -84,19 +99,23 @@ def read_entry_limit(tx: Transaction, vote: Vote, meeting: Meeting, secretary_id
     )
 
 
-def _list_confirmed(tx: Transaction, vote: Vote, meeting: Meeting) -> frozenset[str]:
-    """Who was present at the opening or has checked in. Later roll-calls must not raise the limit."""
+def _list_confirmed_present(tx: Transaction, vote: Vote, meeting: Meeting) -> frozenset[str]:
+    """Returns the units that were present when the vote opened, or have checked in themselves.
+
+    A secretary's later roll-calls are ignored, because they must not raise the limit.
+    """
     marks = tx.attendance.of_meeting(meeting.id)
     if not marks:
         return frozenset()
-    session_id = find_room_session(tx, meeting, marks)
+    session_id = find_current_session_id(tx, meeting, marks)
     opened_at = expect(vote.opened_at)
-    current = (mark for mark in marks if mark.session_id == session_id)
-    trusted = [mark for mark in current if mark.at <= opened_at or mark.member_id == mark.said_by]
-    return _to_units(list_present(trusted) - list_departed(trusted))
+    session_marks = (mark for mark in marks if mark.session_id == session_id)
+    trusted_marks = [mark for mark in session_marks if mark.at <= opened_at or mark.member_id == mark.said_by]
+    return _to_units(list_present(trusted_marks) - list_departed(trusted_marks))
 
 
 def _list_secretaries(tx: Transaction, vote: Vote, secretary_id: int) -> frozenset[str]:
+    """Returns the units of this secretary and of everybody who has entered a ballot in the vote."""
     steps = (step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.RECORDED)
     member_ids = {secretary_id, *(step.member_id for step in steps if step.member_id)}
     members = tx.people.list_by_ids(member_ids)

@@ -1,4 +1,10 @@
-"""Questions about groups: their state, their people, and which owe a report."""
+"""Queries about groups: who belongs to them, who leads them, and the state of their mandates.
+
+A `Membership` is one role of one member in a group. Leads and co-leads are `LEAD_ROLES`, and together with
+the focal point they are `OFFICE_ROLES`. A representative is an ordinary member, who represents their
+organisation. A group's mandate sets its objectives and its end date. The plenary, or "global meeting", is the
+group of all members, which nobody has to join.
+"""
 
 from __future__ import annotations
 
@@ -36,94 +42,121 @@ from bot.ports import Transaction
 
 
 def list_postable_groups(tx: Transaction, member: Member) -> list[Group]:
-    """The groups in which a member can post an update."""
-    own = tx.memberships.list_group_ids(member.id)
-    groups = (group for group in tx.groups.all() if group.id in own and group.state not in FINAL_GROUP_STATES)
+    """Returns the groups in which a member can post an update."""
+    own_group_ids = tx.memberships.list_group_ids(member.id)
+    groups = (
+        group
+        for group in tx.groups.all()
+        if group.id in own_group_ids and group.state not in FINAL_GROUP_STATES
+    )
     return [group for group in groups if group.kind is not GroupKind.PLENARY]
 
 
 def list_reporting_groups(tx: Transaction) -> list[Group]:
-    """The groups that have to write an update for every meeting."""
+    """Returns the groups that have to write a report for every meeting."""
     return [g for g in tx.groups.all() if g.kind is GroupKind.WORKING and g.state not in ENDED_STATES]
 
 
 def list_vacant_roles(tx: Transaction, group: Group) -> list[Role]:
-    """The vacant roles of a group."""
+    """Returns which of lead and focal point a group lacks.
+
+    The focal point counts only if the community uses them.
+    """
     vacant = find_vacant_roles(group, tx.memberships.list_officers(group.id))
     return [role for role in vacant if role is not Role.FOCAL_POINT or uses_focal_points(tx)]
 
 
 def list_held_roles(tx: Transaction, group_id: int, member_id: int) -> list[Role]:
-    return [held.role for held in tx.memberships.of_member(member_id) if held.group_id == group_id]
+    return [
+        membership.role
+        for membership in tx.memberships.of_member(member_id)
+        if membership.group_id == group_id
+    ]
 
 
-def list_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
-    """The roles in which a member acts for a group, including that of a secretary."""
-    held = {role.value for role in list_held_roles(tx, group.id, member.id)}
-    return frozenset((held & OFFICE_ROLES) | (member.community_roles & {"secretary"}))
+def list_acting_roles(tx: Transaction, group: Group, member: Member) -> frozenset[str]:
+    """Returns the roles in which a member acts for a group: lead, co-lead, focal point or secretary."""
+    roles = {role.value for role in list_held_roles(tx, group.id, member.id)}
+    return frozenset((roles & OFFICE_ROLES) | (member.community_roles & {"secretary"}))
 
 
 def list_groups_of(tx: Transaction, member: Member) -> list[Group]:
-    """The groups to which somebody belongs. Everybody with an organisation belongs to the global meeting."""
-    own = tx.memberships.list_group_ids(member.id)
-    own |= {seat.group_id for seat in tx.seats.of_member(member.id)}
-    everywhere = member.organisation_id is not None
-    return [g for g in tx.groups.all() if g.id in own or (everywhere and g.kind is GroupKind.PLENARY)]
+    """Returns the groups in which a member has a role or a seat.
+
+    Everybody with an organisation also belongs to the plenary.
+    """
+    own_group_ids = tx.memberships.list_group_ids(member.id)
+    own_group_ids |= {seat.group_id for seat in tx.seats.of_member(member.id)}
+    is_in_plenary = member.organisation_id is not None
+    return [
+        g for g in tx.groups.all() if g.id in own_group_ids or (is_in_plenary and g.kind is GroupKind.PLENARY)
+    ]
 
 
 def is_in_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
-    """Whether somebody has asked a poll, or belongs to the group that it asks."""
+    """Whether the member created a poll, or belongs to the group that it asks."""
     return poll.asker_id == member.id or poll.group_id in {group.id for group in list_groups_of(tx, member)}
 
 
 def list_polled_ids(tx: Transaction, group: Group) -> set[int]:
-    """Everybody whom a poll to a group asks. These are the people for whom `list_groups_of` has it."""
+    """Returns the ids of everybody whom a poll to this group asks. It is the inverse of `list_groups_of`."""
     if group.kind is GroupKind.PLENARY:
         everybody = tx.people.list_by_ids(tx.people.list_ids_in_community())
         return {member.id for member in everybody if member.organisation_id is not None}
     seats = (seat for seat in tx.seats.all() if seat.group_id == group.id)
-    holders = {one for seat in seats for one in (seat.holder_id, seat.stand_in_id) if one is not None}
+    holders = {
+        member_id
+        for seat in seats
+        for member_id in (seat.holder_id, seat.stand_in_id)
+        if member_id is not None
+    }
     return list_member_ids(tx, group.id) | holders
 
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
-    """The last representative of each listed organisation that has none at the moment."""
+    """Returns the last representative's ended membership for each organisation that has none now.
+
+    Such an organisation stays in the group for some weeks. Organisations that are not members of the
+    community are left out.
+    """
     if not has_organisations(tx):
         return ()
-    recently = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED_GRACE_PERIOD)
-    last = find_last_representatives([*tx.memberships.of_group(group.id), *recently], tx.now)
+    recently_ended = tx.memberships.list_ended(group.id, tx.now - UNREPRESENTED_GRACE_PERIOD)
+    last = find_last_representatives([*tx.memberships.of_group(group.id), *recently_ended], tx.now)
     return tuple(
         membership for membership in last if not tx.organisations.get(membership.organisation_id).unlisted
     )
 
 
 def list_ended_memberships(tx: Transaction, member: Member, at: datetime) -> list[Membership]:
-    """The memberships that ended at an instant, when somebody left their organisation."""
+    """Returns a member's memberships that ended exactly at `at`, when they left their organisation."""
     ended = (m for group in tx.groups.all() for m in tx.memberships.list_ended(group.id, at))
     return [m for m in ended if m.member_id == member.id and m.until == at]
 
 
-def list_groups_with(tx: Transaction, organisations: Container[int]) -> list[Group]:
-    """The groups with one of these organisations, also if it has no representative there now."""
+def list_groups_of_organisations(tx: Transaction, organisation_ids: Container[int]) -> list[Group]:
+    """Returns the groups that one of these organisations is in, even if it has no representative
+    there now.
+    """
     return [
         group
         for group in tx.groups.all()
         if any(
-            m.organisation_id in organisations and m.role is Role.REPRESENTATIVE
+            m.organisation_id in organisation_ids and m.role is Role.REPRESENTATIVE
             for m in (*tx.memberships.of_group(group.id), *list_last_representatives(tx, group))
         )
     ]
 
 
 def list_people_in_charge(tx: Transaction, group: Group) -> list[Member]:
-    """The people to ask about a group: its leads and focal point, then the secretariat."""
-    named = [m.member_id for m in tx.memberships.of_group(group.id) if m.role in OFFICE_ROLES]
-    secretaries = list_secretary_ids(tx)
-    return [tx.people.member(member) for member in dict.fromkeys([*named, *secretaries])]
+    """Returns the people to ask about a group: its leads and focal point, then the secretaries."""
+    officer_ids = [m.member_id for m in tx.memberships.of_group(group.id) if m.role in OFFICE_ROLES]
+    secretary_ids = list_secretary_ids(tx)
+    return [tx.people.member(member_id) for member_id in dict.fromkeys([*officer_ids, *secretary_ids])]
 
 
 def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
-    """The lead and the co-leads."""
+    """Returns the member ids of the leads and co-leads."""
     return {
         officer.member_id for officer in tx.memberships.list_officers(group_id) if officer.role in LEAD_ROLES
     }
@@ -131,16 +164,20 @@ def list_lead_ids(tx: Transaction, group_id: int) -> set[int]:
 
 def list_focal_point_ids(tx: Transaction, group_id: int) -> set[int]:
     return {
-        held.member_id for held in tx.memberships.list_officers(group_id) if held.role is Role.FOCAL_POINT
+        officer.member_id
+        for officer in tx.memberships.list_officers(group_id)
+        if officer.role is Role.FOCAL_POINT
     }
 
 
 def list_representative_ids(tx: Transaction, group_id: int, organisation_id: int) -> set[int]:
-    return {held.member_id for held in tx.memberships.list_representatives(group_id, organisation_id)}
+    return {
+        membership.member_id for membership in tx.memberships.list_representatives(group_id, organisation_id)
+    }
 
 
 def list_group_voters(tx: Transaction, group_id: int, organisation_id: int) -> list[Member]:
-    """Who votes for an organisation in a group, the delegate first."""
+    """Returns the people who vote for an organisation in a group, the delegate first."""
     top = find_top_organisation(organisation_id, tx.organisations.of_unit(organisation_id))
     voters = find_voters(
         organisation_unit(top.id),
@@ -152,25 +189,33 @@ def list_group_voters(tx: Transaction, group_id: int, organisation_id: int) -> l
 
 
 def list_member_ids(tx: Transaction, group_id: int) -> set[int]:
-    """Everybody in a group, in any role."""
-    return {held.member_id for held in tx.memberships.of_group(group_id)}
+    """Returns the ids of everybody in a group, in any role."""
+    return {membership.member_id for membership in tx.memberships.of_group(group_id)}
 
 
 def find_lead(tx: Transaction, group: Group) -> Member | None:
-    """The lead of a group, or else a co-lead."""
-    held = {m.role: m.member_id for m in tx.memberships.list_officers(group.id) if m.role in LEAD_ROLES}
-    lead_id = held.get(Role.LEAD) or held.get(Role.COLEAD)
+    """Returns the lead of a group, otherwise a co-lead, otherwise None."""
+    member_ids_by_role = {
+        m.role: m.member_id for m in tx.memberships.list_officers(group.id) if m.role in LEAD_ROLES
+    }
+    lead_id = member_ids_by_role.get(Role.LEAD) or member_ids_by_role.get(Role.COLEAD)
     return tx.people.member(lead_id) if lead_id else None
 
 
 def find_objectives(tx: Transaction, group: Group, at: datetime) -> Mapping[int, Objective]:
-    """The objectives of the mandate in force at an instant, by number. Empty without a mandate."""
+    """Returns the objectives of the mandate that was in force at that time, by number.
+
+    Empty without a mandate.
+    """
     mandate = find_version_at(tx.mandates.list_versions(group.id), at)
     return {objective.number: objective for objective in mandate.charter.objectives} if mandate else {}
 
 
-def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
-    """The life of a group without its activity and its lead, which take long to find in a large one."""
+def read_mandate_lifecycle(tx: Transaction, group: Group) -> GroupLife:
+    """Returns a group's lifecycle data without its last activity and the time when its last lead left.
+
+    Those two are slow to find in a large group.
+    """
     mandate = tx.mandates.get_current(group.id)
     zone = tx.community.zone
     over_at = (
@@ -182,7 +227,7 @@ def find_mandate_life(tx: Transaction, group: Group) -> GroupLife:
 
 
 def list_outdated_groups(tx: Transaction) -> list[Group]:
-    """The working groups whose mandates had already ended when they were loaded."""
+    """Returns the active groups whose mandates had already ended when they were loaded."""
     ended = (
         mandate
         for mandate in tx.mandates.map_current().values()
@@ -192,23 +237,28 @@ def list_outdated_groups(tx: Transaction) -> list[Group]:
     return [group for group in groups if group.state in ACTIVE_STATES]
 
 
-def find_group_life(tx: Transaction, group: Group) -> GroupLife:
-    acted = [
-        at for at in (tx.groups.find_last_activity(group.id), *_list_attended(tx, group)) if at is not None
+def read_group_lifecycle(tx: Transaction, group: Group) -> GroupLife:
+    """Returns the data that decides whether a group is due for review or should become dormant."""
+    activity_times = [
+        at
+        for at in (tx.groups.find_last_activity(group.id), *_list_attendance_times(tx, group))
+        if at is not None
     ]
-    life = find_mandate_life(tx, group)
-    return replace(life, acted_at=max(acted, default=None), last_lead_left_at=_find_end_of_lead(tx, group))
+    life = read_mandate_lifecycle(tx, group)
+    return replace(
+        life, acted_at=max(activity_times, default=None), last_lead_left_at=_find_end_of_lead(tx, group)
+    )
 
 
-def _list_attended(tx: Transaction, group: Group) -> list[datetime]:
-    """The ends of recent meetings that an organisation of the group attended."""
-    belonging = {m.organisation_id for m in tx.memberships.of_group(group.id)}
+def _list_attendance_times(tx: Transaction, group: Group) -> list[datetime]:
+    """Returns the end times of the recent meetings that an organisation of the group attended."""
+    organisation_ids = {m.organisation_id for m in tx.memberships.of_group(group.id)}
     meetings = tx.meetings.list_ended(tx.now - 2 * MAX_IDLE_TIME)
-    return [m.ends_at for m in meetings if belonging & list_present(tx.attendance.of_meeting(m.id))]
+    return [m.ends_at for m in meetings if organisation_ids & list_present(tx.attendance.of_meeting(m.id))]
 
 
 def _find_end_of_lead(tx: Transaction, group: Group) -> datetime | None:
-    """None if the group has a lead, or has never had one."""
+    """Returns when the group's last lead left, or None if it has a lead or has never had one."""
     if list_lead_ids(tx, group.id):
         return None
     ended = (m.until for m in tx.memberships.list_ended(group.id, group.founded_at) if m.role in LEAD_ROLES)

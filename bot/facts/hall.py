@@ -1,4 +1,12 @@
-"""Questions about a meeting while it takes place: who is there, and which votes are taken in the room."""
+"""Finds out who is present at a meeting, and which votes are held in the room.
+
+Attendance is stored as marks. A `Mark` says that an organisation is in the room, online, absent or has left.
+It comes from a person's check-in or a secretary's roll-call, and a later mark replaces an earlier one. In a
+club, each person is an organisation of their own.
+
+Casting an open (not secret) ballot during a session also shows presence, so this module turns such ballots
+into marks. A profile is a type of vote from the community file, and its `window` is the usual duration.
+"""
 
 from __future__ import annotations
 
@@ -24,142 +32,195 @@ from bot.domain.votes.votes import Ballot, Vote
 from bot.facts.meetings import find_current_meeting, list_votes_held
 from bot.ports import Transaction
 
-BY_HANDS = timedelta(hours=1)
-"""A kind of vote that is usually open at most so long is taken in the room."""
+MAX_SHOW_OF_HANDS_WINDOW = timedelta(hours=1)
+"""A type of vote that is usually open for at most this long is held in the room."""
 
 
 def is_show_of_hands(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote is a short plenary vote, held in the room. A consensus call never is."""
     profile = tx.community.find_profile(vote.rule.profile)
-    is_short = profile is not None and profile.window <= BY_HANDS
+    is_short = profile is not None and profile.window <= MAX_SHOW_OF_HANDS_WINDOW
     return is_short and vote.rule.body == Body.PLENARY and vote.rule.kind is not Kind.CONSENSUS
 
 
-def is_for_room(profile: Profile) -> bool:
-    return profile.body is Body.PLENARY and profile.window <= BY_HANDS
+def is_room_profile(profile: Profile) -> bool:
+    """Whether a profile is for short plenary votes, which are held in the room."""
+    return profile.body is Body.PLENARY and profile.window <= MAX_SHOW_OF_HANDS_WINDOW
 
 
 def list_room_profiles(tx: Transaction) -> list[Profile]:
-    return [profile for profile in tx.community.profiles if is_for_room(profile)]
+    return [profile for profile in tx.community.profiles if is_room_profile(profile)]
 
 
-def find_hands_profile(tx: Transaction) -> Profile | None:
-    """The rules for asking the room for a yes or no, if the community has any."""
+def find_show_of_hands_profile(tx: Transaction) -> Profile | None:
+    """Returns the profile for asking the room a yes/no question, if the community has one."""
     return next((profile for profile in list_room_profiles(tx) if profile.kind is Kind.MOTION), None)
 
 
 def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
-    """The meeting for a new vote of all organisations. One that runs over still takes a show of hands."""
-    running = find_current_meeting(tx) if profile.window <= BY_HANDS else None
+    """Returns the meeting to which a new plenary vote belongs.
+
+    This is the current or next meeting. A show of hands can also belong to a meeting that is overrunning.
+    """
+    running = find_current_meeting(tx) if profile.window <= MAX_SHOW_OF_HANDS_WINDOW else None
     return running or tx.meetings.current_or_next()
 
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
-    """Who was marked or has checked in, and who has voted openly during a session, whatever was marked."""
-    marked = tx.attendance.of_meeting(meeting.id)
-    checked_in = {(mark.session_id, mark.member_id) for mark in marked}
-    voters = [*mark_voters(tx, meeting)]
-    unmarked = (voter for voter in voters if (voter.session_id, voter.member_id) not in checked_in)
-    marks = sorted((*marked, *unmarked), key=lambda mark: mark.at)
+    """Returns the stored marks, plus marks for those who cast an open ballot during a session.
+
+    A voter counts as present, whatever was marked.
+    """
+    stored_marks = tx.attendance.of_meeting(meeting.id)
+    checked_in = {(mark.session_id, mark.member_id) for mark in stored_marks}
+    voter_marks = [*build_voter_marks(tx, meeting)]
+    unmarked = (
+        voter_mark
+        for voter_mark in voter_marks
+        if (voter_mark.session_id, voter_mark.member_id) not in checked_in
+    )
+    marks = sorted((*stored_marks, *unmarked), key=lambda mark: mark.at)
     presences = find_presences_by_session(marks)
+    # Where a mark says that a voter's organisation was absent, their ballot comes last to override it.
     return marks + [
-        one for one in voters if presences[one.session_id, one.organisation_id] is Presence.ABSENT
+        ballot_mark
+        for ballot_mark in voter_marks
+        if presences[ballot_mark.session_id, ballot_mark.organisation_id] is Presence.ABSENT
     ]
 
 
-def list_in_room(tx: Transaction, meeting: Meeting) -> frozenset[int]:
-    """The organisations that are there now, by their last mark or ballot. Empty if nobody is marked."""
-    marked = tx.attendance.of_meeting(meeting.id)
-    if not marked:
+def list_present_now(tx: Transaction, meeting: Meeting) -> frozenset[int]:
+    """Returns the ids of the organisations that are present now, judged by their last mark or ballot.
+
+    This includes those who are online. The result is empty if attendance was not taken.
+    """
+    stored_marks = tx.attendance.of_meeting(meeting.id)
+    if not stored_marks:
         return frozenset()
-    session_id = marked[-1].session_id
-    if tx.community.is_club:  # yesterday's marks make no quorum today
-        session_id = find_room_session(tx, meeting, marked)
-    marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.session_id == session_id]
+    session_id = stored_marks[-1].session_id
+    if tx.community.is_club:  # in a club, yesterday's marks must not make a quorum today
+        session_id = find_current_session_id(tx, meeting, stored_marks)
+    marks = [mark for mark in _add_voter_marks(tx, meeting, stored_marks) if mark.session_id == session_id]
     return list_present(marks) - list_departed(marks)
 
 
 def list_early_leavers(tx: Transaction, meeting: Meeting, session: Session | None = None) -> frozenset[int]:
-    """The organisations that have left the meeting, or this session, and have not come back."""
-    marked = tx.attendance.of_meeting(meeting.id)
-    if not any(mark.has_left for mark in marked):
+    """Returns the ids of the organisations that have left the meeting, or this session, and not come back."""
+    stored_marks = tx.attendance.of_meeting(meeting.id)
+    if not any(mark.has_left for mark in stored_marks):
         return frozenset()
-    marks = _add_voters(tx, meeting, marked)
+    marks = _add_voter_marks(tx, meeting, stored_marks)
     return list_departed([mark for mark in marks if session is None or mark.session_id == session.id])
 
 
-def list_gone_before(tx: Transaction, meeting: Meeting, vote: Vote) -> frozenset[int]:
-    """The organisations that left before a vote opened, and have neither come back nor voted openly in it."""
+def list_leavers_before_vote(tx: Transaction, meeting: Meeting, vote: Vote) -> frozenset[int]:
+    """Returns the ids of the organisations that left before a vote opened.
+
+    Those that came back, or cast an open ballot in this vote, are left out.
+    """
     closed_at = min(vote.closed_at or tx.now, vote.closes_at)
     opened_at = vote.opened_at or tx.now
-    marked = tx.attendance.of_meeting(meeting.id, closed_at)
-    marked = [mark for mark in marked if not mark.has_left or mark.at <= opened_at]
-    if not any(mark.has_left for mark in marked):
+    stored_marks = tx.attendance.of_meeting(meeting.id, closed_at)
+    stored_marks = [mark for mark in stored_marks if not mark.has_left or mark.at <= opened_at]
+    if not any(mark.has_left for mark in stored_marks):
         return frozenset()
-    marks = [mark for mark in _add_voters(tx, meeting, marked) if mark.at <= closed_at]
+    marks = [mark for mark in _add_voter_marks(tx, meeting, stored_marks) if mark.at <= closed_at]
     ballots = tx.ballots.list_including_superseded(vote.id) if vote.rule.secrecy is Secrecy.OPEN else ()
     return list_departed(marks) - {read_unit_id(ballot.unit) for ballot in ballots}
 
 
-def _add_voters(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> list[Mark]:
-    """Marks and ballots in order. A ballot brings no leaver back, because people vote on the way home."""
-    left = {(mark.session_id, mark.organisation_id, mark.member_id) for mark in marked if mark.has_left}
-    voters = (
-        voter
-        for voter in mark_voters(tx, meeting)
-        if left.isdisjoint((voter.session_id, voter.organisation_id, one) for one in (voter.member_id, None))
+def _add_voter_marks(tx: Transaction, meeting: Meeting, stored_marks: Sequence[Mark]) -> list[Mark]:
+    """Returns the stored marks and the marks from ballots, in order of time.
+
+    A ballot does not bring back somebody who has left, because people vote on their way home.
+    """
+    departures = {
+        (mark.session_id, mark.organisation_id, mark.member_id) for mark in stored_marks if mark.has_left
+    }
+    voter_marks = (
+        voter_mark
+        for voter_mark in build_voter_marks(tx, meeting)
+        # The member id None is a roll-call that marked the whole organisation as having left.
+        if departures.isdisjoint(
+            (voter_mark.session_id, voter_mark.organisation_id, member_id)
+            for member_id in (voter_mark.member_id, None)
+        )
     )
-    return sorted((*marked, *voters), key=lambda mark: mark.at)
+    return sorted((*stored_marks, *voter_marks), key=lambda mark: mark.at)
 
 
-def find_room_session(tx: Transaction, meeting: Meeting, marked: Sequence[Mark]) -> int:
-    """The id of the running session. During a break, or if several run, the last mark decides."""
-    running = [
+def find_current_session_id(tx: Transaction, meeting: Meeting, marks: Sequence[Mark]) -> int:
+    """Returns the id of the running session. During a break, or if several run, the last mark decides."""
+    running_ids = [
         session.id for session in tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(tx.now)
     ]
-    used = [mark.session_id for mark in marked if not running or mark.session_id in running]
-    return used[-1] if used else running[0]
+    marked_ids = [mark.session_id for mark in marks if not running_ids or mark.session_id in running_ids]
+    return marked_ids[-1] if marked_ids else running_ids[0]
 
 
-def mark_voters(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
+def build_voter_marks(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
+    """Yields a mark for each open ballot that was cast during a session. These marks are not stored.
+
+    The presence is the one for which the organisation signed up, and otherwise online.
+    """
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
-    for session, ballot in list_ballots_in_hall(tx, meeting):
-        organisation = read_unit_id(ballot.unit)
-        how = expected.get(organisation, Presence.ONLINE)
-        yield Mark(session.id, organisation, how, ballot.member_id, ballot.member_id, ballot.cast_at)
+    for session, ballot in list_ballots_during_sessions(tx, meeting):
+        organisation_id = read_unit_id(ballot.unit)
+        presence = expected.get(organisation_id, Presence.ONLINE)
+        yield Mark(session.id, organisation_id, presence, ballot.member_id, ballot.member_id, ballot.cast_at)
 
 
-def list_ballots_in_hall(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
-    """The ballots cast during a session, also if changed since. Secret votes do not say who took part."""
+def list_ballots_during_sessions(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
+    """Yields each ballot that was cast during a session, with that session, even if it was changed since.
+
+    Secret votes are left out, because they do not reveal who took part. So are ballots that a secretary
+    entered.
+    """
     sessions = tx.sessions.of_meeting(meeting.id)
-    held = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
-    for ballot in (ballot for vote in held for ballot in tx.ballots.list_including_superseded(vote.id)):
+    open_ballot_votes = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
+    for ballot in (
+        ballot for vote in open_ballot_votes for ballot in tx.ballots.list_including_superseded(vote.id)
+    ):
         session = next(
             (session for session in sessions if session.is_open_for_check_in(ballot.cast_at)), None
         )
+        # A unit id that begins with "o" is an organisation's, and not a seat's or a person's.
         if session and ballot.unit.startswith("o") and not ballot.is_recorded:
             yield session, ballot
 
 
-def list_voters_in_hall(tx: Transaction, meeting: Meeting) -> frozenset[int]:
-    return frozenset(read_unit_id(ballot.unit) for _, ballot in list_ballots_in_hall(tx, meeting))
+def list_meeting_voters(tx: Transaction, meeting: Meeting) -> frozenset[int]:
+    """Returns the ids of the organisations that cast an open ballot during any session."""
+    return frozenset(read_unit_id(ballot.unit) for _, ballot in list_ballots_during_sessions(tx, meeting))
 
 
 def list_session_voters(tx: Transaction, meeting: Meeting, session: Session) -> frozenset[int]:
-    ballots = (ballot for held, ballot in list_ballots_in_hall(tx, meeting) if held.id == session.id)
+    """Returns the ids of the organisations that cast an open ballot during this session."""
+    ballots = (
+        ballot
+        for ballot_session, ballot in list_ballots_during_sessions(tx, meeting)
+        if ballot_session.id == session.id
+    )
     return frozenset(read_unit_id(ballot.unit) for ballot in ballots)
 
 
 def find_minuted_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence | None]:
-    """The attendance of each organisation. If nobody was marked, the registrations count."""
-    answers, voted = tx.sign_ups.registrations(meeting.id), list_voters_in_hall(tx, meeting)
-    return find_recorded_presences(answers, tx.attendance.of_meeting(meeting.id), voted)
+    """Returns each organisation's presence for the minutes, by its id.
+
+    None means that it signed up but was not marked. If nobody at all was marked, the sign-ups count.
+    """
+    registrations, voter_ids = tx.sign_ups.registrations(meeting.id), list_meeting_voters(tx, meeting)
+    return find_recorded_presences(registrations, tx.attendance.of_meeting(meeting.id), voter_ids)
 
 
 def find_session_presences(
     tx: Transaction, meeting: Meeting, session: Session
 ) -> tuple[Mapping[int, Presence], Mapping[int, Presence]]:
-    """The organisations that are marked at a session, and those that are there only by their vote."""
+    """Returns two maps from organisation id to presence at a session.
+
+    The first has the marked organisations, and the second those that are present only because they voted.
+    """
     marked = find_presences(m for m in tx.attendance.of_meeting(meeting.id) if m.session_id == session.id)
-    voted = list_session_voters(tx, meeting, session)
+    voter_ids = list_session_voters(tx, meeting, session)
     expected = find_expected(tx.sign_ups.registrations(meeting.id))
-    return marked, find_unmarked_voters(expected, marked, voted)
+    return marked, find_unmarked_voters(expected, marked, voter_ids)

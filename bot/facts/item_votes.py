@@ -1,4 +1,9 @@
-"""Elections and votes on an agenda: whether their item has come, and when a club's meeting can end them."""
+"""Decides whether a meeting has reached a vote's agenda item, and when it can end that vote early.
+
+A club's meeting can end a vote or election that opened at its own agenda item (RULES §4). The vote's
+`Rule.room_minutes` is the number of minutes that it must stay open first. 0 means that the meeting cannot end
+it.
+"""
 
 from __future__ import annotations
 
@@ -12,22 +17,26 @@ from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import find_item_time, list_agenda_items
 from bot.facts.elections import list_current_votes
-from bot.facts.hall import BY_HANDS, is_for_room
+from bot.facts.hall import MAX_SHOW_OF_HANDS_WINDOW, is_room_profile
 from bot.facts.routine import find_vote_item
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 
-SHORTEST_AT_ITEM = timedelta(minutes=15)
+MIN_ITEM_VOTE_DURATION = timedelta(minutes=15)
 
 
 def find_running_meeting(tx: Transaction, vote: Vote) -> Meeting | None:
+    """Returns the vote's meeting if it is under way."""
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
     return meeting if meeting and is_under_way(meeting, tx.now) else None
 
 
 def choose_room_minutes(tx: Transaction, vote: Vote) -> int:
-    """`Rule.room_minutes` for a vote that opens now. It is 0 unless the meeting has reached its own item."""
-    minutes = _count_minutes(tx, vote.rule.profile)
+    """Returns `Rule.room_minutes` for a vote that opens now.
+
+    It is 0 unless the meeting has reached the vote's own item.
+    """
+    minutes = _calculate_room_minutes(tx, vote.rule.profile)
     meeting = find_running_meeting(tx, vote) if minutes else None
     if meeting is None:
         return 0
@@ -49,30 +58,32 @@ def is_before_item(tx: Transaction, vote: Vote) -> bool:
 
 
 def predict_room_minutes(tx: Transaction, item: Item) -> int:
-    """`Rule.room_minutes` of an item's vote or election, also before it opens."""
+    """Returns `Rule.room_minutes` of an item's vote or election, even before it opens."""
     if item.source and item.source.kind is SourceKind.VOTE:
         return _predict_for_vote(tx, read_vote(tx, item.source.id))
     for election in tx.elections.list_in_state(ElectionState.NOMINATING, ElectionState.VOTING, limit=100):
         if election.item_id != item.id:
             continue
         if election.state is ElectionState.NOMINATING:
-            return _count_minutes(tx, election.profile)
+            return _calculate_room_minutes(tx, election.profile)
         return max((_predict_for_vote(tx, vote) for vote in list_current_votes(tx, election)), default=0)
     return 0
 
 
 def _predict_for_vote(tx: Transaction, vote: Vote) -> int:
     if vote.state in (VoteState.DRAFT, VoteState.SCHEDULED):
-        return _count_minutes(tx, vote.rule.profile)
+        return _calculate_room_minutes(tx, vote.rule.profile)
     return vote.rule.room_minutes if vote.state is VoteState.OPEN else 0
 
 
-def _count_minutes(tx: Transaction, slug: str) -> int:
-    """The minutes that a profile allows; 0 if its votes keep their time."""
-    profile = tx.community.find_profile(slug)
-    if profile is None or not profile.people or profile.body is not Body.PLENARY or is_for_room(profile):
+def _calculate_room_minutes(tx: Transaction, profile_slug: str) -> int:
+    """Returns `Rule.room_minutes` for a type of vote, or 0 if its votes always keep their deadline."""
+    profile = tx.community.find_profile(profile_slug)
+    if profile is None or not profile.people or profile.body is not Body.PLENARY or is_room_profile(profile):
         return 0
     if profile.kind is Kind.CONSENSUS or profile.endorses or profile.recorded:
         return 0
-    shortest = max(SHORTEST_AT_ITEM, profile.shortest) if profile.binds_meeting else SHORTEST_AT_ITEM
-    return ceil(shortest / timedelta(minutes=1)) if shortest <= BY_HANDS else 0
+    shortest = (
+        max(MIN_ITEM_VOTE_DURATION, profile.shortest) if profile.binds_meeting else MIN_ITEM_VOTE_DURATION
+    )
+    return ceil(shortest / timedelta(minutes=1)) if shortest <= MAX_SHOW_OF_HANDS_WINDOW else 0

@@ -1,4 +1,8 @@
-"""The facts of a meeting that people hear about when they change: its times, places and link."""
+"""Collects the facts of a meeting whose changes are announced: its times, venues and link.
+
+`Facts` maps names to texts, such as "start" or "session:7" to a time. Comparing two such maps shows what has
+changed.
+"""
 
 from __future__ import annotations
 
@@ -22,27 +26,28 @@ class Fact(StrEnum):
     LINK = "link"
     PLACE = "place"
     SITE = "site"
-    """with the site's name: its time zone"""
+    """Followed by the venue's name. The value is its time zone."""
     SESSION = "session"
-    """with the session's id: its start"""
+    """Followed by the session's id. The value is its start."""
     SESSION_SITES = "session-sites"
-    """with the session's id: the ids of its sites, unless it is at all of them"""
+    """Followed by the session's id. The value is the ids of its venues, or "" if it is at all of them."""
 
     def of(self, part: str | int) -> str:
+        """Returns the full name of a fact, such as "session:7"."""
         return join_key(self, part)
 
     def select(self, facts: Facts) -> Iterator[tuple[str, str]]:
-        """The facts of this kind, each with the rest of its name."""
+        """Yields the facts of this kind, each as the rest of its name and its value."""
         for name, value in facts.items():
             kind, _, rest = name.partition(":")
             if kind == self:
                 yield rest, value
 
 
-_FOR_TRAVEL = (Fact.CANCELLED, Fact.START, Fact.PLACE, Fact.SITE)
+_TRAVEL_FACTS = (Fact.CANCELLED, Fact.START, Fact.PLACE, Fact.SITE)
 
 
-def collect_facts(tx: Transaction, meeting: Meeting) -> Facts:
+def collect_meeting_facts(tx: Transaction, meeting: Meeting) -> Facts:
     facts: dict[str, str] = {
         Fact.CANCELLED: "yes" if meeting.dropped_at else "",
         Fact.START: meeting.starts_at.isoformat(),
@@ -59,5 +64,5 @@ def collect_facts(tx: Transaction, meeting: Meeting) -> Facts:
 
 
 def affects_travel(changed: Facts) -> bool:
-    """Whether a change is about the date or the place, so that people may decide again whether they come."""
-    return any(name.partition(":")[0] in _FOR_TRAVEL for name in changed)
+    """Whether a change concerns the date or the location, so that people may reconsider whether they come."""
+    return any(name.partition(":")[0] in _TRAVEL_FACTS for name in changed)

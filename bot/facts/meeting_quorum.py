@@ -1,4 +1,8 @@
-"""The quorum that a club's meeting had, by the rules and the members of its day."""
+"""Counts the quorum that a club's meeting had, by the rule and the members of that day.
+
+`tx.days` stores both as they were when the meeting ended, so that later changes do not affect the count. In a
+club, each member is stored as an organisation. A `Mark` is one record of attendance.
+"""
 
 from __future__ import annotations
 
@@ -21,45 +25,57 @@ class SessionCount:
     """The numbers of voters at one session."""
 
     present: int
-    """including those who left early"""
-    together: int
-    """the most who are known to have been there at the same time"""
+    """Everybody who attended, including those who left early."""
+    peak: int
+    """The largest number who are known to have been present at the same time."""
     remaining: int
+    """Those who did not leave early."""
 
 
 @dataclass(frozen=True, slots=True)
 class QuorumCount:
+    """How many voters a meeting needed, how many could have come, and how many came."""
+
     needed: int
     eligible: int
     sessions: Sequence[SessionCount | None]
-    """None for a session at which attendance was not taken"""
+    """One count per session, or None for a session at which attendance was not taken."""
 
 
-def read_present_rule(tx: Transaction) -> MeetingQuorum | None:
-    """None in a coalition, where each vote has its own quorum, and in a club where only seats vote."""
-    usual = next(iter(tx.community.plenary_profiles), None)
-    if usual is None or not tx.community.is_club:
+def read_current_quorum_rule(tx: Transaction) -> MeetingQuorum | None:
+    """Returns the quorum rule for a meeting that is held now.
+
+    Returns None in a coalition, where each vote has its own quorum, and in a club where only seats vote.
+    """
+    usual_profile = next(iter(tx.community.plenary_profiles), None)
+    if usual_profile is None or not tx.community.is_club:
         return None
     locked_out = list_locked_out_units(tx)
     members = tx.organisations.by_id().values()
-    non_voters = (one.id for one in members if not one.votes or organisation_unit(one.id) in locked_out)
-    return MeetingQuorum(usual.quorum, frozenset(non_voters))
+    non_voters = (
+        member.id for member in members if not member.votes or organisation_unit(member.id) in locked_out
+    )
+    return MeetingQuorum(usual_profile.quorum, frozenset(non_voters))
 
 
 def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
-    """None if attendance was not taken, or if the meeting was held before Plenary stored its rule."""
+    """Counts the voters at each session of a meeting against its quorum.
+
+    Returns None if attendance was not taken, or if no quorum rule is stored for a meeting that is over.
+    """
     rule = tx.days.find_quorum(meeting.id)
     if rule is None and tx.now < meeting.ends_at + MAX_OVERRUN:
-        rule = read_present_rule(tx)
-    called = {mark.session_id for mark in tx.attendance.of_meeting(meeting.id)}
-    if rule is None or not called:
+        rule = read_current_quorum_rule(tx)
+    marked_session_ids = {mark.session_id for mark in tx.attendance.of_meeting(meeting.id)}
+    if rule is None or not marked_session_ids:
         return None
     marks = list_marks_with_voters(tx, meeting)
+    # The roll is everybody who could vote on that day.
     roll = {*tx.days.list_organisations(meeting.id), *list_present(marks)} - rule.non_voters
     marks = [mark for mark in marks if mark.organisation_id in roll]
     sessions = [
-        _count_session(tx, meeting, one, marks) if one.id in called else None
-        for one in tx.sessions.of_meeting(meeting.id)
+        _count_session(tx, meeting, session, marks) if session.id in marked_session_ids else None
+        for session in tx.sessions.of_meeting(meeting.id)
     ]
     return QuorumCount(count_needed(rule.quorum, len(roll)), len(roll), sessions)
 
@@ -67,15 +83,15 @@ def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
 def _count_session(
     tx: Transaction, meeting: Meeting, session: Session, marks: Sequence[Mark]
 ) -> SessionCount:
-    own = [mark for mark in marks if mark.session_id == session.id]
-    present = list_present(own)
+    session_marks = [mark for mark in marks if mark.session_id == session.id]
+    present = list_present(session_marks)
     leavers = list_early_leavers(tx, meeting, session)
     arrived: set[int] = set()
-    gone: set[int] = set()
-    together = 0
-    for mark in (mark for mark in own if mark.organisation_id in present):
+    departed: set[int] = set()
+    peak = 0
+    for mark in (mark for mark in session_marks if mark.organisation_id in present):
         arrived.add(mark.organisation_id)
         if mark.has_left and mark.organisation_id in leavers:
-            gone.add(mark.organisation_id)
-        together = max(together, len(arrived - gone))
-    return SessionCount(len(present), together, len(present - leavers))
+            departed.add(mark.organisation_id)
+        peak = max(peak, len(arrived - departed))
+    return SessionCount(len(present), peak, len(present - leavers))

@@ -1,4 +1,9 @@
-"""Questions about meetings: which are next, their sessions and votes, and who comes."""
+"""Queries about meetings: which come next, their deadlines, sessions and votes, and who attends.
+
+Each person answers “Are you coming?” for themselves, and their organisation has a `Registration`. A `Phase`
+is a deadline that depends on the meeting's date, such as `PAPERS` for the groups' reports. A `Deadline` is
+what reminders count back from, and `about` is the name of a kind of reminder.
+"""
 
 from __future__ import annotations
 
@@ -19,38 +24,48 @@ from bot.domain.spelling import fold_text
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.ports import Transaction
 
-BREAK = timedelta(days=1)
+BREAK_AFTER_MEETING = timedelta(days=1)
 """How long after a meeting nobody is asked about the next one."""
-_FOR_REPORTS = ("update", "any-news")
-"""The reminders that count from the deadline of the reports."""
+_REPORT_REMINDERS = ("update", "any-news")
+"""The reminders that count back from the deadline for reports."""
 
 
 def list_coming_meetings(tx: Transaction) -> list[Meeting]:
-    """The meetings that have not begun, the next one first."""
+    """Returns the meetings that have not begun, the next one first."""
     return [meeting for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now]
 
 
 def find_coming_meeting(tx: Transaction) -> Meeting | None:
-    """The first meeting that has not begun."""
+    """Returns the first meeting that has not begun."""
     return next(iter(list_coming_meetings(tx)), None)
 
 
 def find_preparation_start(tx: Transaction, meeting: Meeting) -> datetime:
-    """When reminders about a meeting can begin: after the previous one, with a break if there is time."""
+    """Returns when reminders about a meeting can begin.
+
+    This is the end of the previous meeting, plus a break if there is enough time between the two.
+    """
     ends = [m.ends_at for m in tx.meetings.all() if m.ends_at < meeting.starts_at and m.dropped_at is None]
     if not ends:
         return BEGINNING_OF_TIME
-    return max(ends) + BREAK if meeting.starts_at - max(ends) > REMINDER_MERGE_WINDOW else max(ends)
+    return (
+        max(ends) + BREAK_AFTER_MEETING
+        if meeting.starts_at - max(ends) > REMINDER_MERGE_WINDOW
+        else max(ends)
+    )
 
 
 def find_report_deadline(tx: Transaction, meeting: Meeting) -> datetime:
-    """When the reports for a meeting are due. Late ones are accepted until it begins."""
+    """Returns when the reports for a meeting are due. Late ones are accepted until it begins."""
     return find_phases(tx, meeting)[Phase.PAPERS]
 
 
 def build_deadline(tx: Transaction, meeting: Meeting, about: str = "") -> Deadline:
-    """The deadline for a kind of reminder about a meeting. For most kinds it is the meeting's start."""
-    due_at = find_report_deadline(tx, meeting) if about in _FOR_REPORTS else meeting.starts_at
+    """Returns the deadline for one kind of reminder about a meeting.
+
+    For most kinds it is the meeting's start.
+    """
+    due_at = find_report_deadline(tx, meeting) if about in _REPORT_REMINDERS else meeting.starts_at
     return Deadline(
         meeting.id,
         BEGINNING_OF_TIME,
@@ -61,21 +76,25 @@ def build_deadline(tx: Transaction, meeting: Meeting, about: str = "") -> Deadli
 
 
 def list_coming_meeting_starts(tx: Transaction) -> list[Deadline]:
-    """The starts of the coming meetings, as deadlines for reminders."""
+    """Returns the starts of the coming meetings, as deadlines for reminders."""
     return [build_deadline(tx, meeting) for meeting in list_coming_meetings(tx)]
 
 
 def find_current_meeting(tx: Transaction) -> Meeting | None:
-    around = (tx.meetings.current_or_next(), tx.meetings.current_or_last())
-    return next((meeting for meeting in around if meeting and is_under_way(meeting, tx.now)), None)
+    """Returns the meeting that is under way, from check-in until it is ended or well past its planned end."""
+    nearest = (tx.meetings.current_or_next(), tx.meetings.current_or_last())
+    return next((meeting for meeting in nearest if meeting and is_under_way(meeting, tx.now)), None)
 
 
 def find_meeting_at(tx: Transaction, starts_at: datetime) -> Meeting | None:
+    """Returns the coming meeting that starts exactly at this time."""
     return next((m for m in list_coming_meetings(tx) if m.starts_at == starts_at), None)
 
 
-def is_asked_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
-    """Whether reminders about something that a meeting needs have begun."""
+def have_reminders_begun(tx: Transaction, meeting: Meeting, about: str) -> bool:
+    """Whether reminders of one kind, such as "registration", have begun for a meeting that is still
+    to come.
+    """
     deadline = build_deadline(tx, meeting, about)
     rules = (rule for rule in tx.community.prompts if rule.about == about)
     times = (time.at for rule in rules for time in list_send_times(rule, deadline))
@@ -83,7 +102,7 @@ def is_asked_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
 
 
 def is_next_meeting(tx: Transaction, starts_at: datetime) -> bool:
-    """Whether the next meeting begins at an instant. A meeting that takes place now counts as the next."""
+    """Whether the next meeting starts at this time. A meeting that is taking place counts as the next."""
     meeting = tx.meetings.current_or_next()
     return meeting is not None and meeting.starts_at == starts_at
 
@@ -93,26 +112,33 @@ def is_for_next_meeting(tx: Transaction, deadline: Deadline) -> bool:
 
 
 def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
-    """When each phase is. Papers that have no time and were not postponed are due at the start."""
+    """Returns the time of each phase.
+
+    If there is no time for the usual deadline for papers and no other is set, they are due at the start.
+    """
     phases = schedule_phases(tx.community.phases, meeting, tx.phases.of_meeting(meeting.id))
     return {**phases, Phase.PAPERS: meeting.starts_at} if has_no_time_for_papers(tx, meeting) else phases
 
 
 def has_no_time_for_papers(tx: Transaction, meeting: Meeting) -> bool:
-    """Whether the previous meeting is too close for the usual deadline, and no other one is set."""
+    """Whether the previous meeting is too close for the usual deadline for papers, and no other is set."""
     usual = schedule_phases(tx.community.phases, meeting, {})[Phase.PAPERS]
     is_too_close = usual - REMINDER_MERGE_WINDOW < find_preparation_start(tx, meeting)
     return is_too_close and Phase.PAPERS not in tx.phases.of_meeting(meeting.id)
 
 
 def find_named_chair(tx: Transaction, meeting: Meeting) -> Member | None:
-    """The only member with the name of a meeting's chair. The name alone gives them no right."""
-    found = tx.people.find_by_name(meeting.chair) if meeting.chair else ()
-    named = [member for member in found if fold_text(member.name) == fold_text(meeting.chair)]
-    return named[0] if len(named) == 1 else None
+    """Returns the member who has the name of the meeting's chair, if there is exactly one.
+
+    The name alone gives them no permissions.
+    """
+    candidates = tx.people.find_by_name(meeting.chair) if meeting.chair else ()
+    matches = [member for member in candidates if fold_text(member.name) == fold_text(meeting.chair)]
+    return matches[0] if len(matches) == 1 else None
 
 
 def number_sessions(tx: Transaction, meeting: Meeting) -> list[tuple[int, Session]]:
+    """Returns the meeting's sessions, each with its number, starting at 1."""
     return list(enumerate(tx.sessions.of_meeting(meeting.id), 1))
 
 
@@ -121,13 +147,17 @@ def find_session_number(tx: Transaction, session: Session) -> int:
 
 
 def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[ParticipantZone, ...]:
-    homes: Counter[str] = Counter()
-    for organisation in list_coming(tx.sign_ups.registrations(meeting.id)):
-        homes.update({m.zone for m in tx.people.list_confirmed(organisation)})
-    return list_participant_zones(meeting, tx.sites.of_meeting(meeting.id), homes)
+    """Returns the time zones from which people take part, each with its venues and number of
+    organisations.
+    """
+    organisations_per_zone: Counter[str] = Counter()
+    for organisation_id in list_coming(tx.sign_ups.registrations(meeting.id)):
+        organisations_per_zone.update({m.zone for m in tx.people.list_confirmed(organisation_id)})
+    return list_participant_zones(meeting, tx.sites.of_meeting(meeting.id), organisations_per_zone)
 
 
 def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:
+    """Returns the organisations that have not answered whether they come."""
     answered = {r.organisation_id for r in tx.sign_ups.registrations(meeting.id)}
     return [o for o in tx.organisations.all_listed() if o.id not in answered]
 
@@ -135,12 +165,18 @@ def list_unregistered(tx: Transaction, meeting: Meeting) -> list[Organisation]:
 def list_attendees(
     tx: Transaction, meeting: Meeting, organisation_id: int | None = None
 ) -> Mapping[int, Attendance]:
-    """The members who come, in the room or online; of all organisations by default."""
+    """Maps the id of each member who is coming to how they attend: in the room or online.
+
+    It covers all organisations, unless one is given.
+    """
     answers = tx.sign_ups.answers(meeting.id, organisation_id)
-    return {member: how for member, how in answers.items() if how is not Attendance.NO}
+    return {
+        member_id: attendance for member_id, attendance in answers.items() if attendance is not Attendance.NO
+    }
 
 
 def find_own_answer(tx: Transaction, meeting: Meeting, member: Member) -> Attendance | None:
+    """Returns the member's own answer to “Are you coming?”, or None if they have not answered."""
     if member.organisation_id is None:
         return None
     return tx.sign_ups.answers(meeting.id, member.organisation_id).get(member.id)
@@ -159,18 +195,20 @@ def is_unattended(tx: Transaction, registration: Registration) -> bool:
 
 
 def list_unattended(tx: Transaction, meeting: Meeting) -> set[int]:
-    """The organisations that are signed up although none of their people is expected."""
+    """Returns the ids of the organisations that are signed up although none of their people is expected."""
     answers = tx.sign_ups.answers(meeting.id)
     declined = (
-        one for one in tx.sign_ups.registrations(meeting.id) if answers.get(one.member_id) is Attendance.NO
+        registration
+        for registration in tx.sign_ups.registrations(meeting.id)
+        if answers.get(registration.member_id) is Attendance.NO
     )
-    return {one.organisation_id for one in declined if is_unattended(tx, one)}
+    return {registration.organisation_id for registration in declined if is_unattended(tx, registration)}
 
 
 def has_declined(tx: Transaction, meeting: Meeting, member: Member) -> bool:
-    """Whether a member does not come. If they have not answered, their organisation's answer counts."""
-    if own := find_own_answer(tx, meeting, member):
-        return own is Attendance.NO
+    """Whether a member is not coming. If they have not answered, their organisation's answer counts."""
+    if own_answer := find_own_answer(tx, meeting, member):
+        return own_answer is Attendance.NO
     registration = tx.sign_ups.registration(meeting.id, member.organisation_id or 0)
     return registration is not None and registration.attendance is Attendance.NO
 
@@ -180,23 +218,35 @@ def list_unopened_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def list_votes_held(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes of a meeting that have opened, except the consensus calls about minutes."""
+    """Returns the votes of a meeting that have opened, except the consensus calls about minutes."""
     opened = (v for v in tx.votes.of_meeting(meeting.id) if v.state not in UNOPENED_STATES and v.opened_at)
     return [vote for vote in opened if tx.minutes.find_by_consensus_call(vote.id) is None]
 
 
 def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:
-    """A meeting that is known to exist."""
+    """Returns a meeting that is known to exist."""
     return expect(tx.meetings.get(meeting_id))
 
 
 def list_delegates(tx: Transaction, organisation_id: int, *ranks: Rank) -> list[int]:
-    """The ids of the people who hold these ranks for an organisation at the global meeting."""
-    held = tx.delegations.of_organisation(organisation_id)
-    return [mandate.member_id for mandate in held if mandate.group_id is None and mandate.rank in ranks]
+    """Returns the ids of an organisation's people who have these ranks (delegate, alternate) in the
+    plenary.
+    """
+    delegations = tx.delegations.of_organisation(organisation_id)
+    return [
+        delegation.member_id
+        for delegation in delegations
+        if delegation.group_id is None and delegation.rank in ranks
+    ]
 
 
 def list_all_delegates(tx: Transaction) -> set[int]:
+    """Returns the member ids of all organisations' delegates in the plenary, without the alternates."""
     organisations = tx.organisations.all_listed()
+    # Prefetches what the next line would otherwise read one organisation at a time.
     tx.preload_people(organisations)
-    return {member for own in organisations for member in list_delegates(tx, own.id, Rank.DELEGATE)}
+    return {
+        member_id
+        for organisation in organisations
+        for member_id in list_delegates(tx, organisation.id, Rank.DELEGATE)
+    }

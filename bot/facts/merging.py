@@ -1,4 +1,4 @@
-"""Whether two members can become one."""
+"""Checks whether two member profiles of the same person can be merged."""
 
 from __future__ import annotations
 
@@ -8,21 +8,24 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.votes import LIVE_STATES, Vote
 from bot.ports import Transaction
 
-_EVERY = 1_000
-"""More votes than are ever open at the same time."""
+_VOTE_LIMIT = 1_000
+"""A query limit that is higher than the number of votes that are ever open at once."""
 
 
 def find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
-    """An open vote in which people vote for themselves and this member is on the roll."""
-    live = tx.votes.list_in_state(states=LIVE_STATES, limit=_EVERY)
-    units = {build_personal_voter(member.id).unit}
+    """Returns an open vote in which this member is eligible to vote as a person, if there is one."""
+    live_votes = tx.votes.list_in_state(states=LIVE_STATES, limit=_VOTE_LIMIT)
+    own_units = {build_personal_voter(member.id).unit}
     if tx.community.is_club and member.organisation_id is not None:
-        units.add(organisation_unit(member.organisation_id))
-    return next((vote for vote in live if not units.isdisjoint(vote.rule.units)), None)
+        own_units.add(organisation_unit(member.organisation_id))
+    return next((vote for vote in live_votes if not own_units.isdisjoint(vote.rule.units)), None)
 
 
 def find_merging_obstacle(tx: Transaction, one: Member, other: Member) -> Refusal | None:
-    """Why two members cannot become one. Nobody may belong to two organisations, or vote twice."""
+    """Returns the reason why two members cannot be merged, or None if they can.
+
+    Nobody may belong to two organisations, or vote twice.
+    """
     if have_two_organisations(one, other) and not tx.community.is_club:
         return Refusal(
             "{one} and {other} belong to different organisations.",

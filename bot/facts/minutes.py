@@ -1,4 +1,12 @@
-"""Questions about the minutes of a meeting: their state, their results, and whether these still hold."""
+"""Finds the state of a meeting's minutes, what blocks their publication, and whether they are outdated.
+
+Minutes are drafted, sent for review, agreed and published; only published ones have a `number`. The review is
+a consensus call, a vote that is agreed unless somebody objects. After an objection, a motion can decide
+instead.
+
+Each `Version` stores the results that it reports. If a result or another fact changes afterwards, the members
+have to get a new version.
+"""
 
 from __future__ import annotations
 
@@ -22,52 +30,59 @@ from bot.facts.votes import is_ready_to_certify
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
-MOST_ELECTIONS = 100
-_SEAT = "seat "
+MAX_ELECTIONS_SEARCHED = 100
+_SEAT_PREFIX = "seat "
+"""Begins those lines of `list_results` that describe a seat."""
 
 
-class Wait(Enum):
-    """What minutes wait for before they can be published."""
+class PublicationBlocker(Enum):
+    """What has to happen before minutes can be published."""
 
     RESULT = auto()
-    """a vote is open, or its tie is not decided"""
+    """A vote is open, or its tie is not decided."""
     NEW_VERSION = auto()
-    """a result has changed or corrections are unsent, so members have to read the minutes again"""
+    """A result has changed or corrections are unsent, so members have to read the minutes again."""
     AGREEMENT = auto()
+    """The members have not agreed to the minutes yet."""
     FINALITY = auto()
-    """a result is not final yet"""
+    """A result is not final yet."""
 
 
 @dataclass(frozen=True, slots=True)
 class Obstacle:
-    wait: Wait
+    """The reason why minutes cannot be published yet."""
+
+    wait: PublicationBlocker
     vote: Vote | None = None
-    """the vote that `RESULT` and `FINALITY` wait for"""
+    """The vote that is the cause, for `RESULT` and `FINALITY`."""
 
 
-def find_obstacle(tx: Transaction, minutes: Minutes, *, by_hand: bool = False) -> Obstacle | None:
-    """What unpublished minutes wait for; None if they can be published now.
+def find_publication_obstacle(tx: Transaction, minutes: Minutes, *, by_hand: bool = False) -> Obstacle | None:
+    """Returns what blocks the publication of unpublished minutes, or None if they can be published now.
 
-    A secretary can publish `by_hand` without her unsent corrections, unless they change a decision or a note.
+    A secretary who publishes `by_hand` can do so without the unsent corrections, unless these change a
+    decision or a note.
     """
     meeting = read_meeting(tx, minutes.meeting_id)
     if awaited := list_awaited_votes(tx, meeting):
-        return Obstacle(Wait.RESULT, max(awaited, key=lambda vote: vote.closes_at))
+        return Obstacle(PublicationBlocker.RESULT, max(awaited, key=lambda vote: vote.closes_at))
     state = read_minutes_state(tx, minutes)
     is_outdated = has_changed_record if by_hand else needs_new_version
     if state is not MinutesState.DRAFT and is_outdated(tx, minutes):
-        return Obstacle(Wait.NEW_VERSION)
+        return Obstacle(PublicationBlocker.NEW_VERSION)
     if state is not MinutesState.AGREED:
-        return Obstacle(Wait.AGREEMENT)
+        return Obstacle(PublicationBlocker.AGREEMENT)
     pending = _list_pending_votes(tx, meeting)
+    # Names a vote that publishing cannot make final, if there is one.
     pending.sort(key=lambda vote: _can_become_final_with_minutes(tx, vote))
-    return Obstacle(Wait.FINALITY, pending[0]) if pending else None
+    return Obstacle(PublicationBlocker.FINALITY, pending[0]) if pending else None
 
 
-def find_meeting_at_hand(tx: Transaction) -> Meeting | None:
-    """The meeting that people look for: the next one, or the last while its votes or minutes are open.
+def find_most_relevant_meeting(tx: Transaction) -> Meeting | None:
+    """Returns the meeting that people most likely mean.
 
-    Some communities never publish minutes, so the last one gives way half-way to the next.
+    This is the last meeting while it has open votes or unpublished minutes, and otherwise the next one. Some
+    communities never publish minutes, so from half-way between the two it is always the next one.
     """
     last = tx.meetings.current_or_last()
     coming = tx.meetings.current_or_next()
@@ -82,43 +97,57 @@ def find_meeting_at_hand(tx: Transaction) -> Meeting | None:
 
 
 def list_votes_to_make_final(tx: Transaction, minutes: Minutes) -> list[Vote]:
-    """The results that a secretary makes final by publishing. Empty if the minutes wait for more."""
-    obstacle = find_obstacle(tx, minutes, by_hand=True)
-    if obstacle is None or obstacle.wait is not Wait.FINALITY:
+    """Returns the votes whose results a secretary makes final by publishing the minutes.
+
+    The list is empty if anything else blocks the publication.
+    """
+    obstacle = find_publication_obstacle(tx, minutes, by_hand=True)
+    if obstacle is None or obstacle.wait is not PublicationBlocker.FINALITY:
         return []
     pending = _list_pending_votes(tx, read_meeting(tx, minutes.meeting_id))
     return pending if all(_can_become_final_with_minutes(tx, vote) for vote in pending) else []
 
 
 def _list_pending_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """Returns the votes in the minutes whose results are not final yet."""
     return [vote for vote in list_minuted_votes(tx, meeting) if not is_final(vote)]
 
 
 def _can_become_final_with_minutes(tx: Transaction, vote: Vote) -> bool:
-    """An election cannot, because its final result may start a run-off."""
+    """Whether publishing the minutes can make a vote's result final.
+
+    It cannot for an election, because its final result may start a run-off.
+    """
     return is_ready_to_certify(tx, vote) and tx.elections.of_vote(vote.id) is None
 
 
 def can_publish(tx: Transaction, minutes: Minutes) -> bool:
-    return minutes.number is None and find_obstacle(tx, minutes) is None
+    return minutes.number is None and find_publication_obstacle(tx, minutes) is None
 
 
 def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
-    """The minutes that a vote is about: as their consensus call, or as a vote that follows from it."""
-    first = vote.id
-    while before := tx.vote_history.find_original_id(first):
-        first = before
-    return tx.minutes.find_by_consensus_call(first)
+    """Returns the minutes that a vote is about: as their consensus call, or as a vote that follows
+    from it.
+    """
+    first_id = vote.id
+    while previous_id := tx.vote_history.find_original_id(first_id):
+        first_id = previous_id
+    return tx.minutes.find_by_consensus_call(first_id)
 
 
 def list_awaited_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes of a meeting that have no result yet. Its minutes wait for them."""
-    undecided = (*LIVE_STATES, VoteState.SCHEDULED)
-    votes = (v for v in tx.votes.of_meeting(meeting.id) if v.state in undecided or find_chair_deadline(v))
+    """Returns the votes of a meeting that have no result yet. Its minutes wait for them."""
+    undecided_states = (*LIVE_STATES, VoteState.SCHEDULED)
+    votes = (
+        v for v in tx.votes.of_meeting(meeting.id) if v.state in undecided_states or find_chair_deadline(v)
+    )
     return [vote for vote in votes if not _is_about_own_minutes(tx, vote)]
 
 
 def list_minuted_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """Returns the votes that a meeting's minutes report: those that have opened, except any about the
+    minutes.
+    """
     return [vote for vote in list_votes_held(tx, meeting) if not _is_about_own_minutes(tx, vote)]
 
 
@@ -128,32 +157,42 @@ def _is_about_own_minutes(tx: Transaction, vote: Vote) -> bool:
 
 
 def list_minuted_elections(tx: Transaction, meeting: Meeting) -> list[Election]:
-    begun = tx.elections.list_in_state(ElectionState.VOTING, ElectionState.SETTLED, limit=MOST_ELECTIONS)
+    """Returns the elections that a meeting's minutes report: those that are voting or settled."""
+    begun = tx.elections.list_in_state(
+        ElectionState.VOTING, ElectionState.SETTLED, limit=MAX_ELECTIONS_SEARCHED
+    )
     return sorted((election for election in begun if election.meeting_id == meeting.id), key=lambda e: e.id)
 
 
 def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
-    """How each vote has ended and who has each seat, in a form that a version keeps for comparison."""
+    """Returns one line for each vote's result and each seat's winner, such as "vote 12: passed".
+
+    A version of the minutes stores these lines for comparison.
+    """
     votes = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
     candidates = (
         c
         for election in list_minuted_elections(tx, meeting)
         for c in tx.elections.list_candidates(election.id)
     )
-    return sorted(votes + [f"{_SEAT}{c.seat}: {c.key}" for c in candidates if c.seat])
+    return sorted(votes + [f"{_SEAT_PREFIX}{c.seat}: {c.key}" for c in candidates if c.seat])
 
 
 def list_entry_versions(tx: Transaction, meeting: Meeting) -> list[str]:
-    """The version of each decision and note, which a version of the minutes keeps for comparison."""
+    """Returns one line that identifies the current version of each decision and note.
+
+    A version of the minutes stores these lines for comparison.
+    """
     entries = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.text)
-    return sorted(map(name_entry_version, entries))
+    return sorted(map(format_entry_version, entries))
 
 
-def name_entry_version(entry: Entry) -> str:
+def format_entry_version(entry: Entry) -> str:
     return f"{entry.reference} {entry.kind} {entry.version} {entry.saved_at or ''}".strip()
 
 
 def needs_new_version(tx: Transaction, minutes: Minutes) -> bool:
+    """Whether a result or any other fact differs from the latest version of the minutes."""
     return has_changed_result(tx, minutes) or bool(list_differences(tx, minutes))
 
 
@@ -169,19 +208,24 @@ def has_changed_record(tx: Transaction, minutes: Minutes) -> bool:
 
 
 def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
-    """Whether a result differs from the latest version. Early versions only have their time to go by."""
+    """Whether a result differs from the latest version of the minutes.
+
+    Versions from early releases store no results. For those, any vote that ended later counts as a change.
+    """
     meeting, version = read_meeting(tx, minutes.meeting_id), minutes.latest
     results = version.results
     if results is None:
         return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
-    before = set(results)
-    now = set(list_results(tx, meeting))
-    # Seats are taken when a result becomes final, so a seat that is new is no change.
-    return bool(before - now) or any(not result.startswith(_SEAT) for result in now - before)
+    stored_results = set(results)
+    current_results = set(list_results(tx, meeting))
+    # Seats are filled when a result becomes final, so a newly filled seat is not a change.
+    return bool(stored_results - current_results) or any(
+        not result.startswith(_SEAT_PREFIX) for result in current_results - stored_results
+    )
 
 
 def list_votes_final_since(tx: Transaction, meeting: Meeting, version: MinutesVersion) -> list[Vote]:
-    """The votes that were made final after a version was written."""
+    """Returns the votes that were made final after this version of the minutes was written."""
 
     def is_later(vote: Vote) -> bool:
         steps = tx.vote_history.steps(vote.id)
@@ -191,12 +235,15 @@ def list_votes_final_since(tx: Transaction, meeting: Meeting, version: MinutesVe
 
 
 def read_minutes_state(tx: Transaction, minutes: Minutes) -> MinutesState:
-    """The state of the minutes, by the result of their last consensus call."""
+    """Returns the state of the minutes, which follows from the result of their last consensus call."""
     return find_minutes_state(minutes, map(_find_final_result, list_minutes_calls(tx, minutes)))
 
 
 def find_deciding_vote(tx: Transaction, minutes: Minutes) -> Vote | None:
-    """The vote that follows an objection. From its opening until it is final, the minutes are fixed."""
+    """Returns the motion that follows an objection to the minutes, if it has opened and is not final.
+
+    During that time the minutes cannot change.
+    """
     motions = list_minutes_calls(tx, minutes)[1:]
     return next((vote for vote in motions if vote.opened_at and not is_final(vote)), None)
 
@@ -207,31 +254,34 @@ def can_be_corrected(tx: Transaction, minutes: Minutes) -> bool:
 
 
 def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
-    """The last consensus call about the minutes, followed by the motion made from it and its repetitions."""
+    """Returns the last consensus call about the minutes, then any motion made from it and its reruns."""
     calls: list[Vote] = []
-    number = minutes.calls[-1] if minutes.calls else None
-    while number is not None:
-        vote = expect(tx.votes.get(number))
+    vote_id = minutes.calls[-1] if minutes.calls else None
+    while vote_id is not None:
+        vote = expect(tx.votes.get(vote_id))
         calls.append(vote)
-        number = tx.vote_history.find_rerun_id(number)
+        vote_id = tx.vote_history.find_rerun_id(vote_id)
     return calls
 
 
 def _find_final_result(vote: Vote) -> Result | None:
-    """The final result of a vote; None while it can change."""
+    """Returns the final result of a vote, or None while it can still change."""
     return (vote.result or Result.VOID) if is_final(vote) else None
 
 
-def is_being_written(tx: Transaction, meeting_id: int) -> bool:
-    """Whether a meeting's minutes have not been sent round, so that they may get new content unannounced."""
+def are_minutes_unsent(tx: Transaction, meeting_id: int) -> bool:
+    """Whether a meeting's minutes have not been sent for review, so that they can still change
+    unannounced.
+    """
     minutes = tx.minutes.get(meeting_id)
     return minutes is None or read_minutes_state(tx, minutes) is MinutesState.DRAFT
 
 
-def plan_indexing(tx: Transaction) -> None:
-    """Minutes are missing from the index after an upgrade or an erasure. Each gets a timer of its own.
+def schedule_minutes_indexing(tx: Transaction) -> None:
+    """Sets a timer for each meeting whose published minutes are missing from the search index.
 
-    The timers have no subject, because no message depends on them.
+    This happens after an upgrade or an erasure. The timers have no subject (0), because no message depends on
+    them.
     """
     kind = TimerKind.MINUTES_INDEX
     for meeting_id in tx.minutes.list_unindexed_meeting_ids():

@@ -1,4 +1,7 @@
-"""What is still missing before a meeting: sign-ups, reports, delegates and leads."""
+"""Finds what is still missing before a meeting, such as sign-ups, reports, delegates and leads.
+
+The secretariat's tasks for the meeting are built from this.
+"""
 
 from __future__ import annotations
 
@@ -20,27 +23,37 @@ from bot.ports import Transaction
 
 
 @dataclass(frozen=True, slots=True)
-class Missing:
+class MeetingGaps:
+    """What is still missing before a meeting."""
+
     registrations: Sequence[Organisation]
+    """The organisations that have not answered whether they come."""
     organisations: int
+    """The total number of organisations."""
     updates: Sequence[Group]
+    """The groups that have no report yet, except dormant ones."""
     delegates: Sequence[Organisation]
-    """voting units without a delegate"""
+    """The voting units that have no delegate.
+
+    A unit is a topmost organisation, which votes for those below it.
+    """
     units: int
+    """The total number of voting units."""
     roles: Mapping[Group, Sequence[Role]]
+    """The vacant roles of each group that has any."""
     items: Sequence[Item]
-    """proposed, and neither accepted nor dropped"""
+    """The agenda items that are proposed, and neither accepted nor dropped."""
     motions: Sequence[Vote]
-    """drafted, and not opened yet"""
+    """The draft votes that were put on the agenda and have not opened yet."""
     mandates: Sequence[Group]
-    """groups whose mandate ends before the meeting"""
+    """The groups whose mandate ends before the meeting."""
 
 
-def find_missing(tx: Transaction, meeting: Meeting) -> Missing:
+def find_meeting_gaps(tx: Transaction, meeting: Meeting) -> MeetingGaps:
     groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
     units = {find_top_organisation(o.id, organisations) for o in organisations.values() if o.votes}
     mandates, represented = tx.mandates.map_current(), tx.delegations.list_represented()
-    return Missing(
+    return MeetingGaps(
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),
         updates=[g for g in list_groups_without_report(tx, meeting) if g.state is not GroupState.DORMANT],

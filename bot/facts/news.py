@@ -1,4 +1,8 @@
-"""What is new: in a group during one week, and for a member since their last visit."""
+"""Collects what is new: a group's weekly digest, and what happened since a member's last visit.
+
+A digest covers one week, from Friday to Friday, and can be sent during the following week. The functions
+identify it by `deadline`, the end of that following week.
+"""
 
 from __future__ import annotations
 
@@ -18,91 +22,98 @@ from bot.domain.prompts.daytime import FRIDAY
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.ports import Transaction
 
-WEEKLY = "news"
-"""The kind of message with a group's week."""
+WEEKLY_DIGEST_KIND = "news"
+"""The name of the notification with a group's weekly digest."""
 
 
 @dataclass(frozen=True, slots=True)
-class Week:
+class WeeklyDigest:
+    """What happened in a group during one week."""
+
     group: Group
     updates: Sequence[Update]
-    """newest first"""
+    """Newest first."""
     outputs: Sequence[Output]
+    """The group's documents that got a new version."""
     closed: Sequence[Vote]
+    """The votes that ended with a result."""
 
 
 def find_week_start(tx: Transaction, at: datetime) -> datetime:
-    """When the week of an instant has begun. A week ends when Friday begins."""
+    """Returns the start of the week that contains `at`. A week begins on Friday at 00:00, community time."""
     day = to_local(at, tx.community.zone).date()
     friday = day - timedelta(days=(day.weekday() - FRIDAY) % 7)
     return from_local(datetime.combine(friday, time()), tx.community.zone)
 
 
 def add_weeks(tx: Transaction, at: datetime, weeks: int) -> datetime:
+    """Adds weeks in the community's time zone, so that the hour stays the same if the clocks change."""
     return add_in_local_time(at, timedelta(weeks=weeks), tx.community.zone)
 
 
-def _find_week(tx: Transaction, deadline: datetime) -> tuple[datetime, datetime]:
-    """The start and the end of the week whose news can be sent until `deadline`."""
+def _find_week_bounds(tx: Transaction, deadline: datetime) -> tuple[datetime, datetime]:
+    """Returns the start and the end of the week whose digest can be sent until `deadline`."""
     return add_weeks(tx, deadline, -2), add_weeks(tx, deadline, -1)
 
 
-def collect_week(tx: Transaction, group_id: int, deadline: datetime) -> Week:
-    since, until = _find_week(tx, deadline)
-    over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
+def collect_weekly_digest(tx: Transaction, group_id: int, deadline: datetime) -> WeeklyDigest:
+    since, until = _find_week_bounds(tx, deadline)
+    counted_votes = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
     outputs = tx.outputs.list_latest(group_id)
-    return Week(
+    return WeeklyDigest(
         tx.groups.get(group_id),
         list_updates_of_week(tx, [group_id], deadline),
         [output for output in outputs if any(since <= version.at < until for version in output.versions)],
-        [vote for vote in over if vote.group_id == group_id and since <= vote.ended_at < until],
+        [vote for vote in counted_votes if vote.group_id == group_id and since <= vote.ended_at < until],
     )
 
 
 def list_updates_of_week(tx: Transaction, group_ids: Collection[int], deadline: datetime) -> list[Update]:
-    since, until = _find_week(tx, deadline)
+    since, until = _find_week_bounds(tx, deadline)
+    # One microsecond earlier, to include an update that was posted exactly at `since`.
     posted = _list_updates(tx, group_ids, since - datetime.resolution)
     return [update for update in posted if update.posted_at < until]
 
 
 def _list_updates(tx: Transaction, group_ids: Collection[int], after: datetime) -> list[Update]:
-    """Newest first, without a member's “nothing to report”."""
+    """Returns the updates after that time, newest first, without a member's “Nothing to report”."""
     posted = reversed(tx.updates.list_since(after, group_ids))
     return [update for update in posted if update.text or update.is_report]
 
 
-FIRST_LOOK = timedelta(weeks=4)
-"""How far back somebody sees who has never looked before."""
+FIRST_VISIT_LOOK_BACK = timedelta(weeks=4)
+"""How far back a member sees on their first visit."""
 
 
 def find_last_visit(tx: Transaction, member: Member) -> datetime:
-    """The time of a member's last visit. What happened since is new to them."""
-    return tx.last_visits.get(member.id) or tx.now - FIRST_LOOK
+    """Returns the time of a member's last visit. Everything since then is new to them."""
+    return tx.last_visits.get(member.id) or tx.now - FIRST_VISIT_LOOK_BACK
 
 
 @dataclass(frozen=True, slots=True)
 class News:
-    """What has happened since an instant in a member's groups and at the global meeting."""
+    """What has happened since a given time in a member's groups and in the plenary."""
 
     moves: Sequence[MeetingMove]
+    """The changes to the start of a meeting."""
     opened: Sequence[Vote]
     closed: Sequence[Vote]
     decisions: Sequence[Entry]
     actions: Sequence[ActionPoint]
-    """given or done; the member's own come first"""
+    """The action items that were assigned or completed, the member's own first."""
     updates: Sequence[Update]
-    """newest first"""
+    """Newest first."""
 
 
-def collect_news(tx: Transaction, member: Member, at: datetime) -> News:
-    groups = {tx.groups.plenary.id, *tx.memberships.list_group_ids(member.id)}
-    under_way = tx.votes.list_in_state(states=(VoteState.OPEN,))
-    over = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
+def collect_news(tx: Transaction, member: Member, since: datetime) -> News:
+    group_ids = {tx.groups.plenary.id, *tx.memberships.list_group_ids(member.id)}
+    open_votes = tx.votes.list_in_state(states=(VoteState.OPEN,))
+    counted_votes = tx.votes.list_in_state(states=COUNTED_STATES, latest=True)
     return News(
-        moves=tx.meetings.list_moves_since(at),
-        opened=[v for v in under_way if v.group_id in groups and v.opened_at and v.opened_at > at],
-        closed=[v for v in over if v.group_id in groups and v.closed_at and v.closed_at > at],
-        decisions=tx.decisions.list_changed_since(at),
-        actions=sort_own_first(tx.actions.list_changed_since(at), member.id),
-        updates=_list_updates(tx, groups, at),
+        moves=tx.meetings.list_moves_since(since),
+        opened=[v for v in open_votes if v.group_id in group_ids and v.opened_at and v.opened_at > since],
+        closed=[v for v in counted_votes if v.group_id in group_ids and v.closed_at and v.closed_at > since],
+        decisions=tx.decisions.list_changed_since(since),
+        actions=sort_own_first(tx.actions.list_changed_since(since), member.id),
+        updates=_list_updates(tx, group_ids, since),
     )

@@ -1,4 +1,9 @@
-"""Questions about organisations: their class, their voting unit and their people."""
+"""Queries about organisations: their category, their voting unit and their people.
+
+An organisation's category (`kind`) comes from the community file, and decides where it can vote. Related
+organisations form one voting unit, for which the delegate of the topmost one votes. An `OrganisationRow` is
+one row of a list to import.
+"""
 
 from __future__ import annotations
 
@@ -16,16 +21,19 @@ from bot.ports import Transaction
 
 
 def has_organisations(tx: Transaction) -> bool:
+    """Whether the community is a coalition of organisations, and not a club of people."""
     return not tx.community.is_club
 
 
-def list_mandates_held(tx: Transaction, member_id: int) -> Sequence[Delegation]:
-    """The mandates that a member has for an organisation. Voting for oneself is none."""
+def list_own_delegations(tx: Transaction, member_id: int) -> Sequence[Delegation]:
+    """Returns a member's appointments as delegate or alternate. Voting for oneself in a club is not one."""
     return tx.delegations.of_member(member_id) if has_organisations(tx) else ()
 
 
-def name_voting_rights(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
-    """Where an organisation votes."""
+def describe_voting_rights(
+    tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer
+) -> str:
+    """Returns a phrase that says where an organisation can vote."""
     if organisation.votes:
         return l10n.words("can vote in groups and at meetings")
     if tx.community.has_group_vote(organisation):
@@ -33,48 +41,52 @@ def name_voting_rights(tx: Transaction, organisation: Organisation | Organisatio
     return l10n.words("cannot vote")
 
 
-def describe_class(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
-    """“NGO · votes in groups only”."""
+def describe_category(tx: Transaction, organisation: Organisation | OrganisationRow, l10n: Localizer) -> str:
+    """Returns an organisation's category and voting rights, such as “NGO · can vote in groups only”."""
     name = choose_name(tx.community.get_organisation_kind(organisation.kind).names, l10n.language)
-    return f"{name} · {name_voting_rights(tx, organisation, l10n)}"
+    return f"{name} · {describe_voting_rights(tx, organisation, l10n)}"
 
 
-def list_classes(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
-    """The classes of the community, each with its description."""
+def list_categories(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
+    """Returns the slug and the description of each of the community's categories."""
     rows = (OrganisationRow("", kind.slug, kind.votes) for kind in tx.community.kinds)
-    return [(row.kind, describe_class(tx, row, l10n)) for row in rows]
+    return [(row.kind, describe_category(tx, row, l10n)) for row in rows]
 
 
-def list_related(tx: Transaction, organisation: Organisation) -> tuple[Organisation, ...]:
-    """The organisations of its voting unit. The first is the topmost, whose delegate votes for all."""
+def list_related_organisations(tx: Transaction, organisation: Organisation) -> tuple[Organisation, ...]:
+    """Returns the organisations in the same voting unit.
+
+    The first is the topmost, whose delegate votes for all.
+    """
     unit = tx.organisations.of_unit(organisation.id)
     top = find_top_organisation(organisation.id, unit)
     return (top, *(other for other in unit.values() if other != top and not other.unlisted))
 
 
 def list_people_of(tx: Transaction, organisation: Organisation) -> list[Member]:
-    known = tx.organisations.of_unit(organisation.id)
+    """Returns the confirmed people of an organisation and of all organisations below it."""
+    related = tx.organisations.of_unit(organisation.id)
     return [
         member
-        for organisation_id in sorted(find_subtree(organisation.id, known))
+        for organisation_id in sorted(find_subtree(organisation.id, related))
         for member in tx.people.list_confirmed(organisation_id)
     ]
 
 
 def find_unit_vacancy(tx: Transaction, organisation: Organisation) -> Vacancy | None:
-    """The vacancy of an organisation's voting unit, or None if it has a delegate."""
-    unit, *others = list_related(tx, organisation)
+    """Returns the delegate vacancy of an organisation's voting unit, or None if it has a delegate."""
+    unit, *others = list_related_organisations(tx, organisation)
     return find_vacancy(unit, [d for o in (unit, *others) for d in tx.delegations.of_organisation(o.id)])
 
 
 def select_new_rows(tx: Transaction, rows: Iterable[OrganisationRow]) -> list[OrganisationRow]:
-    """The rows of a list whose organisations are not registered yet."""
-    known = {
+    """Returns the rows whose organisations are not registered yet, under a current or former name."""
+    known_names = {
         fold_text(name)
         for organisation in tx.organisations.all_listed()
         for name in (organisation.name, *organisation.former_names)
     }
-    return [row for row in rows if fold_text(row.name) not in known]
+    return [row for row in rows if fold_text(row.name) not in known_names]
 
 
 def list_votes_open_to(tx: Transaction, unit: Unit) -> list[Vote]:

@@ -1,4 +1,4 @@
-"""Everything that is stored about a member, as they may see it."""
+"""Collects everything that is stored about a member, in the form in which they may see it."""
 
 from __future__ import annotations
 
@@ -14,20 +14,23 @@ from bot.ports.people import StoredRow
 
 
 def collect_own_data(tx: Transaction, member: Member) -> Mapping[PersonalDataKind, Sequence[StoredRow]]:
-    """All data about a member by kind, in the order of the kinds. Empty kinds are left out."""
-    by_kind: dict[PersonalDataKind, list[StoredRow]] = {kept: [] for kept in PersonalDataKind}
+    """Returns all stored rows about a member, grouped by kind of data (`PersonalDataKind`).
+
+    Empty kinds are left out.
+    """
+    by_kind: dict[PersonalDataKind, list[StoredRow]] = {kind: [] for kind in PersonalDataKind}
     for row in tx.personal_data.list_rows(member.id, with_shared=member.is_in_community):
         by_kind[row.kind].append(_remove_sealed_choice(tx, row))
-    return {kept: rows for kept, rows in by_kind.items() if rows}
+    return {kind: rows for kind, rows in by_kind.items() if rows}
 
 
-def list_kept_files(tx: Transaction, member_id: int) -> list[StoredFile]:
-    """The files of a member whose content is stored, newest first."""
+def list_stored_files(tx: Transaction, member_id: int) -> list[StoredFile]:
+    """Returns the member's files whose content is stored, newest first."""
     return [file for file in reversed(tx.files.list_by_member(member_id)) if file.is_kept]
 
 
 def _remove_sealed_choice(tx: Transaction, row: StoredRow) -> StoredRow:
-    """Removes the choice in a sealed vote, which nobody may see, not even the voter."""
+    """Removes the choice from a ballot in a sealed (encrypted) vote. Not even the voter may see it."""
     if "choice" not in row.values:
         return row
     vote = tx.votes.get(row.values["vote_id"])

@@ -1,4 +1,4 @@
-"""Renders the parts of a page one by one, so that a broken one does not take the others with it."""
+"""Renders the parts of a page one by one, so that a failure in one does not break the others."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ D = TypeVar("D")
 log = logging.getLogger("plenary.pages")
 
 
-def render_part(render: Callable[[], T], instead: D) -> T | D:
-    """What `render` returns, or `instead` if it fails. The operator finds the failure in the log."""
+def render_or_default(render: Callable[[], T], fallback: D) -> T | D:
+    """Returns the result of `render`, or logs its exception and returns `fallback`."""
     try:
         return render()
     except (CommitUnknown, NotIntroduced, Overloaded):  # the whole request is tried again
         raise
     except Exception:
         log.exception("a part of a page failed")
-        return instead
+        return fallback

@@ -1,4 +1,8 @@
-"""Who was at a meeting for each organisation, and where."""
+"""Finds out who attended a meeting for each organisation, and whether in the room or online.
+
+A `Party` has the evidence about one organisation's people: its attendance marks (check-ins and roll-calls),
+the open ballots that they cast during sessions, and their sign-ups.
+"""
 
 from __future__ import annotations
 
@@ -8,47 +12,55 @@ from collections.abc import Iterable, Mapping
 from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER, Mark, Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
-from bot.facts.hall import list_early_leavers, mark_voters
+from bot.facts.hall import build_voter_marks, list_early_leavers
 from bot.facts.meetings import list_attendees
 from bot.ports import Transaction
 
 
 def read_parties(tx: Transaction, meeting: Meeting) -> dict[int, Party]:
-    """By organisation, with the people that it had on the meeting's day."""
-    marks = _group_marks(tx.attendance.of_meeting(meeting.id))
-    ballots = _group_marks(mark_voters(tx, meeting))
+    """Returns each organisation's party by its id, with the people that it had on the meeting's day."""
+    marks = _group_by_organisation(tx.attendance.of_meeting(meeting.id))
+    ballots = _group_by_organisation(build_voter_marks(tx, meeting))
     answers = list_attendees(tx, meeting)
     people: defaultdict[int, set[int]] = defaultdict(set)
     for member_id, organisation_id, _ in tx.days.list_people(meeting.id):
         if organisation_id is not None:
             people[organisation_id].add(member_id)
     parties = {}
-    for one in sorted({*people, *marks, *ballots}):
-        own = people[one] | {mark.member_id for mark in marks[one] if mark.member_id}
-        expected = {person: PRESENCE_BY_ANSWER[answers[person]] for person in own if person in answers}
-        parties[one] = Party(marks[one], ballots[one], expected, min(own) if len(own) == 1 else None)
+    for party_id in sorted({*people, *marks, *ballots}):
+        member_ids = people[party_id] | {mark.member_id for mark in marks[party_id] if mark.member_id}
+        expected = {
+            person_id: PRESENCE_BY_ANSWER[answers[person_id]]
+            for person_id in member_ids
+            if person_id in answers
+        }
+        parties[party_id] = Party(
+            marks[party_id], ballots[party_id], expected, min(member_ids) if len(member_ids) == 1 else None
+        )
     return parties
 
 
-def find_places(parties: Mapping[int, Party]) -> dict[int, dict[int, Presence]]:
-    """The place of each person who took part, by organisation."""
+def find_person_presences(parties: Mapping[int, Party]) -> dict[int, dict[int, Presence]]:
+    """Returns where each person took part, by organisation id and then by member id."""
     checked_in = dict(pair for party in parties.values() for pair in party.find_checked_in().items())
-    return {organisation: party.find_places(checked_in) for organisation, party in parties.items()}
+    return {organisation_id: party.find_places(checked_in) for organisation_id, party in parties.items()}
 
 
 def list_people_departed(tx: Transaction, meeting: Meeting) -> set[int]:
-    """The members who have left early, alone or with their organisation, and have not come back."""
+    """Returns the ids of the members who left early, alone or with their organisation, and did not
+    come back.
+    """
     if not any(mark.has_left for mark in tx.attendance.of_meeting(meeting.id)):
         return set()
     parties = read_parties(tx, meeting)
     departed = {person for party in parties.values() for person in party.list_departed()}
-    places = find_places(parties)
+    presences = find_person_presences(parties)
     for organisation_id in list_early_leavers(tx, meeting):
-        departed.update(places[organisation_id])
+        departed.update(presences[organisation_id])
     return departed
 
 
-def _group_marks(marks: Iterable[Mark]) -> defaultdict[int, list[Mark]]:
+def _group_by_organisation(marks: Iterable[Mark]) -> defaultdict[int, list[Mark]]:
     grouped: defaultdict[int, list[Mark]] = defaultdict(list)
     for mark in marks:
         grouped[mark.organisation_id].append(mark)

@@ -1,4 +1,4 @@
-"""What a meeting has noted, decided, voted on and given to do under each of its items."""
+"""Reads how far a meeting has come, and the notes, decisions, votes and action items of each item."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import list_agenda_items
-from bot.facts.decisions import list_decisions, list_discussion
+from bot.facts.decisions import list_decisions, list_discussion_notes
 from bot.facts.meetings import list_votes_held
 from bot.ports import Transaction
 
@@ -34,16 +34,17 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Proceedings:
-    """What belongs to one item, oldest first. `votes` have opened, and include the item's own vote."""
+    """What happened under one agenda item. Each list has the oldest first."""
 
     discussion: Sequence[Entry]
     decisions: Sequence[Entry]
     votes: Sequence[Vote]
+    """The votes that have opened, including the item's own vote."""
     actions: Sequence[ActionPoint]
 
 
 def read_progress(tx: Transaction, meeting: Meeting) -> Progress:
-    """How far a meeting has come. A night finishes the item that the room was at."""
+    """Returns the current, coming and finished items. An item counts as finished once a night has passed."""
     progress = find_progress(list_agenda_items(tx, meeting))
     item = progress.current
     if item and has_night_passed(expect(item.begun_at), tx.now, tx.sessions.of_meeting(meeting.id)):
@@ -52,7 +53,7 @@ def read_progress(tx: Transaction, meeting: Meeting) -> Progress:
 
 
 def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
-    """The item that the room is at; None before the first item, and while no session is held."""
+    """Returns the item that the meeting is at, or None before the first item and outside the sessions."""
     meeting = tx.meetings.get(meeting_id) if meeting_id is not None else None
     if meeting is None or not is_under_way(meeting, tx.now):
         return None
@@ -64,8 +65,11 @@ def find_current_item(tx: Transaction, meeting_id: int | None) -> Item | None:
     return read_progress(tx, meeting).current
 
 
-def list_times_of_work(tx: Transaction, meeting: Meeting) -> list[datetime]:
-    """When the room began its items, and when it noted, decided or asked something."""
+def list_activity_times(tx: Transaction, meeting: Meeting) -> list[datetime]:
+    """Returns the times at which the meeting began an item, or recorded a note, decision or action item.
+
+    The opening times of votes that were started during an item are included.
+    """
     times = (
         *(item.begun_at for item in tx.agenda.of_meeting(meeting.id)),
         *(entry.saved_at or entry.at for entry in tx.decisions.of_meeting(meeting.id)),
@@ -76,7 +80,10 @@ def list_times_of_work(tx: Transaction, meeting: Meeting) -> list[datetime]:
 
 
 def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, Proceedings]:
-    """The proceedings by the id of each item on the agenda. The key None has those without such an item."""
+    """Returns the proceedings by the id of each agenda item.
+
+    The key None has those that belong to no item.
+    """
     items = list_agenda_items(tx, meeting)
     item_ids = {item.id for item in items}
     by_source = {item.source: item.id for item in items}
@@ -87,7 +94,7 @@ def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, P
     def locate_vote(vote: Vote) -> int | None:
         return by_source.get(Source(SourceKind.VOTE, vote.id)) or locate(vote)
 
-    discussion = _group_by_item(list_discussion(tx, meeting), locate)
+    discussion = _group_by_item(list_discussion_notes(tx, meeting), locate)
     decisions = _group_by_item(list_decisions(tx, meeting), locate)
     votes = _group_by_item(list_votes_held(tx, meeting), locate_vote)
     actions = _group_by_item(tx.actions.of_meeting(meeting.id), locate)
@@ -97,8 +104,8 @@ def read_proceedings(tx: Transaction, meeting: Meeting) -> Mapping[int | None, P
     }
 
 
-def _group_by_item(matters: Iterable[T], locate: Callable[[T], int | None]) -> Mapping[int | None, list[T]]:
+def _group_by_item(records: Iterable[T], locate: Callable[[T], int | None]) -> Mapping[int | None, list[T]]:
     groups: defaultdict[int | None, list[T]] = defaultdict(list)
-    for matter in matters:
-        groups[locate(matter)].append(matter)
+    for record in records:
+        groups[locate(record)].append(record)
     return groups

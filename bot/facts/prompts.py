@@ -1,4 +1,4 @@
-"""What the senders of private messages share: how long news lasts, replanning, and the secretaries."""
+"""Small helpers for code that sends private messages: their lifetime, replanning, and the secretaries."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from datetime import timedelta
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
-NEWS_FOR = timedelta(days=7)
-"""How long a result, an outcome or published minutes are news."""
+NEWS_LIFETIME = timedelta(days=7)
+"""How long a result, an outcome or published minutes are recent enough to send a message about them."""
 
 
 def replan_prompts(tx: Transaction) -> None:
-    """Makes the planning timer due. Most writes do that by themselves; see `store/reminder_sources.py`."""
+    """Makes the reminder planner run soon. Most writes cause that anyway; see `store/reminder_sources.py`."""
     tx.timers.ensure_due_by(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, tx.now)
 
 

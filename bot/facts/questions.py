@@ -1,4 +1,11 @@
-"""What a private message asks, so that typed words can answer it."""
+"""Records what Plenary's last private message asked, so that a typed reply can answer it.
+
+`find_question` extracts a `Question` from a card or form. It is stored for the reader's account, and the
+parser uses it to understand a button's label, a “yes”, or a free text.
+
+A proposal is a request to confirm something, usually the reader's own last message. A typed “yes” presses its
+main button, and a “no” drops it.
+"""
 
 from __future__ import annotations
 
@@ -10,24 +17,33 @@ from typing import Any
 from bot.requests import Reply
 from bot.views import Button, Card, Choice, Divider, Form, Style, TextAnswer
 
-FRESH = timedelta(hours=1)
+PROPOSAL_LIFETIME = timedelta(hours=1)
 """For this long, a typed “yes” presses the button of a proposal."""
-NEVER_MIND = Button("", "never mind")
-"""What a “no” does to a proposal that has no button for it."""
-_CASTING = frozenset({"vote", "fill", "change"})
+NEVER_MIND_BUTTON = Button("", "never mind")
+"""What a “no” presses if the proposal has no button for it."""
+_BALLOT_COMMANDS = frozenset({"vote", "fill", "change"})
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
+    """The ways in which a typed reply can answer a message."""
+
     buttons: tuple[Button, ...] = ()
-    """typing a label means its button"""
+    """The buttons that can be pressed by typing their label. Those that erase something are left out."""
     proposed: Button | None = None
-    """the filled button of a proposal"""
+    """The main button of a proposal."""
     no: Button | None = None
-    """drops the proposal. It is gone once the proposal is old or another question has come"""
+    """The button that drops the proposal.
+
+    None once the proposal is old or another question has been asked.
+    """
     text: TextAnswer | None = None
+    """The command and field that receive a free text."""
     vote: str = ""
-    """the number and stamp of its vote; choices may be secret and are not stored"""
+    """The id and stamp (check code) of the message's vote, or "".
+
+    Choices may be secret, and are not stored.
+    """
 
     @property
     def awaits_confirmation(self) -> bool:
@@ -40,29 +56,44 @@ class Question:
         return self.text is not None
 
     @property
-    def takes_yes(self) -> bool:
-        """Whether a typed “yes” may press the proposal's button. One that erases something needs a press."""
+    def accepts_typed_yes(self) -> bool:
+        """Whether a typed “yes” may press the proposal's button.
+
+        One that erases something needs a real press.
+        """
         return self.no is not None and self.proposed in self.buttons
 
     def expire(self) -> Question:
+        """Returns the question without its pending confirmation, so that a “yes” no longer accepts it."""
         return replace(self, no=None)
 
-    def overtake(self, card: Card) -> Question:
-        """What is asked after Plenary has sent this card by itself. A mere notice changes little."""
-        sent = find_question(Reply(card))
-        if not (sent.buttons or sent.text or sent.vote):
+    def supersede_with(self, card: Card) -> Question:
+        """Returns the question that applies after Plenary has sent this card unprompted.
+
+        A card that asks nothing leaves the question as it is. Any other replaces it, and ends a pending
+        confirmation.
+        """
+        new_question = find_question(Reply(card))
+        if not (new_question.buttons or new_question.text or new_question.vote):
             return self
-        return replace(sent, proposed=self.proposed, no=None)
+        return replace(new_question, proposed=self.proposed, no=None)
 
     def dump(self) -> str:
-        """The unused fifth place keeps it readable for the previous version."""
-        lists = (self.buttons, filter(None, [self.proposed]), filter(None, [self.no]))
-        buttons = ([(button.label, button.command, button.args) for button in some] for some in lists)
+        """Serialises the question as a JSON list.
+
+        The fifth element is unused, and keeps the list readable for the previous release.
+        """
+        button_lists = (self.buttons, filter(None, [self.proposed]), filter(None, [self.no]))
+        buttons = (
+            [(button.label, button.command, button.args) for button in button_list]
+            for button_list in button_lists
+        )
         text = self.text and (self.text.command, self.text.field, self.text.args)
         return json.dumps([*buttons, text, None, self.vote], ensure_ascii=False, separators=(",", ":"))
 
 
 def load_question(stored: str) -> Question:
+    """Parses the result of `Question.dump`. An empty text gives a question that asks nothing."""
     if not stored:
         return Question()
     buttons, proposed, no, text, _, vote = json.loads(stored)
@@ -80,35 +111,43 @@ def _load_buttons(rows: list[Any]) -> tuple[Button, ...]:
 
 
 def find_question(reply: Reply) -> Question:
-    """What an answer or a message asks. It is a proposal if it `is_question`, or says what a no does."""
+    """Returns what a reply or message asks.
+
+    It is a proposal if the reply `is_question`, or if its card has a button for “no”.
+    """
     card = reply.view
     if isinstance(card, Form):
         return _find_in_form(card, is_proposal=reply.is_question)
-    ballots = [b for b in card.buttons if b.command in _CASTING and (b.command != "vote" or b.args[1:])]
-    votes = {button.args[0] for button in ballots if button.args}
-    others = [button for button in card.buttons if button not in ballots and not button.url]
-    filled = [button for button in others if button.style in (Style.PRIMARY, Style.DANGER)]
+    # A `vote` button without a choice only shows the vote, so it is not a ballot button.
+    ballot_buttons = [
+        b for b in card.buttons if b.command in _BALLOT_COMMANDS and (b.command != "vote" or b.args[1:])
+    ]
+    votes = {button.args[0] for button in ballot_buttons if button.args}
+    other_buttons = [button for button in card.buttons if button not in ballot_buttons and not button.url]
+    highlighted = [button for button in other_buttons if button.style in (Style.PRIMARY, Style.DANGER)]
     no = card.asks.no if card.asks else None
     is_proposal = reply.is_question or no is not None
     return Question(
-        tuple(_strip(button) for button in others if button.style is not Style.DANGER),
-        _strip(filled[0]) if filled and is_proposal else None,
-        _strip(no or NEVER_MIND) if is_proposal else None,
+        tuple(_strip_style(button) for button in other_buttons if button.style is not Style.DANGER),
+        _strip_style(highlighted[0]) if highlighted and is_proposal else None,
+        _strip_style(no or NEVER_MIND_BUTTON) if is_proposal else None,
         card.asks.text if card.asks else None,
+        # The vote is recorded only if the card has a single one, and no divider between several parts.
         votes.pop() if len(votes) == 1 and not any(isinstance(part, Divider) for part in card.body) else "",
     )
 
 
 def _find_in_form(form: Form, *, is_proposal: bool) -> Question:
-    if is_proposal:  # it has a text or a choice to look at, so a word does not send it
-        return Question(no=NEVER_MIND)
+    """Returns what a form asks. Only the form for an update can be answered by typing its text."""
+    if is_proposal:  # it has a text or a choice to review, so a typed “yes” does not submit it
+        return Question(no=NEVER_MIND_BUTTON)
     if form.command != "update" or not form.inputs:
         return Question()
-    chosen = (one for one in form.inputs if isinstance(one, Choice) and one.name == "group")
-    group = tuple((one.name, one.value) for one in chosen if one.value)
-    return Question(text=TextAnswer("preview-update", "text", group))
+    group_fields = (field for field in form.inputs if isinstance(field, Choice) and field.name == "group")
+    group_args = tuple((field.name, field.value) for field in group_fields if field.value)
+    return Question(text=TextAnswer("preview-update", "text", group_args))
 
 
-def _strip(button: Button) -> Button:
-    """The button as it is stored, without its look."""
+def _strip_style(button: Button) -> Button:
+    """Returns the button as it is stored, with only its label, command and arguments."""
     return Button(button.label, button.command, button.args)

@@ -1,4 +1,9 @@
-"""The quorum of a running meeting. The screen and the votes of a club's room both use `count_present`."""
+"""Counts the voters who are present at a running meeting, and how many its quorum needs.
+
+The meeting's screen and the votes in a club's room both use `count_present`. The roll is the set of eligible
+voting units; related organisations count as one unit. A mark is one record of attendance, from a check-in or
+a roll-call.
+"""
 
 from __future__ import annotations
 
@@ -13,30 +18,37 @@ from bot.domain.profiles import Roll
 from bot.domain.votes.quorum import Gathering, count_needed
 from bot.domain.votes.rolls import as_unit, find_top_organisation
 from bot.facts.closed_accounts import list_locked_out_units
-from bot.facts.hall import is_show_of_hands, list_early_leavers, list_in_room, list_marks_with_voters
+from bot.facts.hall import is_show_of_hands, list_early_leavers, list_marks_with_voters, list_present_now
 from bot.facts.meeting_quorum import count_quorum
 from bot.facts.meetings import list_votes_held
 from bot.facts.votes import list_plenary_units
 from bot.ports import Transaction
 
-_RECENT = timedelta(hours=1)
+_RECENT_VOTE_WINDOW = timedelta(hours=1)
+"""For how long after its end the turnout of a show of hands counts as evidence of presence."""
 
 
 def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
-    """How many voters are there now, and how many the meeting needs. A club counts against all members."""
-    usual = next(iter(tx.community.plenary_profiles), None)
+    """Returns how many voters are present now, how many are eligible, and how many the meeting needs.
+
+    In a club all members are eligible, whether or not they have signed up.
+    """
+    usual_profile = next(iter(tx.community.plenary_profiles), None)
     roll = _list_roll(tx, meeting)
     if tx.community.is_club and tx.attendance.of_meeting(meeting.id):
-        here = _count_on_roll(tx, list_in_room(tx, meeting), roll)
+        present_count = _count_on_roll(tx, list_present_now(tx, meeting), roll)
     else:
-        here = _estimate_present(tx, meeting, roll)
-    return Gathering(here, len(roll), count_needed(usual.quorum, len(roll)) if usual else 0)
+        present_count = _estimate_present(tx, meeting, roll)
+    return Gathering(
+        present_count, len(roll), count_needed(usual_profile.quorum, len(roll)) if usual_profile else 0
+    )
 
 
 def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
-    """The numbers for a decision that is recorded now; None if attendance was not taken.
+    """Returns the numbers for a decision that is recorded now, or None if attendance was not taken.
 
-    After the meeting it counts everybody who attended, because those who left may have been there for it.
+    After the meeting it counts everybody who attended, because those who left may have been present for the
+    decision.
     """
     if not tx.attendance.of_meeting(meeting.id):
         return None
@@ -47,41 +59,52 @@ def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
 
 
 def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
-    """A club counts its fullest session by the rule and the members of that day, as its minutes do."""
-    if held := count_quorum(tx, meeting):
-        most = max((session.present for session in held.sessions if session), default=0)
-        return Gathering(most, held.eligible, held.needed)
+    """Counts everybody who attended a meeting that is over.
+
+    A club counts its fullest session, by the rule and the members of that day, as its minutes do.
+    """
+    if quorum_count := count_quorum(tx, meeting):
+        max_present = max((session.present for session in quorum_count.sessions if session), default=0)
+        return Gathering(max_present, quorum_count.eligible, quorum_count.needed)
     attendees = list_present(list_marks_with_voters(tx, meeting))
     return replace(count_present(tx, meeting), present=_count_on_roll(tx, attendees, _list_roll(tx, meeting)))
 
 
 def _list_roll(tx: Transaction, meeting: Meeting) -> set[str]:
-    usual = next(iter(tx.community.plenary_profiles), None)
-    kind = usual.roll if usual else Roll.SIGNED_UP
-    units = list_plenary_units(tx, Roll.EVERYBODY if tx.community.is_club else kind, meeting.id)
+    """Returns the ids of the units that count for the meeting's quorum."""
+    usual_profile = next(iter(tx.community.plenary_profiles), None)
+    roll_kind = usual_profile.roll if usual_profile else Roll.SIGNED_UP
+    units = list_plenary_units(tx, Roll.EVERYBODY if tx.community.is_club else roll_kind, meeting.id)
     return {unit.id for unit in units} - list_locked_out_units(tx)
 
 
 def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
-    """Counts who was marked or has voted at the current session; during a break, at any session.
+    """Counts the units that were marked or have voted at the current session; during a break, at any session.
 
-    Those who have left do not count.
+    Those that have left do not count.
     """
-    running = {
+    running_ids = {
         session.id for session in tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(tx.now)
     }
     marks = list_marks_with_voters(tx, meeting)
-    present = list_present(mark for mark in marks if not running or mark.session_id in running)
-    gone = list_early_leavers(tx, meeting)
-    # A secret vote does not say who has voted, but at least so many are here.
+    present = list_present(mark for mark in marks if not running_ids or mark.session_id in running_ids)
+    leaver_ids = list_early_leavers(tx, meeting)
+    # A secret vote does not reveal who has voted, but its turnout is a lower bound for those present.
     turnouts = (
-        tx.ballots.count_turnout(vote.id).cast - _count_on_roll(tx, gone, set(vote.rule.units))
+        tx.ballots.count_turnout(vote.id).cast - _count_on_roll(tx, leaver_ids, set(vote.rule.units))
         for vote in list_votes_held(tx, meeting)
-        if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - _RECENT
+        if is_show_of_hands(tx, vote) and vote.ended_at > tx.now - _RECENT_VOTE_WINDOW
     )
-    return max([_count_on_roll(tx, present - gone, roll), *turnouts])
+    return max([_count_on_roll(tx, present - leaver_ids, roll), *turnouts])
 
 
 def _count_on_roll(tx: Transaction, organisation_ids: frozenset[int], roll: set[str]) -> int:
+    """Counts the distinct voting units of these organisations that are on the roll."""
     organisations = tx.organisations.by_id()
-    return len({as_unit(find_top_organisation(one, organisations)).id for one in organisation_ids} & roll)
+    return len(
+        {
+            as_unit(find_top_organisation(organisation_id, organisations)).id
+            for organisation_id in organisation_ids
+        }
+        & roll
+    )

@@ -1,4 +1,9 @@
-"""Everybody whom a secretary can mark as present: the participants, and all other members."""
+"""Lists everybody whom a secretary can mark as present: the participants, and all other members.
+
+The list has one entry for each organisation, and one for each of its people. In a club, each person is stored
+as an organisation, and has only that entry. A `Mark` is one record of attendance; an open ballot during a
+session also counts as one. A `Party` has the marks of one organisation.
+"""
 
 from __future__ import annotations
 
@@ -22,17 +27,18 @@ class Entry:
 
     organisation: Organisation
     person_id: int | None
-    """only for one of an organisation's people"""
+    """Set only for one of an organisation's people."""
     name: str
     answer: Presence | None
-    """what they have signed up for; absent after an apology"""
+    """How they have signed up to attend. `ABSENT` after an apology, and None without an answer."""
     presence: Presence | None
+    """Their recorded presence, or None if they are not marked."""
     has_left: bool
     has_voted: bool
 
     @property
     def key(self) -> str:
-        """Its value in forms and buttons."""
+        """Identifies the entry in forms and buttons: "p7" for a person, "#3" for an organisation."""
         return f"p{self.person_id}" if self.person_id else f"#{self.organisation.id}"
 
     @property
@@ -45,16 +51,17 @@ class Entry:
 
     @property
     def is_awaited(self) -> bool:
-        """Whether they have signed up and have no mark yet. A mark or check-in says more than a sign-up."""
+        """Whether they have signed up and are not marked yet. A mark or check-in overrides a sign-up."""
         return self.presence is None and self.answer not in (None, Presence.ABSENT)
 
     @property
     def expected_place(self) -> Presence:
+        """Online if they have signed up for that, and otherwise in the room."""
         return Presence.ONLINE if self.answer is Presence.ONLINE else Presence.IN
 
 
-def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> list[Entry]:
-    """The organisations and then their people, at one session or over all of them."""
+def list_roll_call_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> list[Entry]:
+    """Returns the organisations and then their people, for one session or, with None, for all of them."""
     parties = read_parties(tx, meeting)
     sessions = [session] if session else tx.sessions.of_meeting(meeting.id)
     session_ids = {one.id for one in sessions}
@@ -70,8 +77,8 @@ def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> 
         for one in list_participants(tx, meeting)
         if one.member_id and one.answer
     }
-    gone = list_early_leavers(tx, meeting, session)
-    voted = {ballot.organisation_id for ballot in ballots}
+    leaver_ids = list_early_leavers(tx, meeting, session)
+    voter_ids = {ballot.organisation_id for ballot in ballots}
     organisations = {
         one.id: Entry(
             one,
@@ -79,8 +86,8 @@ def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> 
             one.name,
             answers.get(one.person_id) if one.person_id else expected.get(one.id),
             presences.get(one.id),
-            one.id in gone,
-            one.id in voted,
+            one.id in leaver_ids,
+            one.id in voter_ids,
         )
         for one in tx.organisations.all_listed()
     }
@@ -89,6 +96,7 @@ def list_entries(tx: Transaction, meeting: Meeting, session: Session | None) -> 
 
 
 def _find_attendees(parties: Mapping[int, Party], sessions: Sequence[Session]) -> dict[int, Mark]:
+    """Returns the last mark of each person who attended one of these sessions, by member id."""
     attendees: dict[int, Mark] = {}
     for session in sessions:
         for party in parties.values():
@@ -104,25 +112,27 @@ def _list_people(
     attendees: Mapping[int, Mark],
     ballots: Sequence[Mark],
 ) -> Iterator[Entry]:
-    """Each person with the organisation that they had on the meeting's day."""
-    homes = {member_id: home for member_id, home, _ in tx.days.list_people(meeting.id) if home is not None}
-    voters = {ballot.member_id for ballot in ballots}
-    absent = {
+    """Yields each person, with the organisation that they had on the meeting's day."""
+    organisation_ids = {
+        member_id: home for member_id, home, _ in tx.days.list_people(meeting.id) if home is not None
+    }
+    voter_ids = {ballot.member_id for ballot in ballots}
+    absent_ids = {
         mark.member_id for mark in tx.attendance.of_meeting(meeting.id) if mark.presence is Presence.ABSENT
     }
     for member in tx.people.list_all_confirmed():
-        home = organisations.get(homes.get(member.id, 0))
+        home = organisations.get(organisation_ids.get(member.id, 0))
         if home is None or home.organisation.is_person:
             continue
         mark = attendees.get(member.id)
-        is_absent = member.id in absent or home.presence is Presence.ABSENT
-        unmarked = Presence.ABSENT if is_absent else None
+        is_absent = member.id in absent_ids or home.presence is Presence.ABSENT
+        default_presence = Presence.ABSENT if is_absent else None
         yield Entry(
             home.organisation,
             member.id,
             member.name,
             answers.get(member.id),
-            mark.presence if mark else unmarked,
+            mark.presence if mark else default_presence,
             mark is not None and (mark.has_left or home.has_left),
-            member.id in voters,
+            member.id in voter_ids,
         )

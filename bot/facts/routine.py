@@ -1,4 +1,12 @@
-"""Questions about the routine steps: whether Plenary takes one or a person must, and when."""
+"""Decides whether Plenary takes a routine step automatically or a person must, and when.
+
+If the community file says `runs_itself: yes`, Plenary takes four steps (`Routine`): it opens a draft vote at
+its agenda item (`OPEN`), makes a result final (`FINAL`), drafts the minutes (`DRAFT`) and publishes them
+(`PUBLISH`). The `subject_id` is a vote's id for the first two, and a meeting's for the others.
+
+Before `FINAL` and `PUBLISH` the secretaries get a `RoutineNotice`, so that they can stop the step. A step
+that is left to people has a "hold".
+"""
 
 from __future__ import annotations
 
@@ -17,12 +25,12 @@ from bot.facts.votes import has_missed_both_deadlines, is_ready_to_certify, read
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
-MOST_RESULTS = 1000
+MAX_RESULTS_SEARCHED = 1000
 """How many of the latest closed votes are searched for results that are not final."""
 
 
-def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> bool:
-    """Whether Plenary takes this step when its time has come. If not, a person must, or it is done."""
+def is_step_automatic(tx: Transaction, routine: Routine, subject_id: int) -> bool:
+    """Whether Plenary takes this step when it is due. If not, a person must, or it is already done."""
     if not tx.community.runs_itself:
         return False
     if routine is Routine.OPEN:
@@ -39,6 +47,7 @@ def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> boo
     minutes = tx.minutes.get(subject_id)
     if routine is Routine.DRAFT:
         return minutes is None and _is_recent(tx, meeting)
+    # The step is `PUBLISH`. It is left to a person if outages hit both deadlines of the last review.
     if minutes and any(has_missed_both_deadlines(tx, read_vote(tx, call)) for call in minutes.calls[-1:]):
         return False
     return minutes is None or minutes.number is None
@@ -46,29 +55,36 @@ def will_plenary_take(tx: Transaction, routine: Routine, subject_id: int) -> boo
 
 def waits_for_certifier(tx: Transaction, vote: Vote) -> bool:
     """Whether a result can be made final now, and a person has to do that."""
-    return is_ready_to_certify(tx, vote) and not will_plenary_take(tx, Routine.FINAL, vote.id)
+    return is_ready_to_certify(tx, vote) and not is_step_automatic(tx, Routine.FINAL, vote.id)
 
 
 def _is_unchallenged(tx: Transaction, vote: Vote) -> bool:
-    """A result that was ever challenged stays with the secretariat, whatever the decision was."""
+    """Whether a result still has to be made final, and was never challenged.
+
+    A result that was ever challenged is left to the secretariat, however the challenge was decided.
+    """
     if not vote.rule.certified or is_final(vote):
         return False
     return all(step.kind is not StepKind.CHALLENGED for step in tx.vote_history.steps(vote.id))
 
 
 def _is_recent(tx: Transaction, meeting: Meeting) -> bool:
-    """Meetings that are long over get no votes or minutes if a community begins to run itself."""
+    """Whether the deadline for the meeting's minutes has not passed.
+
+    When a community turns `runs_itself` on, meetings that are long over must not get votes or minutes.
+    """
     return tx.now <= meeting.ends_at + tx.community.phases.record
 
 
 def _will_open(tx: Transaction, vote: Vote) -> bool:
+    """Whether Plenary opens this draft at its agenda item, and that item is not finished yet."""
     items = list_agenda_items(tx, read_meeting(tx, vote.meeting_id)) if vote.meeting_id else []
     item = find_vote_item(items, vote)
     return item is not None and opens_with_item(tx, item) and item.id not in find_progress(items).done_ids
 
 
 def opens_with_item(tx: Transaction, item: Item) -> bool:
-    """Whether Plenary opens the item's own vote when the room arrives there."""
+    """Whether Plenary opens the item's own vote when the meeting reaches the item."""
     if not tx.community.runs_itself or item.source is None or item.source.kind is not SourceKind.VOTE:
         return False
     vote = read_vote(tx, item.source.id)
@@ -81,7 +97,11 @@ def opens_with_item(tx: Transaction, item: Item) -> bool:
 
 
 def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
-    """Whether the room has ended its meeting without a vote, or the time for that vote has passed too."""
+    """Whether it is too late to open a vote automatically, because its meeting is over.
+
+    If nobody ended the meeting or began an item, it is too late only once the vote's usual duration has
+    passed too.
+    """
     if is_under_way(meeting, tx.now):
         return False
     if meeting.adjourned_at or find_progress(list_agenda_items(tx, meeting)).current:
@@ -91,28 +111,34 @@ def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
 
 
 def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
-    """Whether Plenary could not open a vote. If the meeting has been postponed since, it tries again."""
+    """Whether Plenary has tried and failed to open a vote.
+
+    If the meeting was postponed since, it tries again.
+    """
     held_at = tx.routine.find_hold_time(Routine.OPEN, vote.id)
     return held_at is not None and held_at >= meeting.starts_at - CHECK_IN_WINDOW
 
 
 def find_vote_item(items: Iterable[Item], vote: Vote) -> Item | None:
+    """Returns the vote's own item among these agenda items, if it has one."""
     return next((item for item in items if item.source == Source(SourceKind.VOTE, vote.id)), None)
 
 
 def list_routine_steps(tx: Transaction) -> list[RoutineStep]:
-    """The steps that Plenary will take and whose time is known, the earliest first."""
+    """Returns the steps that Plenary will take and whose time is known, the earliest first."""
     if not tx.community.runs_itself:
         return []
-    steps = (step for step in _list_candidates(tx) if will_plenary_take(tx, step.routine, step.subject_id))
+    steps = (
+        step for step in _list_possible_steps(tx) if is_step_automatic(tx, step.routine, step.subject_id)
+    )
     return sorted(steps, key=lambda step: (step.at, step.subject_id))
 
 
-def _list_candidates(tx: Transaction) -> Iterator[RoutineStep]:
+def _list_possible_steps(tx: Transaction) -> Iterator[RoutineStep]:
     for meeting in (*tx.meetings.list_ended(tx.now - tx.community.phases.record), *tx.meetings.upcoming()):
         yield from _list_openings(tx, meeting)
         yield RoutineStep(Routine.DRAFT, meeting.id, meeting.ends_at)
-    for vote in tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True):
+    for vote in tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MAX_RESULTS_SEARCHED, latest=True):
         if not is_final(vote) and (until := find_challenge_deadline(vote, tx.vote_history.steps(vote.id))):
             yield RoutineStep(Routine.FINAL, vote.id, until)
     for minutes in tx.minutes.list_latest():
@@ -127,7 +153,10 @@ def _list_openings(tx: Transaction, meeting: Meeting) -> Iterator[RoutineStep]:
 
 
 def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> RoutineNotice | None:
-    """A notice from before a restored backup does not count, because its answer may be lost."""
+    """Returns the notice that announced a step, if any.
+
+    A notice from before a restored backup does not count, because the answer to it may be lost.
+    """
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) == (routine, subject_id):
             backed_up_at = tx.epochs.get_current().backed_up_at
@@ -136,10 +165,11 @@ def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> RoutineNo
 
 
 def is_announced(tx: Transaction, routine: Routine, subject_id: int) -> bool:
-    return find_notice(tx, routine, subject_id) is not None and will_plenary_take(tx, routine, subject_id)
+    """Whether Plenary has announced a step and is still going to take it."""
+    return find_notice(tx, routine, subject_id) is not None and is_step_automatic(tx, routine, subject_id)
 
 
-def wake_routine(tx: Transaction) -> None:
+def replan_routine_steps(tx: Transaction) -> None:
     """Plans the routine steps again. Call it after a change that may add or remove one."""
     if tx.community.runs_itself:
         tx.timers.ensure_due_by(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, tx.now)

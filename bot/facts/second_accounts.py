@@ -1,6 +1,7 @@
-"""Teams accounts that have the email address of another member, and how the two can be joined (RULES §2).
+"""Finds Teams accounts that have another member's email address, and how to merge the two (RULES §2).
 
-A tenant's administrator can give an account any address, so the address alone proves nothing.
+A tenant's administrator can give an account any address, so the address alone proves nothing. Either the
+newcomer proves it with a code that Plenary sends by email, or a secretary decides.
 """
 
 from __future__ import annotations
@@ -15,10 +16,10 @@ from bot.facts.merging import find_merging_obstacle
 from bot.facts.people import find_account_owner
 from bot.ports import Transaction
 
-CODE_MAIL = "mail-account-code"
-"""The name of the email with the code."""
-KEPT_APART = "accounts-kept-apart"
-"""The event with which a secretary says that they are two people."""
+CODE_EMAIL_KIND = "mail-account-code"
+"""The name of the notification that emails the code."""
+KEPT_APART_EVENT = "accounts-kept-apart"
+"""The log event with which a secretary records that the two are different people."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,13 +32,17 @@ class SecondAccount:
 
     @property
     def subject(self) -> str:
+        """Identifies the pair in the log."""
         return join_key(Key.MEMBER.of(self.newcomer.id), self.known.id)
 
 
 def list_second_accounts(tx: Transaction, member: Member) -> list[SecondAccount]:
-    """One entry for each other member whose address this member's Teams account has."""
+    """Returns one entry for each other member who has this member's address and may be the same person.
+
+    The list is empty unless this member has a Teams account.
+    """
     accounts = tx.accounts.of_member(member.id) if member.mail else ()
-    account = next((one for one in accounts if one.key.platform is Platform.TEAMS), None)
+    account = next((identity for identity in accounts if identity.key.platform is Platform.TEAMS), None)
     if account is None or account.is_closed:
         return []
     others = (other for other in tx.people.find_by_email(member.mail) if other.id != member.id)
@@ -46,49 +51,64 @@ def list_second_accounts(tx: Transaction, member: Member) -> list[SecondAccount]
 
 
 def _is_in_doubt(tx: Transaction, pair: SecondAccount) -> bool:
+    """Whether the two may be the same person, although the address alone does not settle that."""
     newcomer = pair.newcomer
     known = pair.known
     has_account = bool(tx.accounts.of_member(known.id))
     if not known.is_in_community or newcomer.community_roles:
         return False
-    if newcomer.is_in_community:  # a club takes everybody of its tenant in at once
-        may_be_one = tx.community.is_club or known.organisation_id in (None, newcomer.organisation_id)
-        return may_be_one and has_account and known.id < newcomer.id
-    owner = find_account_owner(tx, pair.account)
+    if newcomer.is_in_community:  # a club admits everybody from its tenant immediately
+        may_be_same_person = tx.community.is_club or known.organisation_id in (None, newcomer.organisation_id)
+        return may_be_same_person and has_account and known.id < newcomer.id
+    tenant_owner_id = find_account_owner(tx, pair.account)
     return (
-        compare_members(newcomer, known, has_account=has_account, workspace_owner_id=owner)
+        compare_members(newcomer, known, has_account=has_account, workspace_owner_id=tenant_owner_id)
         is not Likeness.SAME
     )
 
 
 def is_kept_apart(tx: Transaction, pair: SecondAccount) -> bool:
-    return tx.log.has_event(KEPT_APART, pair.subject)
+    return tx.log.has_event(KEPT_APART_EVENT, pair.subject)
 
 
-def find_provable(tx: Transaction, member: Member) -> SecondAccount | None:
-    """The member's second account, if a code by email is enough to join it to the first."""
+def find_provable_account(tx: Transaction, member: Member) -> SecondAccount | None:
+    """Returns the member's second account, if a code by email is enough to merge it with the first."""
     pairs = list_second_accounts(tx, member)
     if len(pairs) != 1:
         return None
     (pair,) = pairs
     known = pair.known
     accounts = tx.accounts.of_member(member.id)
-    owners = {find_account_owner(tx, account) for account in accounts}
-    is_foreign = not owners <= {None, known.organisation_id}
-    is_proven = fold_text(tx.mailboxes.get(known.id).address) == fold_text(member.mail)
-    if known.community_roles or is_foreign or not is_proven or find_merging_obstacle(tx, member, known):
+    tenant_owner_ids = {find_account_owner(tx, account) for account in accounts}
+    is_in_foreign_tenant = not tenant_owner_ids <= {None, known.organisation_id}
+    is_address_verified = fold_text(tx.mailboxes.get(known.id).address) == fold_text(member.mail)
+    if (
+        known.community_roles
+        or is_in_foreign_tenant
+        or not is_address_verified
+        or find_merging_obstacle(tx, member, known)
+    ):
         return None
     return pair
 
 
 def can_get_code(tx: Transaction, member: Member, *, mails: bool) -> bool:
-    """Whether Plenary offers to email a code. It counts the emails to the address, whoever has asked."""
-    pair = find_provable(tx, member) if mails else None
-    return pair is not None and len(tx.deliveries.list_about((CODE_MAIL,), pair.known.id)) < MAX_ACCOUNT_CODES
+    """Whether Plenary offers to email a code. `mails` is whether it can send email at all.
+
+    The limit counts all such emails to the address, no matter who asked for them.
+    """
+    pair = find_provable_account(tx, member) if mails else None
+    return (
+        pair is not None
+        and len(tx.deliveries.list_about((CODE_EMAIL_KIND,), pair.known.id)) < MAX_ACCOUNT_CODES
+    )
 
 
 def list_undecided_accounts(tx: Transaction, member: Member, *, mails: bool) -> list[SecondAccount]:
-    """Those that need a secretary. A confirmed newcomer always does, because they may have a second vote."""
+    """Returns the second accounts about which a secretary has to decide.
+
+    This always applies to a confirmed newcomer, because they may have a second vote.
+    """
     if not member.is_in_community and can_get_code(tx, member, mails=mails):
         return []
     return list_second_accounts(tx, member)

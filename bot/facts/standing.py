@@ -1,4 +1,11 @@
-"""Questions about standing: what each organisation has done in a group, and whether it is active there."""
+"""Collects what each organisation has done in a group, and derives its standing from that.
+
+The standing is active, at risk or inactive; an inactive organisation cannot vote in the group. It stays
+active through acts: an update, a ballot, a call, or attendance at a meeting. An `Engagement` has one
+organisation's recent acts in one group, and its earlier changes of standing.
+
+Acts are stored by unit, which is the id of a voter: "o5" for an organisation, "m7" for a person.
+"""
 
 from __future__ import annotations
 
@@ -38,8 +45,8 @@ from bot.views import Spans, Strong, Style, Text
 
 K = TypeVar("K")
 T = TypeVar("T")
-LOOKED_BACK = 2
-"""Counts and charts look back this many times the period of the rule."""
+LOOK_BACK_FACTOR = 2
+"""Counts and charts cover this multiple of the period in which an organisation must act."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,46 +55,57 @@ class Period:
 
     ends_at: datetime
     meeting: Meeting | None = None
-    """None if no meeting is planned"""
+    """The meeting with which the period ends, or None if none is planned."""
 
 
 def list_groups_with_standing(tx: Transaction) -> list[Group]:
-    """The groups that count who takes part. Only organisations can lose their vote by silence."""
+    """Returns the groups that track participation.
+
+    A club has none: only organisations can become inactive.
+    """
     return list(filter(has_standing, tx.groups.all())) if has_organisations(tx) else []
 
 
 def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, Engagement]:
+    """Returns the engagement of each organisation that is represented in a group, by its id."""
     organisations = tx.organisations.by_id()
     representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
-    since = tx.now - LOOKED_BACK * tx.community.standing.within
+    since = tx.now - LOOK_BACK_FACTOR * tx.community.standing.within
     acts = (*tx.standings.list_acts(group_id, since), *_list_attendances(tx, since, tx.attendance.of_meeting))
-    done = _group_by(acts, lambda act: act.unit)
+    acts_by_unit = _group_by(acts, lambda act: act.unit)
     steps = _group_by(tx.standings.steps(group_id), lambda step: step.organisation_id)
     absences = tx.absences.of_group(group_id)
     return {
         organisation_id: _build_engagement(
-            members, _list_units(members, organisations), done, steps[organisation_id], absences
+            memberships,
+            _list_units(memberships, organisations),
+            acts_by_unit,
+            steps[organisation_id],
+            absences,
         )
-        for organisation_id, members in _group_by(representatives, lambda m: m.organisation_id).items()
+        for organisation_id, memberships in _group_by(representatives, lambda m: m.organisation_id).items()
     }
 
 
 def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Engagement | None:
-    """The same for one organisation, without reading the others. None if it is not represented."""
-    members = tx.memberships.list_representatives(group_id, organisation_id)
-    if not members:
+    """Returns one organisation's engagement without reading the others, or None if it is not represented."""
+    memberships = tx.memberships.list_representatives(group_id, organisation_id)
+    if not memberships:
         return None
-    units = _list_units(members, tx.organisations.of_unit(organisation_id))
-    since = tx.now - LOOKED_BACK * tx.community.standing.within
-    attended = _list_attendances(
+    units = _list_units(memberships, tx.organisations.of_unit(organisation_id))
+    since = tx.now - LOOK_BACK_FACTOR * tx.community.standing.within
+    attendances = _list_attendances(
         tx, since, lambda meeting_id: tx.attendance.of_organisation(meeting_id, organisation_id)
     )
-    done = _group_by((*tx.standings.list_acts(group_id, since, units), *attended), lambda act: act.unit)
+    acts_by_unit = _group_by(
+        (*tx.standings.list_acts(group_id, since, units), *attendances), lambda act: act.unit
+    )
     steps = tx.standings.steps(group_id, organisation_id)
-    return _build_engagement(members, units, done, steps, tx.absences.of_group(group_id))
+    return _build_engagement(memberships, units, acts_by_unit, steps, tx.absences.of_group(group_id))
 
 
 def find_own_engagements(tx: Transaction, organisation: Organisation) -> dict[Group, Engagement]:
+    """Returns an organisation's engagement in each of its groups that tracks participation."""
     groups = list_groups_with_standing(tx)
     engagements = ((group, find_engagement(tx, group.id, organisation.id)) for group in groups)
     return {group: engagement for group, engagement in engagements if engagement}
@@ -103,37 +121,48 @@ def _group_by(values: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list
 def _list_attendances(
     tx: Transaction, since: datetime, read_marks: Callable[[int], Iterable[Mark]]
 ) -> Iterator[Act]:
-    """The organisations at each meeting that has begun. An attendance is dated by the meeting's start."""
+    """Yields an act for each organisation at each meeting that has begun, dated by the meeting's start.
+
+    `read_marks` returns the attendance records for a meeting's id.
+    """
     coming = tx.meetings.current_or_next()
     under_way = (coming,) if coming and coming.starts_at <= tx.now else ()
     for meeting in (*tx.meetings.list_ended(since), *under_way):
-        for organisation in list_present(read_marks(meeting.id)):
-            yield Act(organisation_unit(organisation), ActKind.ATTENDANCE, meeting.starts_at)
+        for organisation_id in list_present(read_marks(meeting.id)):
+            yield Act(organisation_unit(organisation_id), ActKind.ATTENDANCE, meeting.starts_at)
 
 
-def _list_units(members: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
-    """The units whose ballots count for an organisation: itself, its voting unit and its representatives."""
-    own = members[0].organisation_id
-    top = find_top_organisation(own, organisations).id
-    return {*map(organisation_unit, (own, top)), *(build_personal_voter(m.member_id).unit for m in members)}
+def _list_units(memberships: Sequence[Membership], organisations: Mapping[int, Organisation]) -> set[str]:
+    """Returns the units whose ballots count for an organisation.
+
+    These are the organisation itself, its topmost parent and its representatives, whose `memberships` are
+    given.
+    """
+    organisation_id = memberships[0].organisation_id
+    top_id = find_top_organisation(organisation_id, organisations).id
+    return {
+        *map(organisation_unit, (organisation_id, top_id)),
+        *(build_personal_voter(m.member_id).unit for m in memberships),
+    }
 
 
 def _build_engagement(
-    members: Sequence[Membership],
+    memberships: Sequence[Membership],
     units: Iterable[str],
-    done: Mapping[str, Sequence[Act]],
+    acts_by_unit: Mapping[str, Sequence[Act]],
     steps: Iterable[StandingStep],
     absences: Sequence[Absence],
 ) -> Engagement:
-    own = members[0].organisation_id
-    unit = organisation_unit(own)
-    acts = (a for u in units for a in done.get(u, ()) if a.kind is ActKind.BALLOT or u == unit)
+    organisation_id = memberships[0].organisation_id
+    own_unit = organisation_unit(organisation_id)
+    # Ballots count from all of these units, but other acts only from the organisation itself.
+    acts = (a for u in units for a in acts_by_unit.get(u, ()) if a.kind is ActKind.BALLOT or u == own_unit)
     return Engagement(
-        own,
-        min(m.since for m in members),
+        organisation_id,
+        min(m.since for m in memberships),
         tuple(sorted(acts, key=lambda act: act.at)),
         tuple(steps),
-        find_common_absences(absences, {m.member_id for m in members}) if absences else (),
+        find_common_absences(absences, {m.member_id for m in memberships}) if absences else (),
     )
 
 
@@ -141,37 +170,43 @@ def find_standing(tx: Transaction, engagement: Engagement) -> Standing:
     return calculate_standing(engagement, tx.community.standing, tx.meetings.current_or_next(), tx.now)
 
 
-def list_inactive(tx: Transaction, group_id: int) -> dict[int, Engagement]:
-    """The organisations that are inactive in a group, and therefore not on its roll."""
+def list_inactive_organisations(tx: Transaction, group_id: int) -> dict[int, Engagement]:
+    """Returns the engagements of the organisations that are inactive in a group, and so cannot vote there."""
     if not any(step.standing is Standing.INACTIVE for step in tx.standings.steps(group_id)):
         return {}
     engagements = find_group_engagements(tx, group_id)
     return {
-        organisation_id: e
-        for organisation_id, e in engagements.items()
-        if find_standing(tx, e) is Standing.INACTIVE
+        organisation_id: engagement
+        for organisation_id, engagement in engagements.items()
+        if find_standing(tx, engagement) is Standing.INACTIVE
     }
 
 
-def list_left_off(tx: Transaction, vote: Vote) -> dict[int, Engagement]:
-    """The organisations missing on the roll of a group's vote because they are inactive."""
-    return list_inactive(tx, vote.group_id) if vote.rule.body in (Body.GROUP, Body.PERSONS) else {}
+def list_excluded_as_inactive(tx: Transaction, vote: Vote) -> dict[int, Engagement]:
+    """Returns the engagements of the organisations that cannot take part in a group's vote as they are
+    inactive.
+    """
+    return (
+        list_inactive_organisations(tx, vote.group_id) if vote.rule.body in (Body.GROUP, Body.PERSONS) else {}
+    )
 
 
 def list_periods(tx: Transaction) -> tuple[Period, ...]:
-    """The periods up to each recent meeting and up to the next one, or up to now if none is planned."""
+    """Returns the periods up to each recent meeting and up to the next one, or up to now if none is
+    planned.
+    """
     coming = tx.meetings.current_or_next()
-    ended = tx.meetings.list_ended(tx.now - LOOKED_BACK * tx.community.standing.within)
+    ended = tx.meetings.list_ended(tx.now - LOOK_BACK_FACTOR * tx.community.standing.within)
     last = Period(coming.ends_at, coming) if coming else Period(tx.now)
     return (*(Period(meeting.ends_at, meeting) for meeting in ended), last)
 
 
 def list_disclosed_votes(tx: Transaction, engagements: Iterable[Engagement]) -> frozenset[int]:
-    """The votes among these acts whose results show who voted."""
-    numbers = {
+    """Returns the ids of the votes among these acts whose results show who voted."""
+    vote_ids = {
         act.vote_id for engagement in engagements for act in engagement.acts if act.vote_id is not None
     }
-    votes = (tx.votes.get(number) for number in numbers)
+    votes = (tx.votes.get(vote_id) for vote_id in vote_ids)
     return frozenset(
         v.id for v in votes if v and v.rule.secrecy is Secrecy.OPEN and v.state in COUNTED_STATES
     )

@@ -1,4 +1,4 @@
-"""A task of the secretariat, as Home, Secretariat and Meeting all show it."""
+"""Defines an entry in the secretariat's to-do list, which the pages Home, Secretariat and Meeting show."""
 
 from __future__ import annotations
 
@@ -10,23 +10,28 @@ from bot.domain.prompts.desk import TaskKind
 from bot.phrases import Localizer
 from bot.views import Button, Element, Spans, Style
 
-MOST_NAMES = 4
+MAX_LISTED_NAMES = 4
 
 
 @dataclass(frozen=True, slots=True)
 class Task:
+    """Something that a secretary has to do."""
+
     need: TaskKind
+    """The kind of task, which also orders tasks that are equally urgent."""
     title: str
     about: Spans = ()
+    """Details that follow the title."""
     until: datetime | None = None
+    """The deadline, if there is one."""
     buttons: tuple[Button, ...] = ()
-    """the first one does the task"""
+    """The first button carries out the task."""
     more: tuple[Element, ...] = ()
-    """a list, if each entry has its own button"""
+    """Further content, such as a list in which each entry has its own button."""
     meeting_id: int | None = None
-    """the meeting whose page also shows it"""
+    """The meeting whose page also shows the task."""
 
-    def say_deadline(self, now: datetime, l10n: Localizer) -> Spans:
+    def describe_deadline(self, now: datetime, l10n: Localizer) -> Spans:
         if self.until is None:
             return ()
         if self.need is TaskKind.REPORTS:
@@ -36,10 +41,11 @@ class Task:
         return l10n.say("Due {at}", at=self.until)
 
     def highlight(self) -> Task:
-        """The same task with its first button filled."""
+        """Returns the same task with its first button in the primary style."""
         filled = (replace(button, style=Style.PRIMARY) for button in self.buttons[:1])
         return replace(self, buttons=(*filled, *self.buttons[1:]))
 
 
-def join_names(names: Sequence[str], l10n: Localizer, most: int = MOST_NAMES) -> Spans:
-    return (l10n.join_some(names[:most], len(names)),)
+def join_names(names: Sequence[str], l10n: Localizer, limit: int = MAX_LISTED_NAMES) -> Spans:
+    """Lists the first `limit` names, and says how many more there are."""
+    return (l10n.join_some(names[:limit], len(names)),)

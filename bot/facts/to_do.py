@@ -1,4 +1,7 @@
-"""What a member has to do: votes, actions, reports, signing up and claims to confirm."""
+"""Collects what a member has to do: votes, action items, reports, signing up and claims to confirm.
+
+A member votes for a unit (an organisation, a seat or themselves), with the rank of delegate or alternate.
+"""
 
 from __future__ import annotations
 
@@ -14,58 +17,73 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Unit, Vote, VoteState
 from bot.facts.groups import list_reporting_groups
-from bot.facts.meetings import find_own_answer, is_asked_for
-from bot.facts.votes import find_own_ballot, stays_out
+from bot.facts.meetings import find_own_answer, have_reminders_begun
+from bot.facts.votes import find_own_ballot, is_unit_recused
 from bot.ports import Transaction
 
 
-def list_own_votes(tx: Transaction, member: Member, most: int = 50) -> Iterator[tuple[Vote, Unit, Rank]]:
-    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=most):
-        if acting := tx.voters.find_unit_of(vote, member.id):
-            yield vote, *acting
+def list_own_votes(tx: Transaction, member: Member, limit: int = 50) -> Iterator[tuple[Vote, Unit, Rank]]:
+    """Yields each open vote in which the member can vote, with their unit and rank."""
+    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=limit):
+        if unit_and_rank := tx.voters.find_unit_of(vote, member.id):
+            yield vote, *unit_and_rank
 
 
-def list_waiting_votes(tx: Transaction, member: Member) -> list[Vote]:
-    """The open votes in which a member has not voted yet for their unit."""
+def list_votes_awaiting_ballot(tx: Transaction, member: Member) -> list[Vote]:
+    """Returns the open votes in which a member has not voted yet.
+
+    Consensus calls need no ballot and are left out, as are votes from which the member's unit is recused.
+    """
     return [
         vote
         for vote, unit, rank in list_own_votes(tx, member)
         if vote.rule.kind is not Kind.CONSENSUS and find_own_ballot(tx, vote, unit, rank) is None
-        if not stays_out(tx, vote, unit)
+        if not is_unit_recused(tx, vote, unit)
     ]
 
 
 @dataclass(frozen=True, slots=True)
 class OpenDuties:
+    """What a member has to do, apart from voting."""
+
     registration: Meeting | None
-    """the next meeting, if they have not said whether they come"""
+    """The next meeting, if they have not said whether they come."""
     updates: Sequence[Group]
+    """The groups that they lead and that have no report for the next meeting."""
     actions: Sequence[ActionPoint]
     claims: Sequence[Claim]
-    """claims to work for an organisation whose delegate the member is"""
+    """Newcomers' claims to work for an organisation whose delegate the member is."""
 
 
 def find_open_duties(tx: Transaction, member: Member) -> OpenDuties:
-    """What a member has to do. For the next meeting only things about which reminders have begun."""
+    """Returns what a member has to do. Duties for the next meeting count once their reminders have begun."""
     meeting = tx.meetings.current_or_next()
-    registers = meeting and member.organisation_id is not None and is_asked_for(tx, meeting, "registration")
-    reports = meeting and is_asked_for(tx, meeting, "update")
-    led = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEAD_ROLES} if reports else ()
-    own = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
+    is_sign_up_due = (
+        meeting and member.organisation_id is not None and have_reminders_begun(tx, meeting, "registration")
+    )
+    are_reports_due = meeting and have_reminders_begun(tx, meeting, "update")
+    led_group_ids = (
+        {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEAD_ROLES}
+        if are_reports_due
+        else ()
+    )
+    delegations = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
     return OpenDuties(
-        meeting if meeting and registers and not find_own_answer(tx, meeting, member) else None,
+        meeting if meeting and is_sign_up_due and not find_own_answer(tx, meeting, member) else None,
         [
             g
             for g in list_reporting_groups(tx)
-            if meeting and g.id in led and not tx.updates.find_report(g.id, meeting.id)
+            if meeting and g.id in led_group_ids and not tx.updates.find_report(g.id, meeting.id)
         ],
         list_own_actions(tx, member),
-        [claim for d in own for claim in tx.claims.list_open(d.organisation_id)],
+        [claim for d in delegations for claim in tx.claims.list_open(d.organisation_id)],
     )
 
 
 def has_owner(tx: Transaction, action: ActionPoint) -> bool:
-    """Whether the person who got an action still works for the organisation for which they got it."""
+    """Whether an action item's assignee still works for the organisation that they had when it was
+    assigned.
+    """
     return action.organisation_id in (None, tx.people.member(action.member_id).organisation_id)
 
 

@@ -1,4 +1,8 @@
-"""What a club is offered only once it uses it. A community of organisations is offered nearly all."""
+"""Decides which optional features a community is offered in buttons, help and guesses.
+
+A club is offered a feature, such as sessions, venues or mandates, only once it has begun to use it. A
+coalition of organisations is offered nearly all of them from the start.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,10 @@ from bot.ports import Transaction
 
 
 def uses_focal_points(tx: Transaction) -> bool:
-    """Whether groups are expected to have one. Among organisations, they come from the advisory group."""
+    """Whether groups are expected to have a focal point.
+
+    In a coalition, these come from the advisory group.
+    """
     if has_organisations(tx):
         return any(group.kind is GroupKind.ADVISORY for group in tx.groups.all())
     return tx.memberships.is_role_held(Role.FOCAL_POINT)
@@ -34,24 +41,27 @@ def uses_seats(tx: Transaction) -> bool:
 
 
 def uses_mandates(tx: Transaction) -> bool:
-    """Whether members read about mandates and endorsement.
+    """Whether members are shown mandates and endorsements.
 
-    A community of people does so from its first mandate in force, or its first vote about an endorsement.
+    A club is shown them once it has a mandate in force, or a vote about an endorsement.
     """
     return not tx.community.is_club or bool(tx.mandates.map_current() or tx.votes.subjects())
 
 
 def elects_officers(tx: Transaction) -> bool:
-    """Organisations are elected to seats instead, with `call-election`."""
+    """Whether the community elects officers, as a club does. A coalition fills seats with `call-election`."""
     return tx.community.is_club
 
 
-def shows_codes(tx: Transaction) -> bool:
-    """Whether votes and minutes show their codes. Otherwise these are only where people check a result."""
+def shows_verification_codes(tx: Transaction) -> bool:
+    """Whether votes and minutes show their verification codes and fingerprints.
+
+    Otherwise these appear only where people verify a result.
+    """
     return has_organisations(tx)
 
 
-_COMMANDS: Mapping[Callable[[Transaction], bool], tuple[str, ...]] = {
+_COMMANDS_BY_FEATURE: Mapping[Callable[[Transaction], bool], tuple[str, ...]] = {
     uses_sessions: ("session", "add-session", "cancel-session"),
     uses_sites: ("site", "add-site", "change-site"),
     uses_outputs: ("output", "outputs"),
@@ -59,13 +69,15 @@ _COMMANDS: Mapping[Callable[[Transaction], bool], tuple[str, ...]] = {
     uses_mandates: ("mandate", "amend", "adopt"),
     elects_officers: ("elect",),
 }
-"""These commands work when somebody types them, so that a club can begin to use their subject."""
+"""The commands of each feature. They always work when typed, so that a club can begin to use the feature."""
 
 
-def is_unused(tx: Transaction, command: str) -> bool:
-    """Whether no button, help or guess leads to a command."""
-    return any(command in names and not is_used(tx) for is_used, names in _COMMANDS.items())
+def is_command_unused(tx: Transaction, command: str) -> bool:
+    """Whether a command belongs to an unused feature, so that no button, help or guess leads to it."""
+    return any(command in names and not is_used(tx) for is_used, names in _COMMANDS_BY_FEATURE.items())
 
 
-def list_unused(tx: Transaction) -> frozenset[str]:
-    return frozenset(name for is_used, names in _COMMANDS.items() if not is_used(tx) for name in names)
+def list_unused_commands(tx: Transaction) -> frozenset[str]:
+    return frozenset(
+        name for is_used, names in _COMMANDS_BY_FEATURE.items() if not is_used(tx) for name in names
+    )

@@ -1,4 +1,8 @@
-"""Questions about a vote whose output or mandate has got a newer version."""
+"""Detects that a vote would endorse an outdated version of an output or a mandate.
+
+An endorsement vote is about one version of a group's output (document) or mandate, its `Subject`. If a newer
+version appears before the vote opens, somebody has to choose whether the vote switches to it.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from bot.ports import Transaction
 
 
 def find_subject_group(tx: Transaction, subject: EndorsementSubject) -> Group:
-    """The group whose output or mandate it is."""
+    """Returns the group that owns the output or mandate."""
     if subject.kind is SubjectKind.MANDATE:
         return expect(tx.groups.find_by_slug(subject.key))
     return tx.groups.get(expect(tx.outputs.get(int(subject.key))).group_id)
@@ -28,7 +32,7 @@ def find_latest_version(tx: Transaction, subject: EndorsementSubject) -> Endorse
 
 
 def find_newer_version(tx: Transaction, vote: Vote) -> EndorsementSubject | None:
-    """The latest version, if the vote would endorse an earlier one."""
+    """Returns the latest version if the vote would endorse an earlier one, and otherwise None."""
     if not vote.rule.subject or vote.rule.withdraws:
         return None
     subject = EndorsementSubject.parse(vote.rule.subject)
@@ -36,8 +40,11 @@ def find_newer_version(tx: Transaction, vote: Vote) -> EndorsementSubject | None
     return latest if latest.version > subject.version else None
 
 
-def waits_to_open(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote is still expected to open. It is not if its item is dropped, or its meeting is over."""
+def is_expected_to_open(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote is still expected to open.
+
+    A draft is not if its item is dropped or its meeting is over.
+    """
     if vote.state is not VoteState.DRAFT or vote.meeting_id is None:
         return vote.state in UNOPENED_STATES
     item = find_vote_item(tx.agenda.of_meeting(vote.meeting_id), vote)
@@ -46,11 +53,11 @@ def waits_to_open(tx: Transaction, vote: Vote) -> bool:
 
 
 def needs_version_choice(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote waits on an earlier version, and nobody has chosen to keep that one."""
+    """Whether an unopened vote is about an outdated version, and nobody has chosen to keep that version."""
     newer = find_newer_version(tx, vote)
     return (
         newer is not None
-        and waits_to_open(tx, vote)
+        and is_expected_to_open(tx, vote)
         and tx.votes.get_declined_version(vote.id) < newer.version
     )
 

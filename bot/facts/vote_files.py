@@ -1,4 +1,4 @@
-"""The files that a vote is about: that of its version, and those of its background."""
+"""Lists the files that a vote is about: that of the version to endorse, and its background papers."""
 
 from __future__ import annotations
 
@@ -11,21 +11,24 @@ from bot.ports import Transaction
 
 
 def find_voted_file(tx: Transaction, vote: Vote) -> StoredFile | None:
-    """The file of the vote's version, if it has a hash. That stays when the file is removed."""
+    """Returns the file of the version that the vote would endorse, if it has a hash.
+
+    The hash remains when the file is removed.
+    """
     file = find_subject_file(tx, EndorsementSubject.parse(vote.rule.subject)) if vote.rule.subject else None
     return file if file and file.sha256 else None
 
 
 def list_background_files(tx: Transaction, vote: Vote) -> list[StoredFile]:
-    """The files that were kept when the vote opened, even if they have been removed since."""
+    """Returns the attached files that were stored when the vote opened, even if they were removed since."""
     attached = tx.files.list_attached(Key.VOTE.of(vote.id))
-    return [file for file in attached if file.is_kept or _was_removed_later(file, vote)]
+    return [file for file in attached if file.is_kept or _was_removed_after_opening(file, vote)]
 
 
-def _was_removed_later(file: StoredFile, vote: Vote) -> bool:
+def _was_removed_after_opening(file: StoredFile, vote: Vote) -> bool:
     return bool(file.sha256 and file.removed_at and vote.opened_at and vote.opened_at <= file.removed_at)
 
 
 def list_vote_files(tx: Transaction, vote: Vote) -> list[StoredFile]:
-    voted = find_voted_file(tx, vote)
-    return [*([voted] if voted else ()), *list_background_files(tx, vote)]
+    voted_file = find_voted_file(tx, vote)
+    return [*([voted_file] if voted_file else ()), *list_background_files(tx, vote)]

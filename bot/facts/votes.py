@@ -1,4 +1,11 @@
-"""Questions about votes: which are open, who can still act, and the results."""
+"""Queries about votes: which are open, who can still vote or object, and the figures of the result.
+
+A unit is one voter: an organisation with all those below it, a seat, or a person. A vote's roll is its list
+of units, which is fixed when it opens. People vote for a unit with a rank: the delegate's ballot counts, and
+the alternate's only if the delegate casts none. A unit can recuse itself because of a conflict of interest.
+
+A consensus call is a vote without ballots, which is agreed unless a unit objects.
+"""
 
 from __future__ import annotations
 
@@ -46,18 +53,20 @@ from bot.domain.votes.votes import (
 from bot.facts.addresses import is_reachable
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
-from bot.facts.hall import list_gone_before, list_in_room, list_voters_in_hall
+from bot.facts.hall import list_leavers_before_vote, list_meeting_voters, list_present_now
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.ports import Transaction
 from bot.ports.record import VOTE_CLOSED_EVENT
 from bot.views import Person, Span, Strong
 
-GROUP_NOTICE = "group-vote"
-"""The kind of message that tells a group's members of a vote which they are not asked to cast."""
+GROUP_NOTICE_KIND = "group-vote"
+"""The name of the notification that tells a group's members about a vote in which they are not
+asked to vote.
+"""
 
 
 def read_vote(tx: Transaction, vote_id: int) -> Vote:
-    """The current state of a vote that is known to exist."""
+    """Returns the current state of a vote that is known to exist."""
     return expect(tx.votes.get(vote_id))
 
 
@@ -67,8 +76,8 @@ def lock_vote(tx: Transaction, vote_id: int) -> Vote:
 
 
 def is_open(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote accepts ballots now, or a consensus call objections."""
-    return vote.state is VoteState.OPEN and tx.now < find_call(tx, vote).ends_at
+    """Whether a vote accepts ballots now, or a consensus call accepts objections."""
+    return vote.state is VoteState.OPEN and tx.now < read_consensus_call(tx, vote).ends_at
 
 
 def find_open_vote(tx: Transaction, vote_id: int) -> Vote | None:
@@ -77,6 +86,7 @@ def find_open_vote(tx: Transaction, vote_id: int) -> Vote | None:
 
 
 def is_ready_to_certify(tx: Transaction, vote: Vote) -> bool:
+    """Whether a result can be made final now."""
     return (
         determine_certification_state(vote, tx.vote_history.steps(vote.id), tx.now)
         is CertificationState.READY
@@ -84,36 +94,40 @@ def is_ready_to_certify(tx: Transaction, vote: Vote) -> bool:
 
 
 def list_open_votes(tx: Transaction) -> Sequence[Vote]:
-    """The open votes, in the order in which they close."""
+    """Returns the open votes, in the order in which they close."""
     return [vote for vote in tx.votes.list_in_state(states=(VoteState.OPEN,)) if is_open(tx, vote)]
 
 
-SHOWN_FOR = timedelta(days=7)
-"""How long the result of a quick poll is shown on the web."""
+POLL_RESULT_LIFETIME = timedelta(days=7)
+"""How long the result of a poll is shown on the web."""
 
 
 def list_group_polls(tx: Transaction, member: Member) -> Sequence[QuickPoll]:
-    """The quick polls to the groups of a member that are open or have just closed, the latest first."""
-    groups = {group.id for group in list_groups_of(tx, member)}
-    return tx.quick_polls.list_of_groups(groups, tx.now - SHOWN_FOR)
+    """Returns the open and recently closed polls in a member's groups, the latest first."""
+    group_ids = {group.id for group in list_groups_of(tx, member)}
+    return tx.quick_polls.list_of_groups(group_ids, tx.now - POLL_RESULT_LIFETIME)
 
 
 def find_voting_unit(tx: Transaction, organisation_id: int) -> Unit:
-    """The unit that votes for an organisation: itself or its topmost parent."""
+    """Returns the unit that votes for an organisation: itself or its topmost parent."""
     return as_unit(find_top_organisation(organisation_id, tx.organisations.by_id()))
 
 
 def find_own_ballot(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> Ballot | None:
+    """Returns the unit's current ballot of this rank, if any."""
     return next((ballot for ballot in tx.ballots.of_unit(vote.id, unit.id) if ballot.rank is rank), None)
 
 
 def find_counting_ballot(tx: Transaction, vote: Vote, unit: Unit) -> Ballot | None:
-    """The delegate's ballot, otherwise the alternate's."""
+    """Returns the ballot that counts for a unit: the delegate's, otherwise the alternate's."""
     return select_counting_ballots(tx.ballots.of_unit(vote.id, unit.id)).get(unit.id)
 
 
 def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | None:
-    """Who cast a ballot but no longer votes for the unit. It counts until their successor replaces it."""
+    """Returns the member who cast a ballot, if they no longer vote for its unit.
+
+    Their ballot counts until their successor replaces it.
+    """
     voters = tx.voters.of_unit(vote, ballot.unit)
     if ballot.is_recorded or any((m, rank) == (ballot.member_id, ballot.rank) for m, rank in voters):
         return None
@@ -121,86 +135,91 @@ def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | No
 
 
 def count_voting_members(tx: Transaction) -> int:
-    """How many could vote if all members were asked now."""
+    """Returns how many units could vote if all members were asked now."""
     return len({unit.id for unit in list_plenary_units(tx, Roll.EVERYBODY, None)} - list_locked_out_units(tx))
 
 
-def list_silent_units(tx: Transaction, vote: Vote) -> list[Unit]:
-    """The units on the roll that have not voted and are not recused."""
+def list_units_without_ballot(tx: Transaction, vote: Vote) -> list[Unit]:
+    """Returns the units on the roll that have not voted and are not recused."""
     answered = tx.ballots.list_units_that_voted(vote.id) | tx.ballots.list_recused_units(vote.id)
     return [unit for unit in tx.rolls.of_vote(vote.id) if unit.id not in answered]
 
 
-def stays_out(tx: Transaction, vote: Vote, unit: Unit) -> bool:
+def is_unit_recused(tx: Transaction, vote: Vote, unit: Unit) -> bool:
     return vote.rule.recusal and unit.id in tx.ballots.list_recused_units(vote.id)
 
 
 def find_casting_unit(tx: Transaction, vote: Vote, member_id: int) -> tuple[Unit, Rank] | None:
-    """The unit and rank for which somebody gets a ballot; None also if their unit stays out."""
-    acting = tx.voters.find_unit_of(vote, member_id)
-    return None if acting is None or stays_out(tx, vote, acting[0]) else acting
+    """Returns the unit and rank with which a member can vote, or None if they have none or it is recused."""
+    unit_and_rank = tx.voters.find_unit_of(vote, member_id)
+    return None if unit_and_rank is None or is_unit_recused(tx, vote, unit_and_rank[0]) else unit_and_rank
 
 
-def find_silent_unit(tx: Transaction, vote: Vote, unit: str) -> Unit | None:
-    """A unit on the roll, if it has not voted and is not recused."""
-    if tx.ballots.of_unit(vote.id, unit) or unit in tx.ballots.list_recused_units(vote.id):
+def find_silent_unit(tx: Transaction, vote: Vote, unit_id: str) -> Unit | None:
+    """Returns the unit with this id if it is on the roll, has not voted and is not recused."""
+    if tx.ballots.of_unit(vote.id, unit_id) or unit_id in tx.ballots.list_recused_units(vote.id):
         return None
-    return tx.rolls.get_unit(vote.id, unit)
+    return tx.rolls.get_unit(vote.id, unit_id)
 
 
-def list_voters(tx: Transaction, vote: Vote, unit: str) -> Iterator[tuple[Member, datetime]]:
-    """The voters of a unit, each with the time from which they are asked to vote.
+def list_voters(tx: Transaction, vote: Vote, unit_id: str) -> Iterator[tuple[Member, datetime]]:
+    """Yields the voters of a unit, each with the time from which they are asked to vote.
 
     The alternate is asked on the last day, or from the beginning if the delegate cannot act.
     """
-    opened = vote.opened_at or tx.now
-    before: list[Member] = []
-    for member_id, _ in tx.voters.of_unit(vote, unit):
+    opened_at = vote.opened_at or tx.now
+    earlier_voters: list[Member] = []
+    for member_id, _ in tx.voters.of_unit(vote, unit_id):
         member = tx.people.member(member_id)
-        if not before or not member.find_absence_end(tx.now):
-            is_covered = any(is_reachable(tx, voter) for voter in before)
-            yield member, vote.closes_at - FINAL_DAY_WINDOW if is_covered else opened
-        before.append(member)
+        # The first voter is always asked, and the others only if they are not away.
+        if not earlier_voters or not member.find_absence_end(tx.now):
+            is_covered = any(is_reachable(tx, voter) for voter in earlier_voters)
+            yield member, vote.closes_at - FINAL_DAY_WINDOW if is_covered else opened_at
+        earlier_voters.append(member)
 
 
-def is_asked(tx: Transaction, vote: Vote, unit: Unit, member: Member) -> bool:
+def is_asked_to_vote(tx: Transaction, vote: Vote, unit: Unit, member: Member) -> bool:
+    """Whether the time has come from which this member is asked to vote for the unit."""
     return any(m.id == member.id and since <= tx.now for m, since in list_voters(tx, vote, unit.id))
 
 
 def count_missing_ballots(tx: Transaction, vote: Vote) -> int:
-    """How many ballots are missing for the quorum of an open vote, as far as that is known already."""
+    """Returns how many ballots an open vote lacks for its quorum, or 0 if that is only known at the close."""
     turnout = tx.ballots.count_turnout(vote.id)
     return count_ballots_to_quorum(vote.rule.quorum, turnout.eligible, turnout.cast)
 
 
-def find_opener(tx: Transaction, vote: Vote) -> int:
-    """The person who opened a vote, or its mover if it opened automatically."""
-    opened = (s.member_id for s in tx.vote_history.steps(vote.id) if s.kind is StepKind.OPENED)
-    return next((m for m in opened if m is not None), vote.mover_id)
+def find_opener_id(tx: Transaction, vote: Vote) -> int:
+    """Returns the id of the member who opened a vote, or of its mover if it opened automatically."""
+    opener_ids = (s.member_id for s in tx.vote_history.steps(vote.id) if s.kind is StepKind.OPENED)
+    return next((m for m in opener_ids if m is not None), vote.mover_id)
 
 
 def has_missed_both_deadlines(tx: Transaction, vote: Vote) -> bool:
-    """Whether Plenary was also down at the deadline that a consensus call got after an outage."""
-    call = find_call(tx, vote)
+    """Whether a consensus call was extended after an outage, and Plenary was down at the new deadline too."""
+    call = read_consensus_call(tx, vote)
     return bool(call.returned_at and vote.closed_at and vote.closed_at - call.ends_at > OUTAGE_THRESHOLD)
 
 
 def list_extensions(tx: Transaction, vote: Vote) -> list[Step]:
-    """The extensions of a vote, oldest first."""
+    """Returns the extensions of a vote's deadline, oldest first."""
     return [step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.EXTENDED]
 
 
-def find_call(tx: Transaction, vote: Vote) -> ConsensusCall:
-    """The state of a consensus call. For other votes it says when they close."""
+def read_consensus_call(tx: Transaction, vote: Vote) -> ConsensusCall:
+    """Returns the state of a consensus call: its objections and when it ends.
+
+    It works for any vote. For other kinds there are no objections, and `ends_at` is the vote's deadline.
+    """
     steps = tx.vote_history.steps(vote.id) if vote.rule.kind is Kind.CONSENSUS else ()
     return replay_call(vote.closes_at, steps)
 
 
 def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
-    """The unit for which a member may object, as its voter or as a representative."""
-    acting = tx.voters.find_unit_of(vote, member.id)
-    if acting or vote.rule.body != Body.GROUP:
-        return acting[0] if acting else None
+    """Returns the unit for which a member may object, as its voter or as its representative in the group."""
+    unit_and_rank = tx.voters.find_unit_of(vote, member.id)
+    if unit_and_rank or vote.rule.body != Body.GROUP:
+        return unit_and_rank[0] if unit_and_rank else None
     organisations = tx.organisations.by_id()
     represented = {
         organisation_unit(find_top_organisation(m.organisation_id, organisations).id)
@@ -211,7 +230,7 @@ def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit |
 
 
 def list_people_on_roll(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None) -> list[Member]:
-    """Everybody on the roll: the voters of its units, and the representatives who may object for them.
+    """Returns the voters of all units on the roll, and the representatives who may object for them.
 
     A draft has no roll yet, so its `units` must be given.
     """
@@ -220,15 +239,18 @@ def list_people_on_roll(tx: Transaction, vote: Vote, units: Sequence[Unit] | Non
     if vote.rule.body == Body.GROUP:
         unit_ids = {unit.id for unit in units}
         organisations = tx.organisations.by_id()
-        for held in tx.memberships.of_group(vote.group_id):
-            top = find_top_organisation(held.organisation_id, organisations)
-            if held.role is Role.REPRESENTATIVE and organisation_unit(top.id) in unit_ids:
-                member_ids.append(held.member_id)
+        for membership in tx.memberships.of_group(vote.group_id):
+            top = find_top_organisation(membership.organisation_id, organisations)
+            if membership.role is Role.REPRESENTATIVE and organisation_unit(top.id) in unit_ids:
+                member_ids.append(membership.member_id)
     return [tx.people.member(member_id) for member_id in dict.fromkeys(member_ids)]
 
 
-def list_asked(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None) -> set[int]:
-    """The ids of the people who are asked by now to vote, or to object. `units` are those of a draft."""
+def list_asked_member_ids(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None) -> set[int]:
+    """Returns the ids of the members who are asked by now to vote, or to object.
+
+    A draft has no roll yet, so its `units` must be given.
+    """
     units = tx.rolls.of_vote(vote.id) if units is None else units
     if vote.rule.kind is Kind.CONSENSUS:
         return {member.id for member in list_people_on_roll(tx, vote, units)}
@@ -237,7 +259,10 @@ def list_asked(tx: Transaction, vote: Vote, units: Sequence[Unit] | None = None)
 
 
 def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Target:
-    """The person who objected, while they still act for the unit, and its delegate."""
+    """Returns the people who may withdraw an objection, as the `Target` of a permission check.
+
+    These are the member who objected, while they still act for the unit, and the unit's delegate.
+    """
     member_id = expect(objection.member_id)
     unit = find_represented_unit(tx, vote, tx.people.member(member_id))
     return Target(
@@ -247,45 +272,59 @@ def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Targe
 
 
 def list_objectors(tx: Transaction, vote: Vote, objection: Step) -> set[int]:
-    """The ids of the people who may withdraw an objection."""
-    who = find_who_may_withdraw(tx, vote, objection)
-    return {member_id for member_id in (who.member_id, *who.voters) if member_id is not None}
+    """Returns the ids of the members who may withdraw an objection."""
+    target = find_who_may_withdraw(tx, vote, objection)
+    return {member_id for member_id in (target.member_id, *target.voters) if member_id is not None}
 
 
 def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
-    """The opener of a consensus call and the group's leads."""
+    """Returns the ids of the members who can put a consensus call to a vote: its opener and the group's
+    leads.
+    """
     leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEAD_ROLES)
-    return [find_opener(tx, vote), *leads]
+    return [find_opener_id(tx, vote), *leads]
 
 
 def find_counted_ballots(tx: Transaction, vote: Vote) -> Mapping[str, Ballot]:
+    """Returns the ballot that counts for each unit, by the unit's id."""
     return select_counting_ballots(tx.ballots.list_current(vote.id))
 
 
 def count_choices(tx: Transaction, vote: Vote) -> ChoiceCounts:
-    """How often each choice was made. For a sealed vote this is empty before the close."""
+    """Returns how often each choice was made.
+
+    For a sealed (encrypted) vote this is empty before the close.
+    """
     if vote.rule.secrecy is Secrecy.SEALED:
         return tx.ballots.get_sealed_counts(vote.id)
     return tx.ballots.count_choices(vote.id)
 
 
 def calculate_figures(tx: Transaction, vote: Vote) -> Figures:
-    """The figures of a vote, from the ballots that are stored now."""
+    """Counts the ballots that are stored now, and returns the figures of the result."""
     return _count_figures(vote.rule, tuple(count_choices(tx, vote).items()), find_circumstances(tx, vote))
 
 
 @lru_cache(16)
 def _count_figures(rule: Rule, counts: tuple[tuple[str, int], ...], circumstances: Circumstances) -> Figures:
-    """Every voter's message shows the same count. The key is all that it depends on, so it is never stale."""
+    """Caches the count, because every voter's message shows the same one.
+
+    The arguments are all that the count depends on, so the cache is never stale.
+    """
     return count_figures(rule, dict(counts), circumstances)
 
 
 def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:
+    """Returns how much of a result may be shown. A secret vote with few ballots shows less."""
     return determine_disclosure(vote.rule.secrecy, tx.ballots.count_turnout(vote.id).cast)
 
 
 def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
-    """The figures of a finished vote. None if they would reveal who voted how, or how a lot will be drawn."""
+    """Returns the figures of a finished vote, if they may be shown.
+
+    Returns None for a consensus call, and if they would reveal who voted how, or how a random draw will turn
+    out.
+    """
     if (
         vote.rule.kind is Kind.CONSENSUS
         or awaits_random_draw(vote)
@@ -296,6 +335,7 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 
 
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
+    """Returns what a count depends on besides the rule and the choices."""
     recused = tx.ballots.list_recused_units(vote.id)
     lot = tx.vote_history.find_draw_numbers(vote.id)
     present = _count_present(tx, vote, recused)
@@ -303,14 +343,15 @@ def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
 
 
 def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
+    """Returns the candidates who were struck from the vote's ballots."""
     return read_withdrawals(() if vote.rule.kind is Kind.MOTION else tx.vote_history.steps(vote.id))
 
 
 def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
-    """How many units of the roll were at the meeting before the close.
+    """Counts the units on the roll that were at the meeting before the close, except the recused ones.
 
-    If the rule counts presence, a unit that votes during a session is present too. One that had left before
-    the vote opened is not.
+    If the rule depends on presence, a unit that votes during a session is present too. A unit that had left
+    before the vote opened is not.
     """
     if vote.meeting_id is None:
         return 0
@@ -319,33 +360,44 @@ def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int
     )
     if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
         if vote.closed_at is None:
-            present |= list_voters_in_hall(tx, read_meeting(tx, vote.meeting_id))
+            present |= list_meeting_voters(tx, read_meeting(tx, vote.meeting_id))
+        # A closed vote keeps the number that was logged when it closed.
         closings = tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT) if vote.closed_at else ()
         for event in closings:
             if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
                 return int(event.payload["present"])
-    present -= list_gone_before(tx, read_meeting(tx, vote.meeting_id), vote)
+    present -= list_leavers_before_vote(tx, read_meeting(tx, vote.meeting_id), vote)
     return len(
         _find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
     )
 
 
-def _find_units(organisations: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
-    return frozenset(as_unit(find_top_organisation(organisation, by_id)).id for organisation in organisations)
+def _find_units(organisation_ids: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
+    """Returns the ids of the voting units to which these organisations belong."""
+    return frozenset(
+        as_unit(find_top_organisation(organisation_id, by_id)).id for organisation_id in organisation_ids
+    )
 
 
 def list_plenary_units(tx: Transaction, roll: Roll, meeting_id: int | None) -> tuple[Unit, ...]:
-    """Who would be on this kind of roll now."""
+    """Returns the units that would be on the roll of a plenary vote that opened now.
+
+    `roll` says who is eligible: those who signed up for the meeting, those who are present, or everybody. If
+    nobody is known to be present, everybody is eligible.
+    """
     organisations = tx.organisations.by_id()
     if roll is Roll.SIGNED_UP:
         return build_plenary_roll(tx.sign_ups.registrations(meeting_id or 0), organisations)
     meeting = find_current_meeting(tx) if roll is Roll.PRESENT else None
-    in_room = list_in_room(tx, meeting) if meeting else ()
+    in_room = list_present_now(tx, meeting) if meeting else ()
     return build_members_roll(in_room or organisations, organisations)
 
 
 def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:
-    """A unit of the roll. A person carries their id, so that texts for visitors can leave the name out."""
+    """Returns the name of a unit on the roll.
+
+    A person's name carries their member id, so that texts for visitors can leave it out.
+    """
     name = expect(tx.rolls.get_unit(vote.id, unit_id)).name
     if not vote.rule.people:
         return Strong(name)
@@ -355,12 +407,15 @@ def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:
 
 
 def is_challenged(tx: Transaction, vote: Vote) -> bool:
-    """Whether a challenge to its result waits to be decided."""
+    """Whether a challenge to the vote's result is pending."""
     may_change = vote.state is VoteState.CLOSED and not is_final(vote)
     return may_change and bool(list_open_challenges(tx.vote_history.steps(vote.id)))
 
 
 def find_draft_command(tx: Transaction, draft: Vote) -> tuple[str, str]:
-    """The command that shows a draft, with its number. An election shows its own drafts."""
+    """Returns the name and the argument of the command that shows a draft.
+
+    An election shows its own drafts.
+    """
     election = tx.elections.of_vote(draft.id)
     return ("election", str(election.id)) if election else ("drafts", str(draft.id))

@@ -10,7 +10,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key, join_key
 from bot.facts.channels import show_in_channels
-from bot.facts.prompts import NEWS_FOR
+from bot.facts.prompts import NEWS_LIFETIME
 from bot.files.attaching import attach_offered_files
 from bot.groups.cards.replies import await_reply
 from bot.groups.cards.updates import render_announcement
@@ -55,7 +55,7 @@ def find_announcement_reach(ctx: Context, group: Group) -> Reach:
         AnnouncementPosted,
         list_people_in(ctx.tx, group.id),
         group.id,
-        deadline=ctx.now + NEWS_FOR,
+        deadline=ctx.now + NEWS_LIFETIME,
         mails=ctx.can_send_email,
         sender_id=ctx.member.id,
     )
@@ -95,4 +95,4 @@ def _send_privately(tx: Transaction, update: Update, *, is_urgent: bool) -> None
 
 def choose_deadline(now: datetime, *, is_urgent: bool) -> datetime:
     """A message waits for its reader's hours only if they begin before its deadline."""
-    return now if is_urgent else now + NEWS_FOR
+    return now if is_urgent else now + NEWS_LIFETIME

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
 from bot.domain.keys import Key, join_key, split_key
-from bot.facts.changes import CORRECTIONS
+from bot.facts.changes import CORRECTION_WINDOW
 from bot.facts.channels import show_in_channels
 from bot.facts.prompts import replan_prompts
 from bot.groups.calls import CallBegins, list_expected, list_listening
@@ -35,9 +35,9 @@ def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
 def _release_cancellations(tx: Transaction, group_id: int) -> None:
     """Ends their wait for corrections, so that they do not arrive after the news of a replacement."""
     for call in tx.calls.list_ending_after([group_id], tx.now):
-        if call.cancelled_at and call.cancelled_at > tx.now - CORRECTIONS:
+        if call.cancelled_at and call.cancelled_at > tx.now - CORRECTION_WINDOW:
             tx.deliveries.reschedule_untried(CallChanged.name, call.id, tx.now)
-            tx.deliveries.make_due_by_data(call.uid, tx.now + CORRECTIONS)  # its mails for calendars
+            tx.deliveries.make_due_by_data(call.uid, tx.now + CORRECTION_WINDOW)  # its mails for calendars
             series = tx.calls.get_series(call.series_id)
             if series and series.ended_at:
                 tx.deliveries.reschedule_untried(CallSeriesChanged.name, series.id, tx.now)

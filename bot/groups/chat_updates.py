@@ -10,7 +10,7 @@ from bot.domain.groups.updates import UpdateDraft
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.groups import list_postable_groups
-from bot.facts.update_buttons import offer_update
+from bot.facts.update_buttons import write_update_button
 from bot.files.cards import render_outcome
 from bot.groups.cards.updates import name_update_topic, render_content, render_preview
 from bot.notifications.notification import Notification, RenderContext
@@ -121,7 +121,7 @@ class UpdateDeleted(Notification):
             l10n.text("The update’s attachments will be deleted after one day.", Style.MUTED)
             if has_files
             else None,
-            offer_update(tx, reader, group, l10n),
+            write_update_button(tx, reader, group, l10n),
         )
 
     def name_topic(self, ctx: RenderContext) -> str:

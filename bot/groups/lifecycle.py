@@ -8,8 +8,8 @@ from bot.commands.due_timers import TimerHandlers
 from bot.domain.groups.groups import JOINABLE_KINDS, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import FINAL_STATE_AFTER
 from bot.domain.keys import Key, join_key
-from bot.facts.agenda import suggest_to_coming
-from bot.facts.groups import find_group_life, list_focal_point_ids, list_member_ids
+from bot.facts.agenda import fill_upcoming_agendas
+from bot.facts.groups import list_focal_point_ids, list_member_ids, read_group_lifecycle
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.call_series import follow_group, take_call_step
 from bot.groups.cards.lifecycle import COME_TO, GroupRestProposed
@@ -33,7 +33,7 @@ def take_step(tx: Transaction, group_id: int, step: GroupStep, notice: GroupNoti
     tell_members(tx, notice or COME_TO[step.state](group_id), concerned - {step.member_id})
     plan_next_step(tx, tx.groups.get(group_id))
     follow_group(tx, group_id)
-    suggest_to_coming(tx)
+    fill_upcoming_agendas(tx)
 
 
 def tell_members(tx: Transaction, notice: GroupNotice, members: Iterable[int | None]) -> None:
@@ -64,16 +64,18 @@ def activate_if_ready(tx: Transaction, group: Group) -> None:
 def wake_group(tx: Transaction, group_id: int) -> None:
     group = tx.groups.lock(group_id)
     if group.state is GroupState.DORMANT:
-        take_step(tx, group_id, GroupStep(find_group_life(tx, group).state_when_reactivated(tx.now), tx.now))
+        take_step(
+            tx, group_id, GroupStep(read_group_lifecycle(tx, group).state_when_reactivated(tx.now), tx.now)
+        )
 
 
 def advance_group(tx: Transaction, group_id: int) -> None:
     """Takes all automatic steps that are due, proposes dormancy if needed, and plans the next check."""
     group = tx.groups.lock(group_id)
-    while state := find_group_life(tx, group).next_state(tx.now):
+    while state := read_group_lifecycle(tx, group).next_state(tx.now):
         take_step(tx, group_id, GroupStep(state, tx.now))
         group = tx.groups.get(group_id)
-    if proposed := find_group_life(tx, group).find_dormancy_proposal(tx.now):
+    if proposed := read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now):
         asked = list_focal_point_ids(tx, group_id) | set(list_secretary_ids(tx))
         GroupRestProposed(group_id).send(tx, asked, key=join_key("group-rest", group_id, proposed[1]))
     plan_next_step(tx, group)
@@ -81,7 +83,7 @@ def advance_group(tx: Transaction, group_id: int) -> None:
 
 def plan_next_step(tx: Transaction, group: Group) -> None:
     """Sets the timer for the next automatic step. Call it again whenever something has changed."""
-    due = find_group_life(tx, group).next_check_at(tx.now) if group.kind in JOINABLE_KINDS else None
+    due = read_group_lifecycle(tx, group).next_check_at(tx.now) if group.kind in JOINABLE_KINDS else None
     if due:
         tx.timers.set(join_key("group-life", group.id, due), TimerKind.GROUP_LIFE, group.id, due)
 

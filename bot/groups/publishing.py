@@ -15,10 +15,10 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import hash_text
-from bot.facts.agenda import suggest_items
+from bot.facts.agenda import add_automatic_items
 from bot.facts.channels import show_in_channels
-from bot.facts.groups import find_lead, list_focal_point_ids, list_lead_ids, list_roles
-from bot.facts.meetings import find_coming_meeting, is_asked_for
+from bot.facts.groups import find_lead, list_acting_roles, list_focal_point_ids, list_lead_ids
+from bot.facts.meetings import find_coming_meeting, have_reminders_begun
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.reports import list_groups_without_report
 from bot.files.attaching import attach_files, list_attached_ids, list_offered_ids
@@ -222,7 +222,7 @@ def send_report(
     if before and before.content == content:
         attach_files(tx, Key.UPDATE.of(before.id), file_ids)
         return before
-    is_own = not OFFICE_ROLES.isdisjoint(list_roles(tx, group, ctx.member))
+    is_own = not OFFICE_ROLES.isdisjoint(list_acting_roles(tx, group, ctx.member))
     home = ctx.own_organisation().id if is_own else _find_reporting_organisation(ctx, group)
     update = before or tx.updates.add(group.id, ctx.member.id, home, content.text, meeting.id)
     if update.markdown != content.text:
@@ -231,7 +231,7 @@ def send_report(
     report = tx.updates.make_report(update.id, content, kind, ctx.member.id, home)
     attach_files(tx, Key.UPDATE.of(report.id), file_ids)
     _announce_update(ctx, report)
-    suggest_items(tx, meeting.id)
+    add_automatic_items(tx, meeting.id)
     if report.state in TROUBLED_STATES:
         focal = list_focal_point_ids(tx, group.id)
         key = join_key("report", report.id, report.state)
@@ -264,11 +264,11 @@ def _announce_update(ctx: Context, update: Update) -> None:
 
 def find_awaiting_meeting(ctx: Context, group: Group) -> Meeting | None:
     """The meeting for which the reader has been asked for a group's report, until that is sent."""
-    roles = list_roles(ctx.tx, group, ctx.member)
+    roles = list_acting_roles(ctx.tx, group, ctx.member)
     meeting = find_coming_meeting(ctx.tx)
     if not roles or meeting is None or group not in list_groups_without_report(ctx.tx, meeting):
         return None
-    if roles & OFFICE_ROLES and is_asked_for(ctx.tx, meeting, ReportReminder.name):
+    if roles & OFFICE_ROLES and have_reminders_begun(ctx.tx, meeting, ReportReminder.name):
         return meeting
     reminded = ctx.tx.messages.map_times_for_deadline(
         ReportReminder.list_names(), group.id, meeting.starts_at

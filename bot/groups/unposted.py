@@ -13,8 +13,8 @@ from bot.domain.people.people import Member
 from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
-from bot.facts.reports import is_silent, list_groups_without_news
-from bot.facts.update_buttons import offer_update
+from bot.facts.reports import has_not_posted_since, list_groups_awaiting_update
+from bot.facts.update_buttons import write_update_button
 from bot.files.cards import render_outcome
 from bot.groups.cards import updates as cards
 from bot.groups.cards.news_requests import NewsReminder, NewsRequested
@@ -45,9 +45,9 @@ def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
         return ()
     if prompt.kind == NewsReminder.name:
         meeting = find_meeting_at(tx, prompt.deadline)
-        return list_groups_without_news(tx, member, meeting) if meeting else ()
+        return list_groups_awaiting_update(tx, member, meeting) if meeting else ()
     group = tx.groups.get(prompt.subject_id)
-    return (group,) if is_silent(tx, group, member, prompt.due_at) else ()
+    return (group,) if has_not_posted_since(tx, group, member, prompt.due_at) else ()
 
 
 def continue_answer(tx: Transaction, member: Member, content: UpdateContent) -> UpdateDraft | None:
@@ -131,7 +131,7 @@ class UpdateUnposted(Notification):
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         return l10n.card(
-            l10n.words("No further action is needed"), offer_update(ctx.tx, ctx.reader, None, l10n)
+            l10n.words("No further action is needed"), write_update_button(ctx.tx, ctx.reader, None, l10n)
         )
 
     @classmethod

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.commands.command import Command, Param, Takes
 from bot.commands.params import CATEGORY_PARAM
 from bot.facts.organisations import has_organisations
-from bot.facts.usage import is_unused
+from bot.facts.usage import is_command_unused
 from bot.meetings.commands.sign_ups import drop_delegate
 from bot.ports import Transaction
 from bot.votes.endorsements import drop_endorsement
@@ -13,7 +13,7 @@ from bot.votes.two_thirds import TWO_THIRDS
 
 
 def is_in_use(tx: Transaction, command: Command) -> bool:
-    return command.is_offered(tx) and not is_unused(tx, command.name)
+    return command.is_offered(tx) and not is_command_unused(tx, command.name)
 
 
 def is_listed(tx: Transaction, command: Command) -> bool:

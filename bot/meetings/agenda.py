@@ -7,11 +7,11 @@ from datetime import datetime
 
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.facts.agenda import suggest_items
+from bot.facts.agenda import add_automatic_items
 from bot.facts.briefing import find_briefing_time
 from bot.facts.channels import show_to_community
 from bot.facts.meetings import find_phases, has_no_time_for_papers
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -22,7 +22,7 @@ def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
     closed = tx.agenda.get_freeze(meeting.id)
     if due > tx.now and closed is not None and closed.member_id is None:
         tx.agenda.unfreeze(meeting.id)
-    suggest_items(tx, meeting.id)
+    add_automatic_items(tx, meeting.id)
     if due <= tx.now:
         return
     # Each time has its own key, because a timer that has fired cannot be set again.
@@ -35,7 +35,7 @@ def place_items(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | 
     tx.agenda.set_order(list(sessions))
     tx.agenda.mark_ordered_by_hand(meeting.id)
     keep_in_sessions(tx, meeting, sessions)
-    wake_routine(tx)
+    replan_routine_steps(tx)
 
 
 def keep_in_sessions(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:
@@ -56,7 +56,7 @@ def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
 
 def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None) -> None:
     """Closes an agenda and shows it. `member_id` is None if it closes at its deadline."""
-    suggest_items(tx, meeting_id)
+    add_automatic_items(tx, meeting_id)
     if not tx.agenda.freeze(meeting_id, member_id):
         return
     show_to_community(tx, Key.AGENDA.of(meeting_id))

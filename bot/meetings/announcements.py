@@ -14,7 +14,7 @@ from bot.domain.prompts.daytime import choose_send_time
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline, list_send_times, move_into_hours
 from bot.domain.settings import DAY_BEFORE_REMINDER
 from bot.facts import decisions as facts
-from bot.facts.briefing import NOT_RESENT_WITHIN, find_briefing_time
+from bot.facts.briefing import RESEND_THRESHOLD, find_briefing_time
 from bot.facts.meetings import (
     find_own_answer,
     list_all_delegates,
@@ -22,7 +22,7 @@ from bot.facts.meetings import (
     list_coming_meeting_starts,
     read_meeting,
 )
-from bot.facts.prompts import NEWS_FOR
+from bot.facts.prompts import NEWS_LIFETIME
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
 from bot.meetings.briefing import LateBriefing, ScheduledBriefing, list_briefing_times, send_late_briefing
 from bot.meetings.cards import announcements as cards
@@ -72,7 +72,7 @@ class MeetingStartReminder(Reminder):
         coming = list_attendees(tx, meeting)
         if tx.community.is_club:
             return list(_drop_briefed(ctx, meeting, list_recipients(tx, coming)))
-        lately = deadline.at - max(ctx.rule.before) - NOT_RESENT_WITHIN / 2
+        lately = deadline.at - max(ctx.rule.before) - RESEND_THRESHOLD / 2
         late = tx.deliveries.list_recent([LateBriefing.name, SignUpLastCall.name], deadline, lately)
         return list_recipients(tx, coming.keys() - {posted.prompt.member_id for posted in late})
 
@@ -216,18 +216,18 @@ class MeetingOutcome(Reminder):
             meetings.insert(0, last)
         for meeting in meetings:
             at = facts.find_outcome_time(tx, meeting)
-            if tx.now < at + NEWS_FOR:
-                yield Deadline(meeting.id, at, at + NEWS_FOR)
+            if tx.now < at + NEWS_LIFETIME:
+                yield Deadline(meeting.id, at, at + NEWS_LIFETIME)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
         at = ctx.deadline.runs_from
         meeting = read_meeting(tx, ctx.deadline.subject_id)
-        outcomes = (facts.list_motions, facts.list_unopposed, facts.list_decisions)
+        outcomes = (facts.list_motions, facts.list_unopposed_winners, facts.list_decisions)
         has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
         people = list_everybody(tx) if has_outcome else ()
-        untold = list_untold(tx, (cls,), meeting.id, at - NOT_RESENT_WITHIN, people)
+        untold = list_untold(tx, (cls,), meeting.id, at - RESEND_THRESHOLD, people)
         return list_recipients(tx, untold, cls(meeting.id, write_stamp(at)))
 
     @classmethod
@@ -260,8 +260,8 @@ class MinutesPublished(Reminder):
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         for minutes in tx.minutes.list_latest(3):
-            if minutes.published_at and tx.now < minutes.published_at + NEWS_FOR:
-                yield Deadline(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_FOR)
+            if minutes.published_at and tx.now < minutes.published_at + NEWS_LIFETIME:
+                yield Deadline(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_LIFETIME)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:

@@ -14,7 +14,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text, read_number
-from bot.facts.roll_call import Entry, list_entries
+from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.cards.attendance import label_entry
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.leaving import list_sessions_to_leave
@@ -78,7 +78,7 @@ class AttendanceForm:
     def build(self, title: str, named: Sequence[str] = (), how: str = AS_SIGNED_UP) -> Form:
         """`named` are the keys of typed names, which are ticked. A long list has a button for each part."""
         ctx = self.ctx
-        entries = list_entries(ctx.tx, self.meeting, self.session)
+        entries = list_roll_call_entries(ctx.tx, self.meeting, self.session)
         parts = _split_parts(entries)
         if not parts:
             raise Refusal("No one is on the attendance list yet.").offer("People", "people")

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.facts.briefing import AGAIN, NOW
+from bot.facts.briefing import BRIEFING_COPY_KIND, LATE_BRIEFING_KIND
 from bot.facts.meetings import list_attendees, read_meeting
 from bot.notifications.notification import Notification, RenderContext
 from bot.ports import Transaction
@@ -28,7 +28,9 @@ def list_untold(
         posted.prompt.member_id
         for posted in tx.deliveries.list_about([kind.name for kind in kinds], meeting_id)
         if (posted.sent_at or BEGINNING_OF_TIME) >= since
-        or (posted.state is PromptState.NEW and posted.prompt.kind in (NOW, AGAIN))
+        or (
+            posted.state is PromptState.NEW and posted.prompt.kind in (LATE_BRIEFING_KIND, BRIEFING_COPY_KIND)
+        )
     }
     return {*ids} - informed
 

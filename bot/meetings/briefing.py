@@ -11,12 +11,12 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Deadline
 from bot.facts.briefing import (
-    AGAIN,
-    NOT_RESENT_WITHIN,
-    NOW,
+    BRIEFING_COPY_KIND,
+    LATE_BRIEFING_KIND,
+    RESEND_THRESHOLD,
     find_briefing_time,
-    find_round,
-    list_manual_briefings,
+    find_latest_round,
+    list_manual_briefing_times,
 )
 from bot.facts.meetings import find_own_answer, list_coming_meetings, read_meeting
 from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
@@ -80,7 +80,7 @@ class ScheduledBriefing(BriefingMessage, Reminder):
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         """The latest round of each briefing, and the planned one if it is still to come."""
         for meeting in list_coming_meetings(tx):
-            if latest := find_round(tx, meeting):
+            if latest := find_latest_round(tx, meeting):
                 yield Deadline(meeting.id, latest.at, meeting.starts_at)
             if (planned := find_briefing_time(tx, meeting)) > tx.now:
                 yield Deadline(meeting.id, planned, meeting.starts_at)
@@ -89,19 +89,19 @@ class ScheduledBriefing(BriefingMessage, Reminder):
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         meeting = read_meeting(ctx.tx, ctx.deadline.subject_id)
         at = ctx.deadline.runs_from
-        latest = find_round(ctx.tx, meeting)
-        since = latest.since if latest and latest.at == at else at - NOT_RESENT_WITHIN
+        latest = find_latest_round(ctx.tx, meeting)
+        since = latest.since if latest and latest.at == at else at - RESEND_THRESHOLD
         untold = list_untold(ctx.tx, _BRIEFINGS, meeting.id, since, list_briefed(ctx.tx, meeting))
         return list_recipients(ctx.tx, untold, cls(meeting.id, write_stamp(at)))
 
     @classmethod
     def build_channel_key(cls, tx: Transaction, deadline: Deadline) -> str:
-        manual = list_manual_briefings(tx, read_meeting(tx, deadline.subject_id))
+        manual = list_manual_briefing_times(tx, read_meeting(tx, deadline.subject_id))
         return join_key("briefing", deadline.subject_id, f"{deadline.runs_from:%Y%m%d}", len(manual))
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
-        latest = find_round(ctx.tx, meeting) if meeting else None
+        latest = find_latest_round(ctx.tx, meeting) if meeting else None
         if meeting is None or latest is None or self.stamp != write_stamp(latest.at):
             return None
         if find_own_answer(ctx.tx, meeting, ctx.reader) is Attendance.NO:
@@ -117,7 +117,7 @@ class ScheduledBriefing(BriefingMessage, Reminder):
 class LateBriefing(BriefingMessage):
     """Goes at once to somebody who signs up after the others got it, and who is therefore awake."""
 
-    name = NOW
+    name = LATE_BRIEFING_KIND
 
     def list_events(self, ctx: RenderContext) -> list[Event]:
         return list_meeting_events(ctx, self.meeting_id)
@@ -126,7 +126,7 @@ class LateBriefing(BriefingMessage):
 class BriefingCopy(BriefingMessage):
     """The copy for the secretary who sends the briefing early or again."""
 
-    name = AGAIN
+    name = BRIEFING_COPY_KIND
 
 
 _BRIEFINGS = (ScheduledBriefing, LateBriefing, BriefingCopy)
@@ -135,7 +135,7 @@ _BRIEFINGS = (ScheduledBriefing, LateBriefing, BriefingCopy)
 def send_late_briefing(tx: Transaction, meeting: Meeting, member: Member) -> None:
     """Sends the briefing to a member who has signed up after the others got it."""
     is_sent = tx.now < meeting.starts_at and ScheduledBriefing.is_switched_on(tx)
-    latest = find_round(tx, meeting) if is_sent else None
+    latest = find_latest_round(tx, meeting) if is_sent else None
     if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
         key = join_key(LateBriefing.name, meeting.id, write_stamp(latest.at))
         LateBriefing(meeting.id).send(tx, [member.id], key=key, deadline=meeting.starts_at)

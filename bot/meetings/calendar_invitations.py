@@ -11,7 +11,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import choose_send_time
 from bot.domain.prompts.prompts import Prompt
-from bot.facts.changes import find_telling_time
+from bot.facts.changes import find_change_notice_time
 from bot.meetings.calendar_entries import Difference, list_all_differences, list_differences
 from bot.meetings.cards.calendar_invitations import build_invitation, render_invitation
 from bot.notifications.notification import Notification, RenderContext
@@ -85,7 +85,7 @@ def invite_now(tx: Transaction, differences: Iterable[Difference]) -> None:
 def _find_due_time(tx: Transaction, difference: Difference, *, is_awake: bool) -> datetime:
     """A change waits for corrections, and every mail waits for its reader's hours."""
     entry = difference.entry
-    at = tx.now if difference.is_new else find_telling_time(tx.now, entry.starts_at)
+    at = tx.now if difference.is_new else find_change_notice_time(tx.now, entry.starts_at)
     member = tx.people.member(entry.member_id)
     return at if is_awake else choose_send_time(at, entry.starts_at, member.zone, member.hours)
 

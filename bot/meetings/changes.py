@@ -8,8 +8,8 @@ from bot.domain.calendar_events import Event
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, split_key
 from bot.domain.meetings.meetings import Attendance, Meeting
-from bot.facts.changes import Facts, find_differences, find_outdated, find_telling_time
-from bot.facts.meeting_changes import Fact, affects_travel, collect_facts
+from bot.facts.changes import Facts, find_change_notice_time, find_differences, find_outdated_facts
+from bot.facts.meeting_changes import Fact, affects_travel, collect_meeting_facts
 from bot.facts.meetings import list_unopened_votes, read_meeting
 from bot.meetings.announcements import MeetingStartReminder
 from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
@@ -148,7 +148,7 @@ def list_informed(tx: Transaction, meeting: Meeting, *, with_declined: bool) -> 
 
 def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_id: int | None) -> None:
     """Tells everybody who knows of a meeting, except the actor, what differs from `before`."""
-    after = collect_facts(tx, meeting)
+    after = collect_meeting_facts(tx, meeting)
     changed = find_differences(before, after)
     if not changed:
         return
@@ -160,7 +160,9 @@ def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_
     tx.meeting_changes.add_to_pending(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
     tx.timers.cancel(key)
-    tx.timers.ensure_due_by(key, TimerKind.MEETING_CHANGED, meeting.id, find_telling_time(tx.now, starts_at))
+    tx.timers.ensure_due_by(
+        key, TimerKind.MEETING_CHANGED, meeting.id, find_change_notice_time(tx.now, starts_at)
+    )
 
 
 def _find_first_affected(tx: Transaction, meeting: Meeting, changed: Facts, after: Facts) -> datetime:
@@ -184,7 +186,7 @@ def show_meeting_change(tx: Transaction, meeting_id: int) -> None:
     channels: set[int] = set()
     for key in _list_shown_keys(tx, meeting_id, sessions):
         channels.update(tx.slots.conversations_showing(key))
-    if change and find_outdated(change.heard, collect_facts(tx, read_meeting(tx, meeting_id))):
+    if change and find_outdated_facts(change.heard, collect_meeting_facts(tx, read_meeting(tx, meeting_id))):
         for channel in tx.conversations.list_followers(tx.groups.plenary.id):
             if channel.id in channels:
                 tx.slots.show(Key.CHANGE.of(change.id), channel.id)

@@ -12,7 +12,7 @@ from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.facts.agenda import list_agenda_items
-from bot.facts.decisions import list_unopposed, list_unused_motions
+from bot.facts.decisions import list_unopposed_winners, list_unused_motions
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import find_current_item, read_progress
 from bot.meetings.cards.agenda import render_progress
@@ -49,7 +49,7 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
 
 
 def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Text]:
-    for winner in list_unopposed(ctx.tx, meeting):
+    for winner in list_unopposed_winners(ctx.tx, meeting):
         if expect(ctx.tx.elections.get(winner.election_id)).item_id == item.id:
             yield ctx.l10n.paragraph(*say_seat(ctx.tx, winner, ctx.l10n))
 

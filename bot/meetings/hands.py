@@ -18,7 +18,7 @@ from bot.domain.votes.quorum import count_needed
 from bot.domain.votes.rule import Rule, draft_rule
 from bot.domain.votes.votes import Result
 from bot.facts.closed_accounts import list_locked_out_units
-from bot.facts.hall import find_hands_profile
+from bot.facts.hall import find_show_of_hands_profile
 from bot.facts.quorum import take_headcount
 from bot.facts.votes import list_plenary_units
 from bot.meetings.cards.decisions import render_room
@@ -189,7 +189,7 @@ def warn_of_quorum(ctx: Context, decision: Entry) -> None:
 def _find_rule(tx: Transaction) -> Rule:
     """The rule of *Ask the room*. Without one, the plenary's usual motion or a simple majority applies."""
     motions = (one for one in tx.community.plenary_profiles if one.kind is Kind.MOTION and not one.endorses)
-    profile = find_hands_profile(tx) or next(motions, None)
+    profile = find_show_of_hands_profile(tx) or next(motions, None)
     return draft_rule(profile, (), ()) if profile else _SIMPLE_MAJORITY
 
 

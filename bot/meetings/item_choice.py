@@ -7,7 +7,7 @@ from bot.domain.meetings import agenda as rules
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.agenda import list_agenda_items, read_as_listed
+from bot.facts.agenda import list_agenda_items, read_item_as_listed
 from bot.facts.meetings import read_meeting
 from bot.facts.proceedings import find_current_item
 from bot.meetings.meeting_choice import find_meeting
@@ -43,7 +43,7 @@ def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
         item = ctx.tx.agenda.get(number)
     if item is None:
         raise Refusal("Agenda item {number} was not found.", number=words).offer("Agenda", "agenda")
-    return read_as_listed(ctx.tx, item)
+    return read_item_as_listed(ctx.tx, item)
 
 
 def find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tuple[rules.Item, Meeting]:

@@ -9,9 +9,9 @@ from bot.domain.meetings.agenda import Item, ItemSeries, ItemState
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
-from bot.facts.agenda import can_edit_agenda, can_repeat, find_series, read_background, suggest_to_coming
+from bot.facts.agenda import can_edit_agenda, can_repeat, fill_upcoming_agendas, find_series, read_background
 from bot.facts.meetings import read_meeting
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 
@@ -47,8 +47,8 @@ def start_series(ctx: Context, item: Item) -> Item:
     series = ItemSeries(item.series_id or item.id, item.title, item.kind, item.minutes)
     tx.agenda.add_series(series)
     item = tx.agenda.change(item.id, series_id=series.id)
-    suggest_to_coming(tx)
-    wake_routine(tx)
+    fill_upcoming_agendas(tx)
+    replan_routine_steps(tx)
     ctx.log("item-series-started", Key.ITEM.of(item.id), meeting=item.meeting_id)
     return item
 
@@ -68,7 +68,7 @@ def stop_series(ctx: Context, item: Item) -> None:
         for other in tx.agenda.of_meeting(meeting.id):
             if _is_untouched_copy(tx, other, series):
                 tx.agenda.change(other.id, state=ItemState.DROPPED, series_id=None)
-    wake_routine(tx)
+    replan_routine_steps(tx)
     ctx.log("item-series-stopped", Key.ITEM.of(item.id), meeting=item.meeting_id)
 
 

@@ -8,8 +8,8 @@ from bot.domain.keys import Key
 from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.elections.timing import move_nominations
-from bot.facts.meeting_quorum import read_present_rule
-from bot.facts.routine import wake_routine
+from bot.facts.meeting_quorum import read_current_quorum_rule
+from bot.facts.routine import replan_routine_steps
 from bot.groups.standing import plan_standing
 from bot.meetings.agenda import plan_agenda
 from bot.minutes.versions import plan_minutes
@@ -24,7 +24,7 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
     plan_minutes(tx, meeting)
     _plan_day(tx, meeting)
     move_nominations(tx, meeting)
-    wake_routine(tx)
+    replan_routine_steps(tx)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, meeting.ends_at)
 
 
@@ -46,5 +46,5 @@ def keep_day(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
         return
     if due_at == meeting.starts_at:  # a postponed meeting begins a second time
         tx.days.delete_quorum(meeting_id)
-    if rule := read_present_rule(tx):
+    if rule := read_current_quorum_rule(tx):
         tx.days.save_quorum(meeting_id, rule)

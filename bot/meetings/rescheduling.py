@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Meeting, MeetingMove
 from bot.domain.votes.meetings import move_with_meeting
 from bot.domain.votes.votes import Vote, VoteState
 from bot.elections.seating import move_terms
-from bot.facts.meeting_changes import collect_facts
+from bot.facts.meeting_changes import collect_meeting_facts
 from bot.facts.meetings import read_meeting
 from bot.meetings.agenda import keep_agenda_open
 from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes, describe_move
@@ -41,7 +41,7 @@ def announce_changes(ctx: Context, meeting: Meeting) -> AbstractContextManager[N
 @contextmanager
 def announce_changes_by(tx: Transaction, meeting: Meeting, actor_id: int | None) -> Iterator[None]:
     """The same without a command. The calendar's changes have no actor."""
-    before = collect_facts(tx, meeting)
+    before = collect_meeting_facts(tx, meeting)
     yield
     tell_meeting_change(tx, read_meeting(tx, meeting.id), before, actor_id)
 

@@ -16,7 +16,7 @@ from bot.domain.meetings.routine import (
     RoutineStep,
 )
 from bot.facts.meetings import read_meeting
-from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, wake_routine
+from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, replan_routine_steps
 from bot.facts.votes import lock_vote
 from bot.meetings.cards.routine import MOST_RESULTS, FinalResultsNotice, PublishMinutesNotice
 from bot.minutes.versions import ask_secretariat, draft_minutes, publish_minutes
@@ -129,7 +129,7 @@ def _find_notice_start(tx: Transaction, notice: RoutineNotice) -> datetime:
 
 def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:
     """Asks again just before the step, because a person may have been quicker."""
-    wake_routine(tx)
+    replan_routine_steps(tx)
     for step in list_routine_steps(tx):
         if (step.routine, step.subject_id) == (routine, subject_id):
             at = _find_due_time(tx, step)

@@ -10,7 +10,7 @@ from bot.domain.meetings.corrections import Correction, CorrectionKind
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Minutes, MinutesPart
 from bot.domain.votes.history import is_final
-from bot.facts.minutes import is_being_written, list_minuted_votes
+from bot.facts.minutes import are_minutes_unsent, list_minuted_votes
 from bot.minutes.cards.summary import read_summary, replace_summary
 from bot.minutes.content import Content, read_content
 from bot.minutes.drafts import draft_content
@@ -33,7 +33,7 @@ def update_content(tx: Transaction, meeting: Meeting, content: Content, localize
 def preview_content(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:
     """What the secretariat's next step would store, in one language."""
     minutes = tx.minutes.get(meeting.id)
-    if minutes is None or is_being_written(tx, meeting.id):
+    if minutes is None or are_minutes_unsent(tx, meeting.id):
         return draft_content(tx, meeting, minutes, (l10n,))
     return correct_content(tx, meeting, minutes, (l10n,))
 

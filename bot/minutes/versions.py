@@ -19,18 +19,18 @@ from bot.domain.votes.history import Step
 from bot.domain.votes.votes import Vote
 from bot.facts import votes as vote_facts
 from bot.facts.channels import show_to_community
-from bot.facts.corrections import keep_present_facts, list_differences
+from bot.facts.corrections import list_differences, save_current_facts
 from bot.facts.meetings import find_phases, read_meeting
 from bot.facts.minutes import (
+    are_minutes_unsent,
     can_publish,
     find_minutes_of,
-    is_being_written,
     list_awaited_votes,
     list_minutes_calls,
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.routine import find_notice, wake_routine, will_plenary_take
+from bot.facts.routine import find_notice, is_step_automatic, replan_routine_steps
 from bot.minutes.cards.actions import ActionAssigned, ActionUnassigned
 from bot.minutes.cards.minutes import MinutesCorrected, write_number
 from bot.minutes.cards.steps import MinutesStepDue
@@ -55,7 +55,7 @@ def draft_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by:
         _keep_earlier_texts(tx, before, localizers, by)
     spoken = map(localizers, tx.community.languages)
     content = note_typed_names(tx, meeting.id, draft_content(tx, meeting, before, spoken))
-    keep_present_facts(tx, meeting.id)
+    save_current_facts(tx, meeting.id)
     return _store_version(tx, meeting, content, by)
 
 
@@ -70,7 +70,7 @@ def send_corrections(
     content = correct_content(tx, meeting, before, [localizers(code) for code in tx.community.languages])
     _keep_earlier_texts(tx, before, localizers, by)
     _tell_owners(tx, before, by)
-    keep_present_facts(tx, meeting.id)
+    save_current_facts(tx, meeting.id)
     minutes = _store_version(tx, meeting, note_typed_names(tx, meeting.id, content), by)
     vote = list_minutes_calls(tx, minutes)[-1]
     if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
@@ -104,13 +104,13 @@ def _circulate_again(
     tx: Transaction, minutes: Minutes, vote: Vote, by: int, answered: Collection[Step]
 ) -> None:
     """Gives everybody at least 48 hours to object to a correction, as after an objection."""
-    call = vote_facts.find_call(tx, vote)
+    call = vote_facts.read_consensus_call(tx, vote)
     if not call.objections and call.closes_at < tx.now + MIN_TIME_LEFT:
         tx.votes.set_deadline(vote.id, tx.now + MIN_TIME_LEFT)
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + MIN_TIME_LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
     objectors = ask_objectors(tx, vote, answered, minutes.latest.number, by)
-    readers = vote_facts.list_asked(tx, vote) - objectors - {by}
+    readers = vote_facts.list_asked_member_ids(tx, vote) - objectors - {by}
     MinutesCorrected(minutes.meeting_id, minutes.latest.number).send(tx, readers, key=key)
 
 
@@ -146,7 +146,7 @@ def publish_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, b
     tx.log.append("note-published", key, facts, by)
     index_minutes(tx, published, localizers)
     show_to_community(tx, key)
-    wake_routine(tx)
+    replan_routine_steps(tx)
     return published
 
 
@@ -166,12 +166,12 @@ def _hide_new_names(tx: Transaction, meeting: Meeting, agreed: Content) -> Conte
 def follow_changed_entry(tx: Transaction, meeting_id: int) -> None:
     """Takes back the notice that Plenary will publish the minutes, after a correction."""
     if find_notice(tx, Routine.PUBLISH, meeting_id):
-        wake_routine(tx)
+        replan_routine_steps(tx)
 
 
 def follow_changed_list(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int) -> None:
     """Brings changed apologies or guests into a draft. In sent minutes they are a correction."""
-    if not is_being_written(tx, meeting.id):
+    if not are_minutes_unsent(tx, meeting.id):
         follow_changed_entry(tx, meeting.id)
     elif tx.minutes.get(meeting.id) and meeting.has_begun(tx.now):
         draft_minutes(tx, meeting, localizers, by)
@@ -220,7 +220,7 @@ def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
     minutes = tx.minutes.get(meeting_id)
     if (
         minutes
-        and will_plenary_take(tx, Routine.PUBLISH, meeting_id)
+        and is_step_automatic(tx, Routine.PUBLISH, meeting_id)
         and read_minutes_state(tx, minutes) is MinutesState.AGREED
         and not needs_new_version(tx, minutes)
     ):

@@ -15,7 +15,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.facts.addresses import reads_in_chat
-from bot.facts.channels import list_outside_channels
+from bot.facts.channels import list_members_outside_channels
 from bot.notifications.options import IfAway, Timing
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -123,7 +123,7 @@ def _drop_channel_readers(
 ) -> list[Recipient]:
     outside = {one.member.id for one in readers}
     for group_id in group_ids:
-        outside = list_outside_channels(tx, group_id, outside)
+        outside = list_members_outside_channels(tx, group_id, outside)
     return [one for one in readers if one.despite_channel or one.member.id in outside]
 
 

@@ -14,7 +14,7 @@ from typing import Self
 from bot.domain.keys import join_key
 from bot.domain.prompts.daytime import MIN_TIME_TO_ACT
 from bot.domain.spelling import hash_text
-from bot.facts.changes import Facts, find_differences, find_outdated, find_telling_time
+from bot.facts.changes import Facts, find_change_notice_time, find_differences, find_outdated_facts
 from bot.notifications.notification import Notification
 from bot.notifications.options import Timing
 from bot.ports import Transaction
@@ -60,7 +60,7 @@ class ChangeNotice(Notification):
                 heard[prompt.member_id] = {**heard.get(prompt.member_id, {}), **cls.from_prompt(prompt).heard}
         alike: dict[str, list[int]] = {}
         for reader, facts in heard.items():
-            if outdated := find_outdated(facts, after):
+            if outdated := find_outdated_facts(facts, after):
                 alike.setdefault(_write_facts(outdated), []).append(reader)
         deadline = min([starts_at - lead_time, *(prompt.deadline for prompt in waiting)])
         for data, members in alike.items():
@@ -68,7 +68,7 @@ class ChangeNotice(Notification):
             cls.load(subject_id, data).send(tx, members, key=key, deadline=deadline)
         earlier_limits = (prompt.deadline for prompt in waiting if prompt.deadline - MIN_TIME_TO_ACT > tx.now)
         tx.deliveries.reschedule_untried(
-            cls.name, subject_id, find_telling_time(tx.now, min([starts_at, *earlier_limits]))
+            cls.name, subject_id, find_change_notice_time(tx.now, min([starts_at, *earlier_limits]))
         )
 
 

@@ -10,7 +10,7 @@ from bot.domain.instants import to_local
 from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import choose_send_time
 from bot.domain.prompts.prompts import find_time_after_pause
-from bot.facts.channels import list_outside_channels
+from bot.facts.channels import list_members_outside_channels
 from bot.notifications.audience import Way, choose_audience, list_recipients
 from bot.notifications.notification import Notification
 from bot.notifications.reminder import Reminder
@@ -60,7 +60,7 @@ def find_reach(
 
     The sender gets no message. People who are `awake` get theirs at any hour.
     """
-    outside = {*people} if group_id is None else list_outside_channels(tx, group_id, people)
+    outside = {*people} if group_id is None else list_members_outside_channels(tx, group_id, people)
     addressed = (outside if kind.overrides("list_channel_groups") else {*people}) - {sender_id}
     audience = choose_audience(tx, kind, list_recipients(tx, addressed), mails=mails)
 

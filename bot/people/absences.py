@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.commands.due_timers import DueTimer
 from bot.domain.instants import END_OF_WORKING_DAY, format_local_time, to_local
 from bot.domain.keys import Key, join_key
-from bot.facts.people import list_mandate_partners
+from bot.facts.people import list_fellow_delegates
 from bot.people.cards.absences import AbsenceChanged
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
@@ -19,7 +19,7 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
         tx.deliveries.make_due_for_member(member_id)  # messages wait for the end that is replaced now
     tx.people.set(member_id, away_until=until)
     tx.absences.set_current(member_id, until or tx.now)
-    partners = (partner.id for partner in list_mandate_partners(tx, member_id))
+    partners = (partner.id for partner in list_fellow_delegates(tx, member_id))
     AbsenceChanged(member_id).send(tx, partners, key=join_key("away", member_id, tx.now))
     payload = {"until": until.isoformat()} if until else {}
     tx.log.append("away" if until else "back", Key.MEMBER.of(member_id), payload, member_id)

@@ -10,7 +10,7 @@ from typing import Any
 from bot.domain.keys import join_key
 from bot.domain.people.codes import CODE_REPLY_WINDOW, MAX_WRONG_CODES, MIN_CODE_INTERVAL
 from bot.domain.people.people import Identity, Member
-from bot.facts.second_accounts import SecondAccount, find_provable
+from bot.facts.second_accounts import SecondAccount, find_provable_account
 from bot.people.signing_in import LETTERS, make_code, read_code
 from bot.ports import Transaction
 
@@ -47,7 +47,7 @@ def store_request(tx: Transaction, account: Identity) -> None:
 def issue_code(tx: Transaction, account: Identity, known: Member, until: datetime) -> str | None:
     """A new code that joins the account to `known`. None if a code is no longer enough for that."""
     request = find_request(tx, account.id)
-    pair = find_provable(tx, tx.people.member(account.member_id))
+    pair = find_provable_account(tx, tx.people.member(account.member_id))
     if request is None or request["tries"] >= MAX_WRONG_CODES or pair is None or pair.known.id != known.id:
         return None
     code = ""
@@ -68,7 +68,7 @@ def use_code(tx: Transaction, account: Identity, member: Member, code: str) -> S
     payload = tx.codes.peek(code, _CODE)
     if payload is None or payload["account"] != account.id:
         return None
-    pair = find_provable(tx, member)
+    pair = find_provable_account(tx, member)
     if pair is None or pair.known.id != payload["member"]:
         return None
     _revoke_codes(tx, account.id)

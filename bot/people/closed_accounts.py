@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.keys import join_key
 from bot.domain.people.codes import SESSION_CODE_KIND
 from bot.domain.people.people import ClosureState, IdentityKey, Platform
-from bot.facts.closed_accounts import has_way_in, is_in_question
+from bot.facts.closed_accounts import can_still_sign_in, may_have_left
 from bot.facts.prompts import list_secretary_ids
 from bot.people.cards.closed_accounts import AccountClosed
 from bot.ports import Transaction
@@ -37,14 +37,14 @@ def close_browser_accounts(tx: Transaction, member_id: int) -> None:
 def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
     tx.accounts.close(key)
     end_sign_ins(tx, member_id)
-    if not has_way_in(tx, member_id):
+    if not can_still_sign_in(tx, member_id):
         close_browser_accounts(tx, member_id)
         tx.feeds.delete(member_id)
     accounts = tx.accounts.of_member(member_id)
     asked_about = [
         account for account in accounts if account.is_in_chat and account.closure is ClosureState.ASKED
     ]
-    if len(asked_about) <= 1 and is_in_question(tx, tx.people.member(member_id)):
+    if len(asked_about) <= 1 and may_have_left(tx, tx.people.member(member_id)):
         secretaries = set(list_secretary_ids(tx)) - {member_id}
         AccountClosed(member_id).send(tx, secretaries, key=join_key("closed", member_id, tx.now))
 

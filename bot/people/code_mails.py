@@ -10,7 +10,7 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import INVITATION_LIFETIME, SIGN_IN_LINK_LIFETIME
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text, hash_text
-from bot.facts.closed_accounts import list_kept_accounts
+from bot.facts.closed_accounts import list_retained_accounts
 from bot.notifications.notification import Notification, RenderContext
 from bot.people.account_codes import issue_code
 from bot.people.cards import code_mails as cards
@@ -72,7 +72,7 @@ def _is_trusted(tx: Transaction, member: Member) -> bool:
     named = any(
         i.key.platform is Platform.WEB and fold_text(i.key.user) == fold_text(member.mail) for i in identities
     )
-    is_listed = not list_kept_accounts(tx, member.id)
+    is_listed = not list_retained_accounts(tx, member.id)
     return named or is_listed or tx.mailboxes.get(member.id).address == member.mail
 
 
@@ -150,7 +150,9 @@ def move_mail(tx: Transaction, member: Member) -> bool:
     """
     tx.people.set(member.id, has_stopped_mail=False)  # somebody at the wrong address may have stopped it
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
-    if not list_kept_accounts(tx, member.id) and tx.deliveries.list_about((InvitationMail.name,), member.id):
+    if not list_retained_accounts(tx, member.id) and tx.deliveries.list_about(
+        (InvitationMail.name,), member.id
+    ):
         key = join_key(InvitationMail.name, member.id, tx.now)
         InvitationMail(member.id).send(tx, [member.id], key=key, deadline=tx.now + INVITATION_LIFETIME)
         return True

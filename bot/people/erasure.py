@@ -9,9 +9,9 @@ from datetime import datetime, timedelta
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.domain.people.retention import ERASURE_DELAY, INACTIVITY_NOTICE, PersonalDataKind
-from bot.facts.channel_people import leave_out_erased
-from bot.facts.minutes import plan_indexing
-from bot.facts.own_data import list_kept_files
+from bot.facts.channel_people import leave_out_erased_member
+from bot.facts.minutes import schedule_minutes_indexing
+from bot.facts.own_data import list_stored_files
 from bot.facts.prompts import list_secretary_ids
 from bot.files.expiry import expire_files
 from bot.people.cards.own_data import ErasurePlanned
@@ -96,12 +96,12 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
     if person.organisation_id is not None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), localizers, person.id)
     tx.people.remove_roles(person.id)
-    leave_out_erased(tx, person)
+    leave_out_erased_member(tx, person)
     _delete_unposted_files(tx, person.id)
     tx.erasures.erase(person.id, _name_former_member(tx, localizers))
-    plan_indexing(tx)
+    schedule_minutes_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
-    if list_kept_files(tx, person.id):
+    if list_stored_files(tx, person.id):
         FilesLeftBehind(person.id).send(tx, list_secretary_ids(tx), key=join_key("files-left", person.id))
 
 

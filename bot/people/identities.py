@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.domain import zones
 from bot.domain.people.people import Likeness, Member, Platform, compare_members, find_profile_changes
 from bot.domain.refusal import Refusal
-from bot.facts.people import find_account_owner, is_admitted_alone
+from bot.facts.people import find_account_owner, is_admitted_individually
 from bot.facts.second_accounts import SecondAccount, is_kept_apart, list_second_accounts
 from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.cards.second_accounts import SecondAccountWaiting
@@ -60,7 +60,7 @@ def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
     if not known.is_admitted:
         if request.hints.workspace:
             _name_tenant(tx, request)
-        return replace(known, is_admitted=is_admitted_alone(tx, known.member))
+        return replace(known, is_admitted=is_admitted_individually(tx, known.member))
     if request.hints.mail:
         known = _recognise(tx, known, request)
     return _enrol_sender(tx, known, request)

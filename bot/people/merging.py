@@ -8,7 +8,7 @@ from contextlib import suppress
 from bot.domain.keys import Key, join_key
 from bot.domain.people.people import IdentityKey, Member, Platform, are_namesakes
 from bot.domain.refusal import Refusal
-from bot.facts.closed_accounts import has_way_in
+from bot.facts.closed_accounts import can_still_sign_in
 from bot.facts.merging import find_merging_obstacle, find_personal_vote
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.second_accounts import list_second_accounts
@@ -31,7 +31,7 @@ def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member
     tx.merge_members(gone.id, kept.id)
     tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
     start_mandates(tx, kept.id)
-    if has_way_in(tx, kept.id):
+    if can_still_sign_in(tx, kept.id):
         tx.accounts.give_up_closed(kept.id)
     return end_waiting(tx, kept.id)
 

@@ -17,7 +17,7 @@ from bot.domain.people.organisation_columns import TRANSLATED_COLUMNS
 from bot.domain.people.organisation_import import ParsedList, read_list
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text
-from bot.facts.agenda import suggest_to_coming
+from bot.facts.agenda import fill_upcoming_agendas
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids
@@ -108,7 +108,7 @@ def load_plan(tx: Transaction, plan: ImportPlan, by: int | None) -> None:
         )
         tx.log.append("group-founded", Key.GROUP.of(founded.id), {"group": founded.slug}, by)
     if plan.new_groups:
-        suggest_to_coming(tx)
+        fill_upcoming_agendas(tx)
     groups = {group.name_in(tx.community.languages[0]): group for group in tx.groups.all()}
     for entry, member in members.items():
         for name, role in entry.places:

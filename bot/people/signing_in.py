@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal, command_hint, phrase
-from bot.facts.closed_accounts import list_kept_accounts
+from bot.facts.closed_accounts import list_retained_accounts
 from bot.people.claims import end_waiting
 from bot.people.delegates import start_mandates
 from bot.people.enrolment import enrol
@@ -92,7 +92,7 @@ def _sign_in_by_link(tx: Transaction, payload: Mapping[str, Any], hints: Hints) 
 
 def is_only_listed(tx: Transaction, member: Member) -> bool:
     """Whether we know somebody only from a list or, by their mail address, from the settings."""
-    return all(identity.key.user == member.mail for identity in list_kept_accounts(tx, member.id))
+    return all(identity.key.user == member.mail for identity in list_retained_accounts(tx, member.id))
 
 
 def _find_web_identity(tx: Transaction, member: Member, hints: Hints) -> IdentityKey:

@@ -8,7 +8,7 @@ from itertools import islice
 
 from bot.domain.people.people import Member, UnreachableReason
 from bot.facts.addresses import find_private_address
-from bot.facts.closed_accounts import list_kept_accounts
+from bot.facts.closed_accounts import list_retained_accounts
 from bot.people.cards.code_mails import InvitationMail
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
@@ -35,7 +35,7 @@ def find_obstacle(
         if way.connection not in cut:
             return None
         return UnreachableReason.UNMAILED if way.connection == EMAIL_CONNECTION else UnreachableReason.CUT
-    accounts = list_kept_accounts(tx, member.id)
+    accounts = list_retained_accounts(tx, member.id)
     if known := next((account.unreachable for account in accounts if account.unreachable), None):
         return known
     if member.has_stopped_mail:

@@ -13,8 +13,8 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards.notices import CandidateNominated, SeatOffered
-from bot.facts.meetings import is_asked_for, list_delegates
-from bot.facts.page_parts import render_part
+from bot.facts.meetings import have_reminders_begun, list_delegates
+from bot.facts.page_parts import render_or_default
 from bot.facts.to_do import find_open_duties
 from bot.groups.cards.news_requests import NewsRequested
 from bot.groups.cards.news_schedules import ScheduledNewsRequest
@@ -98,7 +98,7 @@ def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer)
     if not may_read(tx, prompt, member):
         return unnamed
     ctx = RenderContext.of(tx, prompt, member, l10n)
-    return render_part(lambda: load_notification(prompt).name_topic(ctx), unnamed)
+    return render_or_default(lambda: load_notification(prompt).name_topic(ctx), unnamed)
 
 
 def render_afterwards(
@@ -108,7 +108,7 @@ def render_afterwards(
     if not may_read(tx, prompt, member):
         return None
     ctx = RenderContext.of(tx, prompt, member, l10n, url)
-    return render_part(
+    return render_or_default(
         partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx)), None
     )
 
@@ -150,7 +150,7 @@ def list_duties(
     tx: Transaction, member: Member, l10n: Localizer, url: str, besides: Collection[str] = ()
 ) -> list[tuple[datetime, Card]]:
     """The open questions to a member with their deadlines, the first deadline first, without some kinds."""
-    all_prompts = render_part(lambda: [*_list_prompts(tx, member)], [])
+    all_prompts = render_or_default(lambda: [*_list_prompts(tx, member)], [])
     latest = {
         (prompt.kind, prompt.subject_id): prompt for prompt in all_prompts if prompt.kind not in besides
     }
@@ -181,7 +181,7 @@ def _render_for_today(
 ) -> Card | None:
     """A question as it would be sent now. A list has no date above it, as an old message has."""
     unsent = replace(prompt, sent_at=None)
-    return render_part(partial(render_prompt, tx, unsent, member, l10n, url), None)
+    return render_or_default(partial(render_prompt, tx, unsent, member, l10n, url), None)
 
 
 def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
@@ -208,7 +208,7 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
     """Whether a delegate or alternate must hear of a missing sign-up, although no request is open."""
-    is_near = meeting.starts_at <= tx.now or is_asked_for(tx, meeting, SignUpLastCall.name)
+    is_near = meeting.starts_at <= tx.now or have_reminders_begun(tx, meeting, SignUpLastCall.name)
     return is_near and member.id in list_delegates(tx, member.organisation_id or 0, *Rank)
 
 

@@ -11,8 +11,8 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import ROUTINE_NOTICE_PERIOD, Routine
 from bot.domain.votes.drafts import calculate_deadline
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.agenda import find_timetable
-from bot.facts.routine import find_notice, will_plenary_take
+from bot.facts.agenda import build_timetable
+from bot.facts.routine import find_notice, is_step_automatic
 from bot.meetings.announcements import SessionStartReminder
 from bot.notifications.audience import list_reached
 from bot.notifications.reminder import PlanningContext
@@ -84,15 +84,15 @@ def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterat
     """When Plenary expects to take each routine step of a meeting."""
     starts = {
         item.source.id: starts_at
-        for item, starts_at in find_timetable(tx, meeting)
+        for item, starts_at in build_timetable(tx, meeting)
         if item.source and item.source.kind is SourceKind.VOTE
     }
     for vote in tx.votes.of_meeting(meeting.id):
         yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.ends_at, l10n)
-    if will_plenary_take(tx, Routine.DRAFT, meeting.id):
+    if is_step_automatic(tx, Routine.DRAFT, meeting.id):
         yield Forecast(meeting.ends_at, l10n.words("Draft the minutes"))
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
-    if notice and will_plenary_take(tx, Routine.PUBLISH, meeting.id):
+    if notice and is_step_automatic(tx, Routine.PUBLISH, meeting.id):
         at = notice.announced_at + ROUTINE_NOTICE_PERIOD
         yield Forecast(at, l10n.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
 
@@ -101,11 +101,11 @@ def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, l10n: Localiz
     closes_at = vote.closed_at or vote.closes_at
     if vote.state is VoteState.DRAFT:
         profile = tx.community.find_profile(vote.rule.profile)
-        if profile is None or not will_plenary_take(tx, Routine.OPEN, vote.id):
+        if profile is None or not is_step_automatic(tx, Routine.OPEN, vote.id):
             return
         yield Forecast(item_at, l10n.words("Open vote {number}", number=vote.id))
         closes_at = calculate_deadline(vote, profile, item_at)
-    if will_plenary_take(tx, Routine.FINAL, vote.id):
+    if is_step_automatic(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
         earliest = (notice.announced_at if notice else tx.now) + ROUTINE_NOTICE_PERIOD
         at = max(closes_at + vote.rule.challenge, earliest)

@@ -6,7 +6,13 @@ from collections.abc import Iterator
 
 from bot.domain.prompts.prompts import Deadline
 from bot.facts.groups import list_lead_ids
-from bot.facts.news import WEEKLY, add_weeks, collect_week, find_week_start, list_updates_of_week
+from bot.facts.news import (
+    WEEKLY_DIGEST_KIND,
+    add_weeks,
+    collect_weekly_digest,
+    find_week_start,
+    list_updates_of_week,
+)
 from bot.groups.cards.update_lists import ROOM
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import RenderContext
@@ -21,7 +27,7 @@ from bot.views import Card, Text
 class WeeklyGroupNews(Reminder):
     """Tells the members of a group what has happened in it during the past week."""
 
-    name = WEEKLY
+    name = WEEKLY_DIGEST_KIND
     timing = Timing.UNLESS_WEEK_IS_FULL
     audience = Audience(if_away=IfAway.SKIP, is_optional=True)
     redraw = Redraw.REMOVED_WORDS_ONLY
@@ -49,7 +55,7 @@ class WeeklyGroupNews(Reminder):
         people = tx.memberships.list_ids_joined_before(deadline.subject_id, deadline.runs_from)
         if not people:
             return
-        week = collect_week(tx, deadline.subject_id, deadline.at)
+        week = collect_weekly_digest(tx, deadline.subject_id, deadline.at)
         if week.updates or week.outputs or week.closed:
             yield from list_recipients(tx, people)
 
@@ -63,7 +69,7 @@ class WeeklyGroupNews(Reminder):
         reader = ctx.reader
         updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
         busy = {update.group_id for update in updates if update.member_id != reader.id} | {self.group_id}
-        week = collect_week(tx, self.group_id, ctx.deadline)
+        week = collect_weekly_digest(tx, self.group_id, ctx.deadline)
         return render_week(tx, week, reader, ctx.l10n, ctx.url, ROOM // min(len(busy), MOST_PARTS))
 
     def render_expired(self, ctx: RenderContext) -> Card:

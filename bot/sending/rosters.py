@@ -16,7 +16,7 @@ from typing import TypeVar
 
 from bot import ports
 from bot.domain.people.people import IdentityKey
-from bot.facts.channel_people import can_add_from, is_decided, save_profiles
+from bot.facts.channel_people import can_add_members_from, is_decided, save_profiles
 from bot.facts.channels import warn_if_private
 from bot.facts.prompts import replan_prompts
 from bot.ports.messenger import Connection
@@ -184,7 +184,7 @@ def _save(
         warn_if_private(tx, channel.id, channel.follows)
     if _is_outdated(tx, lease):
         replan_prompts(tx)  # reminders may have waited for this list, even if it has not changed
-    return _plan_lookups(tx, lease, users) if can_add_from(tx, lease.address.conversation) else []
+    return _plan_lookups(tx, lease, users) if can_add_members_from(tx, lease.address.conversation) else []
 
 
 def _plan_lookups(tx: ports.Transaction, lease: RosterLease, users: Users) -> list[IdentityKey]:

@@ -9,7 +9,7 @@ from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.recounts import strike_withdrawn
 from bot.elections.results import apply_result, handle_no_result, keep_winners
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.groups.lifecycle import close_if_over
 from bot.minutes.versions import ask_next_step
 from bot.ports import Transaction
@@ -19,7 +19,7 @@ from bot.ports.votes import Seals
 def _on_vote_ended(tx: Transaction, vote: Vote) -> None:
     """Ends the group if it was only waiting for this vote, and plans the routine steps of meetings again."""
     close_if_over(tx, vote.group_id)
-    wake_routine(tx)
+    replan_routine_steps(tx)
 
 
 def _on_result_final(tx: Transaction, vote: Vote, _: Seals) -> None:

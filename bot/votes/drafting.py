@@ -19,12 +19,12 @@ from bot.domain.refusal import blame_parameter
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
-from bot.facts.agenda import suggest_items, was_on_agenda
-from bot.facts.channel_people import find_channel_to_add
+from bot.facts.agenda import add_automatic_items, was_on_agenda
+from bot.facts.channel_people import find_channel_with_people_to_add
 from bot.facts.hall import find_voting_meeting
-from bot.facts.questions import NEVER_MIND
-from bot.facts.routine import will_plenary_take
-from bot.facts.versions import find_newer_version, waits_to_open
+from bot.facts.questions import NEVER_MIND_BUTTON
+from bot.facts.routine import is_step_automatic
+from bot.facts.versions import find_newer_version, is_expected_to_open
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -87,7 +87,7 @@ def create_draft(
     )
     ctx.tx.vote_history.add_step(vote.id, StepKind.DRAFTED, ctx.member.id)
     if plan.meeting_id is not None:
-        suggest_items(ctx.tx, plan.meeting_id)
+        add_automatic_items(ctx.tx, plan.meeting_id)
     ctx.log("motion-drafted", Key.VOTE.of(vote.id), group=group.slug, profile=profile.slug)
     return vote
 
@@ -162,7 +162,7 @@ def preview_draft(
         title = name_question(vote.rule, ctx.l10n)
         plan = drafts.render_plan(*about, is_short=is_short)
         card = ctx.l10n.card(title, *news, *plan, *notes, missing, *who, *buttons, details, discard)
-    return Reply(replace(card, asks=Asks(no=NEVER_MIND), is_step=True))
+    return Reply(replace(card, asks=Asks(no=NEVER_MIND_BUTTON), is_step=True))
 
 
 def _render_file_notes(ctx: Context, vote: Vote) -> list[Element]:
@@ -181,7 +181,7 @@ def _add_hand_in(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button
 
 
 def _offer_newer_version(ctx: Context, vote: Vote) -> list[Button]:
-    if not (find_newer_version(ctx.tx, vote) and waits_to_open(ctx.tx, vote)):
+    if not (find_newer_version(ctx.tx, vote) and is_expected_to_open(ctx.tx, vote)):
         return []
     if not may_choose(ctx.tx, ctx.actor, vote) or find_switch_obstacle(ctx.tx, ctx.actor, vote):
         return []
@@ -195,7 +195,7 @@ def _put_first(first: Button, others: Sequence[Button]) -> list[Button]:
 
 def _offer_missing_people(ctx: Context, vote: Vote) -> tuple[Text | None, Button | None]:
     """The line about people in the club's channel who could not vote, and the secretary's button."""
-    found = find_channel_to_add(ctx.tx) if is_for_whole_club(ctx.tx, vote) else None
+    found = find_channel_with_people_to_add(ctx.tx) if is_for_whole_club(ctx.tx, vote) else None
     if found is None:
         return None, None
     channel, count = found
@@ -212,7 +212,7 @@ def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
         return None
     if obstacle := find_opening_obstacle(ctx.tx, vote):
         return ctx.l10n.explain(obstacle)
-    if vote.opens_at and vote.opens_at > ctx.now and will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
+    if vote.opens_at and vote.opens_at > ctx.now and is_step_automatic(ctx.tx, Routine.OPEN, vote.id):
         return drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     return ctx.button("Open voting", "open", str(vote.id), style=Style.PRIMARY)
 

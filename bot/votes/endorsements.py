@@ -25,7 +25,7 @@ from bot.facts.endorsements import (
     find_mandates_in_force,
     find_subject_file,
     list_endorsed_versions,
-    select_offered,
+    select_offered_profiles,
 )
 from bot.facts.routine import find_vote_item
 from bot.facts.usage import uses_mandates
@@ -326,7 +326,7 @@ def build_endorsement_buttons(
     tx: Transaction, actor: Actor, subject: EndorsementSubject | None, l10n: Localizer
 ) -> tuple[Button, ...]:
     """*Ask for endorsement*, for members who may ask. Without a subject it opens a form."""
-    profile = next((p for p in select_offered(tx, tx.community.profiles) if p.endorses), None)
+    profile = next((p for p in select_offered_profiles(tx, tx.community.profiles) if p.endorses), None)
     if profile is None or not is_allowed(actor, Action.DRAFT_PLENARY_MOTION):
         return ()
     label = l10n.words("Request endorsement")

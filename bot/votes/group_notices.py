@@ -11,7 +11,7 @@ from bot.domain.prompts.prompts import Deadline
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
-from bot.facts.prompts import NEWS_FOR
+from bot.facts.prompts import NEWS_LIFETIME
 from bot.notifications.audience import Recipient, list_people_in, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway
@@ -30,7 +30,7 @@ from bot.votes.reminders import VoteReminder
 class GroupVoteOpened(ExpiringVoteNotice, Reminder):
     """Tells a group's members about its open vote, if they are not asked to cast it."""
 
-    name = facts.GROUP_NOTICE
+    name = facts.GROUP_NOTICE_KIND
     audience = Audience(if_away=IfAway.SKIP, is_optional=True)
     whom = "members"
     has_start = True
@@ -41,18 +41,18 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         """The deadline is after the close, so that a short vote wakes nobody who has nothing to do in it."""
         for vote in facts.list_open_votes(tx):
             if vote.opened_at and vote.group_id != tx.groups.plenary.id:
-                yield Deadline(vote.id, vote.opened_at, vote.closes_at + NEWS_FOR)
+                yield Deadline(vote.id, vote.opened_at, vote.closes_at + NEWS_LIFETIME)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
         vote = facts.read_vote(tx, ctx.deadline.subject_id)
-        people = list_people_in(tx, vote.group_id) - {facts.find_opener(tx, vote)}
+        people = list_people_in(tx, vote.group_id) - {facts.find_opener_id(tx, vote)}
         people -= list_told(tx, vote.id)
         if not people:
             return []
         if vote.rule.kind is Kind.CONSENSUS:
-            aware = facts.list_asked(tx, vote)
+            aware = facts.list_asked_member_ids(tx, vote)
         else:
             aware = {one.member.id for one in VoteReminder.recipients(ctx) if one.since <= tx.now}
             aware |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
@@ -73,7 +73,7 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
             words = (*say_who_decides(tx, vote, l10n), l10n.words(": "), *say_call_end(tx, vote, l10n), ".")
         else:
             acting = tx.voters.find_unit_of(vote, ctx.reader.id)
-            if acting and facts.is_asked(tx, vote, acting[0], ctx.reader):
+            if acting and facts.is_asked_to_vote(tx, vote, acting[0], ctx.reader):
                 return render_own_view(tx, vote, acting[0], ctx.reader, l10n, ctx.url)
             words = _say_who_votes(tx, vote, acting[0] if acting else _find_unit(tx, vote, ctx.reader), l10n)
         return l10n.card(
@@ -122,7 +122,7 @@ def _say_who_votes(tx: Transaction, vote: Vote, unit: Unit | None, l10n: Localiz
     closing = l10n.say("Closes {at}.", at=vote.closes_at)
     if unit is None:
         return join_sentences(l10n.say("You are not eligible to take part in this vote."), closing)
-    if facts.stays_out(tx, vote, unit):
+    if facts.is_unit_recused(tx, vote, unit):
         state = l10n.say(
             "{organisation} is recused from this vote because of a conflict of interest.",
             organisation=unit.name,

@@ -14,9 +14,9 @@ from bot.domain.votes import rights
 from bot.domain.votes.drafts import choose_profile, has_chosen_deadline, is_secret, takes_options
 from bot.domain.votes.variants import drop_variants
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.endorsements import select_offered
+from bot.facts.endorsements import select_offered_profiles
 from bot.facts.groups import list_groups_of
-from bot.facts.hall import find_voting_meeting, is_for_room
+from bot.facts.hall import find_voting_meeting, is_room_profile
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Form
@@ -52,7 +52,7 @@ def list_profiles(tx: Transaction, group: Group) -> list[Profile]:
 def find_usual_profile(possible: Sequence[Profile], *, options: bool, secret: bool) -> Profile | None:
     """The rules for the answers of the form. Those of the room last only minutes, so they are left out."""
     return choose_profile(
-        (one for one in possible if not is_for_room(one)), has_options=options, wants_secrecy=secret
+        (one for one in possible if not is_room_profile(one)), has_options=options, wants_secrecy=secret
     )
 
 
@@ -63,7 +63,7 @@ def list_offers(tx: Transaction, actor: Actor, named: str = "") -> list[Offer]:
     for group in tx.groups.all():
         fit = tuple(
             profile
-            for profile in select_offered(tx, list_profiles(tx, group))
+            for profile in select_offered_profiles(tx, list_profiles(tx, group))
             if is_allowed(actor, rights.DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
             and (meets or not profile.needs_meeting or group.slug == named)
         )
@@ -144,7 +144,7 @@ def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
 
 def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10n: Localizer) -> Form:
     """The form to change a draft. The group cannot be changed."""
-    profiles = select_offered(tx, list_profiles(tx, tx.groups.get(vote.group_id)))
+    profiles = select_offered_profiles(tx, list_profiles(tx, tx.groups.get(vote.group_id)))
     listed = drop_variants(profiles, values.get("profile", ""))
     return replace(
         draft_forms.build_vote_form(_describe_choices(tx, (), profiles, listed, l10n), values, l10n),

@@ -11,7 +11,7 @@ from bot.domain.votes.history import INCONCLUSIVE_RESULTS, is_final, list_open_c
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
-from bot.facts.prompts import NEWS_FOR
+from bot.facts.prompts import NEWS_LIFETIME
 from bot.notifications.audience import list_people_in
 from bot.notifications.notification import Notification
 from bot.ports import Transaction
@@ -28,8 +28,8 @@ def ask_for_objections(tx: Transaction, vote: Vote) -> None:
     """Tells everybody on the roll of a consensus call once. Silence means consent, so no rule stops it."""
     if vote.rule.kind is Kind.CONSENSUS:
         key = join_key(ConsensusCallOpened.name, vote.id)
-        ends_at = facts.find_call(tx, vote).ends_at
-        readers = facts.list_asked(tx, vote) - {find_minutes_sender(tx, vote)}
+        ends_at = facts.read_consensus_call(tx, vote).ends_at
+        readers = facts.list_asked_member_ids(tx, vote) - {find_minutes_sender(tx, vote)}
         ConsensusCallOpened(vote.id).send(tx, readers, key=key, deadline=ends_at)
 
 
@@ -50,13 +50,13 @@ def send_result(tx: Transaction, vote: Vote) -> None:
     key = Key.RESULT.of(vote.id, str(vote.result), *(["final"] if is_endorsement else []))
     if recounts := facts.find_withdrawals(tx, vote).after:
         key = join_key(key, "recount", len(recounts))
-    opener = facts.find_opener(tx, vote)
+    opener = facts.find_opener_id(tx, vote)
     if _is_news_to(tx, facts.read_vote(tx, vote.id), opener):
-        OwnVoteResult(vote.id).send(tx, [opener], key=key, deadline=tx.now + NEWS_FOR)
+        OwnVoteResult(vote.id).send(tx, [opener], key=key, deadline=tx.now + NEWS_LIFETIME)
     readers = _list_result_readers(tx, vote) if is_endorsement or not _is_in_outcome(tx, vote) else set()
     if recounts:
         readers |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
-    VoteResult(vote.id).send(tx, readers - {opener}, key=key, deadline=tx.now + NEWS_FOR)
+    VoteResult(vote.id).send(tx, readers - {opener}, key=key, deadline=tx.now + NEWS_LIFETIME)
 
 
 def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
@@ -73,7 +73,7 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
     if vote.group_id == tx.groups.plenary.id:
         concerned |= people
     readers |= concerned - {
-        *tx.messages.list_readers((*VoteReminder.list_names(), facts.GROUP_NOTICE), vote.id)
+        *tx.messages.list_readers((*VoteReminder.list_names(), facts.GROUP_NOTICE_KIND), vote.id)
     }
     return readers - {
         planned.prompt.member_id for planned in tx.deliveries.list_about(VoteCancelled.list_names(), vote.id)

@@ -22,7 +22,7 @@ from bot.votes.officers import list_certifiers
 
 def withdraw_objection(tx: Transaction, vote: Vote, objection: Step, by: int | None) -> None:
     """Withdraws an objection to a locked call. Without `by`, it has lapsed."""
-    call = facts.find_call(tx, vote)
+    call = facts.read_consensus_call(tx, vote)
     tx.vote_history.add_step(vote.id, StepKind.WITHDREW, by, objection.unit)
     tx.log.append("objection-withdrawn", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
     if len(call.objections) == 1:
@@ -34,14 +34,14 @@ def announce_objection(tx: Transaction, vote: Vote, happened: type[ObjectionNoti
     """Sets the timers to the new end of the call, and tells everybody else concerned."""
     call = plan_call(tx, vote)
     number = len(tx.vote_history.steps(vote.id))
-    concerned = {*facts.list_asked(tx, vote), *facts.list_possible_movers(tx, vote)}
+    concerned = {*facts.list_asked_member_ids(tx, vote), *facts.list_possible_movers(tx, vote)}
     key = join_key(happened.name, vote.id, number)
     happened(vote.id, number).send(tx, concerned - {by}, key=key, deadline=call.ends_at)
 
 
 def plan_call(tx: Transaction, vote: Vote) -> ConsensusCall:
     """Sets the timers of an open vote after a step that may have moved its end."""
-    call = facts.find_call(tx, vote)
+    call = facts.read_consensus_call(tx, vote)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, call.ends_at)
     if call.objections and tx.minutes.find_by_consensus_call(vote.id):
         wake_call(tx, vote.id, tx.now)
@@ -59,7 +59,9 @@ def ask_objectors(
         tx.vote_history.add_step(vote.id, StepKind.ANSWERED, by, objection.unit)
         tx.log.append("objection-answered", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
     undelivered = [
-        answer for answer in facts.find_call(tx, vote).awaiting_reaction if answer.delivered_at is None
+        answer
+        for answer in facts.read_consensus_call(tx, vote).awaiting_reaction
+        if answer.delivered_at is None
     ]
     asked: set[int] = set()
     for answer in undelivered:
@@ -88,11 +90,11 @@ def follow_objections(tx: Transaction, vote_id: int) -> None:
     vote = tx.votes.lock(vote_id)
     if vote is None or vote.state is not VoteState.OPEN or tx.minutes.find_by_consensus_call(vote_id) is None:
         return
-    for answer in facts.find_call(tx, vote).awaiting_reaction:
+    for answer in facts.read_consensus_call(tx, vote).awaiting_reaction:
         if answer.lapses_at and answer.lapses_at <= tx.now:
             withdraw_objection(tx, vote, answer.objection, None)
     vote = facts.read_vote(tx, vote_id)
-    call = facts.find_call(tx, vote)
+    call = facts.read_consensus_call(tx, vote)
     if call.ends_at <= tx.now:
         return
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, call.ends_at)

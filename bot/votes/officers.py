@@ -9,7 +9,7 @@ from bot.domain.groups.groups import LEAD_ROLES
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.routine import MOST_RESULTS
+from bot.facts.routine import MAX_RESULTS_SEARCHED
 from bot.facts.votes import is_challenged
 from bot.ports import Transaction
 
@@ -61,5 +61,5 @@ def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
 
 def list_challenged(tx: Transaction) -> list[Vote]:
     """The results with a challenge that waits to be decided."""
-    closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_RESULTS, latest=True)
+    closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MAX_RESULTS_SEARCHED, latest=True)
     return [vote for vote in closed if is_challenged(tx, vote)]

@@ -11,7 +11,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.votes.quick_polls import POLL_OPENED_KIND, POLL_REMINDER_KIND, QuickPoll
 from bot.facts.groups import is_in_poll
-from bot.facts.prompts import NEWS_FOR
+from bot.facts.prompts import NEWS_LIFETIME
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import gettext_noop
@@ -137,5 +137,5 @@ def tell_date(tx: Transaction, poll: QuickPoll) -> None:
     """Sends the result to the person who asked, if the time has run out."""
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
         key = Key.POLL.of(poll.id, "found", poll.closes_at.isoformat())
-        deadline = min([tx.now + NEWS_FOR, *(at for at in poll.times_by_number.values() if at > tx.now)])
+        deadline = min([tx.now + NEWS_LIFETIME, *(at for at in poll.times_by_number.values() if at > tx.now)])
         DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)

@@ -9,9 +9,9 @@ from bot.commands.context import Context
 from bot.domain.community import Milestone
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Unit, Vote
-from bot.facts.channels import list_outside_channels
-from bot.facts.prompts import NEWS_FOR
-from bot.facts.votes import list_asked
+from bot.facts.channels import list_members_outside_channels
+from bot.facts.prompts import NEWS_LIFETIME
+from bot.facts.votes import list_asked_member_ids
 from bot.notifications.audience import list_people_in
 from bot.notifications.reach import Reach, find_reach, name_channels, render_reach
 from bot.notifications.reminder import Reminder
@@ -48,7 +48,7 @@ def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = Non
     Voters get their request even if they are in a channel, and also if they open the vote themselves.
     """
     tx = ctx.tx
-    asked = list_asked(tx, vote, units)
+    asked = list_asked_member_ids(tx, vote, units)
     others = list_people_in(tx, vote.group_id) - asked
     requests = _find_requests(ctx, vote, asked)
     notices = _find_notices(ctx, vote, others)
@@ -58,7 +58,7 @@ def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = Non
     return replace(
         requests,
         channel_names=name_channels(tx, vote.group_id, ctx.member.id),
-        in_channels=without_message - list_outside_channels(tx, vote.group_id, without_message),
+        in_channels=without_message - list_members_outside_channels(tx, vote.group_id, without_message),
         arrivals=arrivals,
         unreached=[*requests.unreached, *notices.unreached],
         has_newcomers=requests.has_newcomers or notices.has_newcomers,
@@ -88,7 +88,7 @@ def _find_notices(ctx: Context, vote: Vote, others: set[int]) -> Reach:
         GroupVoteOpened,
         others if is_sent else (),
         vote.group_id,
-        deadline=vote.closes_at + NEWS_FOR,
+        deadline=vote.closes_at + NEWS_LIFETIME,
         mails=ctx.can_send_email,
         sender_id=ctx.member.id,
     )

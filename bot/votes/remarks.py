@@ -114,7 +114,7 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark
         return None
     publish_remark(ctx.tx, remark, "commented")
     if kind is RemarkKind.UNCLEAR:
-        concerned = {vote.mover_id, facts.find_opener(ctx.tx, vote)} - {ctx.member.id}
+        concerned = {vote.mover_id, facts.find_opener_id(ctx.tx, vote)} - {ctx.member.id}
         key = join_key(VoteQuestionUnclear.name, remark.id)
         VoteQuestionUnclear(vote.id, remark.id).send(ctx.tx, concerned, key=key)
     elif find_minutes_of(ctx.tx, vote):

@@ -57,7 +57,7 @@ class BallotRequest(VoteNotice):
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         unit = facts.find_silent_unit(tx, vote, self.unit_id) if vote else None
-        if vote is None or unit is None or not facts.is_asked(tx, vote, unit, ctx.reader):
+        if vote is None or unit is None or not facts.is_asked_to_vote(tx, vote, unit, ctx.reader):
             return None
         last = l10n.say("This is the last reminder.") if self._is_last(ctx, vote) else ()
         secret = () if vote.rule.secrecy is Secrecy.OPEN else say_short_secrecy(vote.rule, l10n)
@@ -150,7 +150,7 @@ class VoteReminder(BallotRequest, Reminder):
         if vote is None:
             return
         extended_at = find_last_extension(tx, vote)
-        silent_units = facts.list_silent_units(tx, vote)
+        silent_units = facts.list_units_without_ballot(tx, vote)
         tx.preload_people(silent_units)
         for unit in silent_units:
             for member, asked_since in facts.list_voters(tx, vote, unit.id):

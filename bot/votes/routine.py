@@ -10,7 +10,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import put_on_agenda
 from bot.facts.meetings import read_meeting
-from bot.facts.routine import find_vote_item, has_missed_item, wake_routine, will_plenary_take
+from bot.facts.routine import find_vote_item, has_missed_item, is_step_automatic, replan_routine_steps
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes import notifying
@@ -27,8 +27,8 @@ def leave_to_item(tx: Transaction, vote: Vote) -> bool:
     item = find_vote_item(tx.agenda.of_meeting(expect(vote.meeting_id)), vote)
     if item and item.state is ItemState.PROPOSED:
         tx.agenda.change(item.id, state=ItemState.ACCEPTED)
-    wake_routine(tx)
-    return will_plenary_take(tx, Routine.OPEN, vote.id)
+    replan_routine_steps(tx)
+    return is_step_automatic(tx, Routine.OPEN, vote.id)
 
 
 def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:

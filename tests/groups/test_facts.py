@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.groups.groups import GroupState, GroupStep
-from bot.facts.briefing import list_news_for
-from bot.facts.groups import list_groups_with, list_people_in_charge, list_reporting_groups
+from bot.facts.briefing import list_meeting_updates
+from bot.facts.groups import list_groups_of_organisations, list_people_in_charge, list_reporting_groups
 from bot.groups.cards.lifecycle import render_last_step
 from bot.ports import Transaction
 from tests.rigs.office import WORDS, find_group
@@ -17,7 +17,9 @@ from tests.rigs.room import DAY, Room
 
 def test_an_organisation_is_in_a_group_for_four_weeks_after_its_last_representative(room: Room) -> None:
     def groups() -> list[str]:
-        return room.office.do(lambda tx: [g.slug for g in list_groups_with(tx, {room.office.home(tx).id})])
+        return room.office.do(
+            lambda tx: [g.slug for g in list_groups_of_organisations(tx, {room.office.home(tx).id})]
+        )
 
     assert groups() == ["procurement", "training"]
     room.says("bob", "leave procurement")
@@ -49,7 +51,7 @@ def test_a_group_that_has_ended_is_asked_for_no_update_and_keeps_those_it_posted
     def shared(tx: Transaction) -> dict[str, int]:
         posted = {
             tx.groups.get(group_id).slug: len(news)
-            for group_id, news in list_news_for(tx, room.first).items()
+            for group_id, news in list_meeting_updates(tx, room.first).items()
         }
         return {group.slug: 0 for group in list_reporting_groups(tx)} | posted
 

@@ -7,7 +7,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.groups import reports
 from bot.domain.groups.updates import Update
-from bot.facts.reports import list_attached, list_reports
+from bot.facts.reports import list_attached_updates, list_reports
 from bot.meetings.cards.briefing import collect_briefing, render_document
 from bot.requests import Args, Reply
 from bot.views import Button, Card, Form, Several
@@ -34,7 +34,7 @@ def find_report(room: Room) -> Update:
 
 def list_texts(room: Room) -> list[str]:
     report = find_report(room)
-    return [update.text for update in room.office.do(lambda tx: list_attached(tx, report))]
+    return [update.text for update in room.office.do(lambda tx: list_attached_updates(tx, report))]
 
 
 def tell_of_copies(room: Room) -> dict[str, Card]:

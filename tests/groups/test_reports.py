@@ -12,7 +12,7 @@ from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.domain.groups.updates import ReportState, Update, UpdateKind
 from bot.facts.agenda import list_agenda_items
 from bot.facts.groups import list_reporting_groups
-from bot.facts.missing import find_missing
+from bot.facts.missing import find_meeting_gaps
 from bot.facts.reports import list_reports
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
@@ -201,7 +201,9 @@ def test_nothing_to_report_ends_the_requests_and_gets_no_agenda_item(room: Room,
 
     assert show_request(room, "update") is None
     assert "training" not in list_presenting(room)
-    assert "training" not in [g.slug for g in room.office.do(lambda tx: find_missing(tx, room.first)).updates]
+    assert "training" not in [
+        g.slug for g in room.office.do(lambda tx: find_meeting_gaps(tx, room.first)).updates
+    ]
 
 
 def test_a_typed_report_is_sent_only_if_it_has_a_state_before_a_colon(room: Room) -> None:

@@ -11,7 +11,7 @@ from adapters.program.setup_community import NewCommunity
 from bot.domain.people.people import Platform
 from bot.domain.votes.consensus import ConsensusCall
 from bot.domain.votes.votes import Result
-from bot.facts.votes import find_call, read_vote
+from bot.facts.votes import read_consensus_call, read_vote
 from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
 from bot.ports.messenger import EMAIL_CONNECTION
@@ -88,7 +88,7 @@ class ReviewingClub(ChatClub):
 
     @property
     def call(self) -> ConsensusCall:
-        return self.do(lambda tx: find_call(tx, read_vote(tx, 1)))
+        return self.do(lambda tx: read_consensus_call(tx, read_vote(tx, 1)))
 
     @property
     def result(self) -> Result | None:

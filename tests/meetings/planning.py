@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
-from bot.facts.changes import CORRECTIONS
+from bot.facts.changes import CORRECTION_WINDOW
 from tests.rigs.office import Office
 from tests.rigs.outgoing import deliver
 
@@ -20,5 +20,5 @@ def now_is(office: Office, number: int = 1) -> Meeting:
 
 def due(office: Office) -> list[tuple[str, str]]:
     """All due messages with content, by kind and reader, once the time for corrections is over."""
-    office.now += CORRECTIONS
+    office.now += CORRECTION_WINDOW
     return sorted((kind, name) for kind, name, _ in office.do(deliver))

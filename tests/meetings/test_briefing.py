@@ -14,7 +14,7 @@ from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.sessions import Session, Sitting
 from bot.domain.refusal import Refusal
-from bot.facts.agenda import list_agenda_items, suggest_items
+from bot.facts.agenda import add_automatic_items, list_agenda_items
 from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing
 from bot.meetings.cards.briefing_message import adapt_briefing
 from bot.ports import Transaction
@@ -32,7 +32,7 @@ def report(room: Room, slug: str, text: str, state: ReportState) -> None:
         author = lead.id, room.office.home(tx).id
         update = tx.updates.add(group.id, *author, text, room.first.id)
         tx.updates.make_report(update.id, ReportContent(text, state), UpdateKind.REPORT, *author)
-        suggest_items(tx, room.first.id)
+        add_automatic_items(tx, room.first.id)
 
     room.office.do(add)
 

@@ -13,7 +13,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.facts.calendar_buttons import offer_calendar
+from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.prompts import replan_prompts
 from bot.ports import Transaction
 from bot.requests import Args
@@ -49,7 +49,7 @@ def summarise(letters: list[Letter]) -> list[tuple[str, int]]:
 def press_add(office: Office, name: str) -> str:
     call = office.do(lambda tx: tx.calls.get(1))
     assert call
-    return str(office.chats(name, expect(offer_calendar(call, office.now, WORDS("en")))))
+    return str(office.chats(name, expect(add_to_calendar_button(call, office.now, WORDS("en")))))
 
 
 def test_the_notice_of_a_call_is_its_invitation(post: MailOffice) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.domain.votes.history import StepKind
-from bot.facts.minutes import Wait, find_obstacle
+from bot.facts.minutes import PublicationBlocker, find_publication_obstacle
 from bot.reply_json import decode_reply
 from bot.views import Button, Card, Paragraph, Style
 from tests.meetings.noting import HeldMeeting, read
@@ -17,9 +17,9 @@ pytestmark = pytest.mark.slow
 NOTE = "Alba Aid asked for lower prices."
 
 
-def find_wait(held: HeldMeeting) -> Wait | None:
+def find_wait(held: HeldMeeting) -> PublicationBlocker | None:
     minutes = held.note()
-    obstacle = held.office.do(lambda tx: find_obstacle(tx, minutes))
+    obstacle = held.office.do(lambda tx: find_publication_obstacle(tx, minutes))
     return obstacle.wait if obstacle else None
 
 
@@ -41,9 +41,9 @@ def reword(
 def test_a_result_that_becomes_final_is_published_as_final_after_one_round(held: HeldMeeting) -> None:
     held.circulate()
     assert "not final" in read(held.edition()).lower()
-    assert find_wait(held) is Wait.AGREEMENT
+    assert find_wait(held) is PublicationBlocker.AGREEMENT
     held.passes(days=10)
-    assert find_wait(held) is Wait.FINALITY
+    assert find_wait(held) is PublicationBlocker.FINALITY
     assert "This text is from" not in read(held.edition())
     held.office.confirms("clerk", "make final 1")
     assert find_wait(held) is None
@@ -63,7 +63,7 @@ def test_publishing_makes_an_unchallenged_result_final_and_says_so_first(held: H
 
     question = held.office.chats_form("clerk", Button("Publish", "note", ("1", "publish")))
     assert "The result of the following vote will also become final" in str(question)
-    assert find_wait(held) is Wait.FINALITY
+    assert find_wait(held) is PublicationBlocker.FINALITY
     held.office.confirms("clerk", "note 1 publish")
 
     assert "became final on" in held.says("clerk", "result 1")
@@ -79,7 +79,7 @@ def test_agreed_minutes_wait_for_a_challenge_and_go_round_again_if_it_is_upheld(
     assert "The minutes are on hold until the result of vote 1 is final" in held.says("clerk", "note 1")
     held.office.confirms("chair", "ruling 1 upheld “The roll was wrong.”")
 
-    assert find_wait(held) is Wait.NEW_VERSION
+    assert find_wait(held) is PublicationBlocker.NEW_VERSION
     assert "The result of a vote has changed" in held.says("clerk", "note 1 publish")
 
 
@@ -92,7 +92,7 @@ def test_a_decision_that_is_corrected_after_the_agreement_goes_round_again(held:
     assert "a decision or a note has changed since then" in read(held.edition())
     held.office.does("clerk", "note 1 draft")
 
-    assert find_wait(held) is Wait.AGREEMENT
+    assert find_wait(held) is PublicationBlocker.AGREEMENT
     assert "Nairobi" not in read(held.edition())
 
 

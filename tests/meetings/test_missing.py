@@ -9,7 +9,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.meetings.meetings import Phase
 from bot.domain.profiles import Body
 from bot.facts.meetings import find_phases
-from bot.facts.missing import Missing, find_missing
+from bot.facts.missing import MeetingGaps, find_meeting_gaps
 from bot.meetings.cards.tasks import list_gaps
 from bot.requests import Args
 from bot.views import Text, plain
@@ -17,8 +17,8 @@ from tests.rigs.office import HOME, WORDS
 from tests.rigs.room import Room
 
 
-def missing(room: Room) -> Missing:
-    return room.office.do(lambda tx: find_missing(tx, room.first))
+def missing(room: Room) -> MeetingGaps:
+    return room.office.do(lambda tx: find_meeting_gaps(tx, room.first))
 
 
 def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: Room) -> None:

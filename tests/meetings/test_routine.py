@@ -13,7 +13,7 @@ from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import VoteState
-from bot.facts.agenda import find_timetable, list_agenda_items
+from bot.facts.agenda import build_timetable, list_agenda_items
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.minutes.cards.steps import MinutesStepDue, find_next_step
@@ -82,7 +82,7 @@ def closed(running: HeldMeeting) -> HeldMeeting:
 
 
 def find_planned_time(held: HeldMeeting, item_id: int) -> datetime:
-    timetable = held.office.do(lambda tx: find_timetable(tx, read_meeting(tx, 1)))
+    timetable = held.office.do(lambda tx: build_timetable(tx, read_meeting(tx, 1)))
     return next(expect(at) for item, at in timetable if item.id == item_id)
 
 

@@ -11,8 +11,8 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import GroupState, GroupStep
 from bot.domain.groups.reports import ReportState
 from bot.domain.meetings.agenda import Item, ItemKind, Source, SourceKind, find_progress
-from bot.facts.agenda import list_agenda_items, suggest_items
-from bot.facts.missing import find_missing
+from bot.facts.agenda import add_automatic_items, list_agenda_items
+from bot.facts.missing import find_meeting_gaps
 from bot.meetings.agenda import plan_agenda
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
@@ -42,7 +42,7 @@ def ask_for_help(room: Room) -> None:
         report = expect(tx.updates.find_report(find_group(tx, "training").id, 1))
         content = replace(report.content, state=ReportState.NEEDS_HELP)
         tx.updates.make_report(report.id, content, report.kind, report.member_id, report.organisation_id)
-        suggest_items(tx, 1)
+        add_automatic_items(tx, 1)
 
     room.office.do(change)
 
@@ -169,10 +169,10 @@ def test_a_meeting_is_planned_for_a_possible_number_of_days(room: Room, days: st
 
 def test_a_dormant_group_has_no_item_and_owes_no_report(room: Room) -> None:
     def check(tx: Transaction) -> tuple[bool, bool]:
-        suggest_items(tx, room.first.id)
+        add_automatic_items(tx, room.first.id)
         group = find_group(tx)
         has_item = any(item.group_id == group.id for item in list_agenda_items(tx, room.first))
-        return has_item, group in find_missing(tx, room.first).updates
+        return has_item, group in find_meeting_gaps(tx, room.first).updates
 
     assert room.office.do(check) == (True, True)
     room.office.do(
@@ -183,7 +183,7 @@ def test_a_dormant_group_has_no_item_and_owes_no_report(room: Room) -> None:
 
 
 def test_the_opening_is_not_shown_as_proposed_and_comes_back_first(room: Room) -> None:
-    room.office.do(lambda tx: suggest_items(tx, room.first.id))
+    room.office.do(lambda tx: add_automatic_items(tx, room.first.id))
     assert "proposed" not in room.says("clerk", "item 1 lasts 25")
     opening, *_ = room.office.do(lambda tx: list_agenda_items(tx, room.first))
 

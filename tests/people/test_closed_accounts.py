@@ -14,7 +14,7 @@ from adapters.web import session
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Member, Platform, UnreachableReason
-from bot.facts.people import mention
+from bot.facts.people import build_mention
 from bot.people.cards.claims import ClaimConfirmed
 from bot.people.closed_accounts import note_account
 from bot.people.code_mails import send_sign_in_link
@@ -393,8 +393,8 @@ def test_both_answers_work_for_a_delegate_and_the_organisation_keeps_its_vote(
 
 
 def test_a_closed_account_is_named_and_not_mentioned(scene: Scene) -> None:
-    assert scene.office.do(lambda tx: mention(tx, scene.ivy.id)).references
+    assert scene.office.do(lambda tx: build_mention(tx, scene.ivy.id)).references
 
     scene.close()
 
-    assert scene.office.do(lambda tx: mention(tx, scene.ivy.id)) == Person("Ivy")
+    assert scene.office.do(lambda tx: build_mention(tx, scene.ivy.id)) == Person("Ivy")

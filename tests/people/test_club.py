@@ -16,9 +16,9 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.meetings.minutes import Minutes, MinutesPart
 from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.briefing import list_votes_to_hold
+from bot.facts.briefing import list_announced_votes
 from bot.facts.meetings import is_signed_up
-from bot.facts.missing import find_missing
+from bot.facts.missing import find_meeting_gaps
 from bot.facts.organisations import has_organisations
 from bot.home.listed_commands import is_listed
 from bot.minutes.cards.persons import mark_spans
@@ -94,7 +94,7 @@ def test_somebody_who_has_left_leaves_no_vacancy(club: Club) -> None:
     club.does("Ana", "left me")
 
     assert club.do(lambda tx: tx.people.find_by_name("Ana")[0].organisation_id) is None
-    assert club.do(lambda tx: find_missing(tx, expect(tx.meetings.get(1))).delegates) == []
+    assert club.do(lambda tx: find_meeting_gaps(tx, expect(tx.meetings.get(1))).delegates) == []
 
 
 def test_mandates_and_endorsement_appear_with_the_first_mandate(club: Club) -> None:
@@ -187,4 +187,4 @@ def test_a_handed_in_draft_says_where_it_is_and_is_no_vote_of_the_briefing_yet(c
 
     assert "The vote has been proposed for the agenda of Autumn meeting." in answer
     assert "All 3 members can vote. Voting will be open until" in answer
-    assert club.do(lambda tx: list_votes_to_hold(tx, tx.meetings.current_or_next())) == []
+    assert club.do(lambda tx: list_announced_votes(tx, tx.meetings.current_or_next())) == []

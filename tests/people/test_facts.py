@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from bot.domain.people.delegations import Rank
 from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.organisations import find_unit_vacancy, list_related
+from bot.facts.organisations import find_unit_vacancy, list_related_organisations
 from bot.facts.people import list_accounts_in
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.ports import Transaction
 from bot.requests import Hints
 from tests.rigs.office import HOME, Office
@@ -23,7 +23,7 @@ def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(
         second = branch(tx, "Blue Ridge Peru", top)
         tx.delegations.appoint(first.id, kenya.id, Rank.DELEGATE, None)
 
-        assert [o.name for o in list_related(tx, second)] == [HOME, first.name, second.name]
+        assert [o.name for o in list_related_organisations(tx, second)] == [HOME, first.name, second.name]
         vacancy = find_unit_vacancy(tx, second)
         assert vacancy is not None
         assert (vacancy.unit, vacancy.appointer_ids) == (top, (kenya.id,))
@@ -37,7 +37,7 @@ def test_a_vote_waits_for_the_delegate_and_the_alternate_until_each_has_cast(roo
     def waiting() -> list[str]:
         def found(tx: Transaction) -> list[str]:
             people = [tx.people.find_by_name(name)[0] for name in ("ana", "bob", "lead")]
-            return [person.name for person in people if list_waiting_votes(tx, person)]
+            return [person.name for person in people if list_votes_awaiting_ballot(tx, person)]
 
         return room.office.do(found)
 

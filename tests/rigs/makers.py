@@ -13,7 +13,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.votes import Vote
-from bot.facts.agenda import find_timetable
+from bot.facts.agenda import build_timetable
 from bot.facts.elections import list_current_votes
 from bot.meetings.calendar import plan_calendar
 from tests.rigs.club import Club
@@ -62,7 +62,7 @@ class Makers(Timely, Club):
         )
 
     def timetable(self) -> list[tuple[Item, datetime | None]]:
-        return self.do(lambda tx: find_timetable(tx, tx.meetings.upcoming()[0]))
+        return self.do(lambda tx: build_timetable(tx, tx.meetings.upcoming()[0]))
 
     def find_item(self) -> tuple[Item, datetime]:
         return next(

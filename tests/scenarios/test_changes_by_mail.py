@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.facts.changes import CORRECTIONS
+from bot.facts.changes import CORRECTION_WINDOW
 from tests.rigs.waiting import until
 from tests.scenarios.people import sure
 from tests.scenarios.town import Town
@@ -26,7 +26,7 @@ def test_an_invited_delegate_who_was_asked_gets_one_mail_about_a_change(
 
     for line in ("site 1 Nairobi", "meeting 1 link https://call.example.org/members"):
         sure(clerk, clerk.says(line))
-    stage.later(seconds=CORRECTIONS.total_seconds() + 1)
+    stage.later(seconds=CORRECTION_WINDOW.total_seconds() + 1)
     stage.rests()
 
     (mail,) = [read_text(one) for one in mailboxes.received[asked:] if address in one["To"]]

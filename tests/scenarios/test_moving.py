@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.facts.changes import CORRECTIONS
+from bot.facts.changes import CORRECTION_WINDOW
 from tests.rigs.finding import find_in
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, counted, do, find_draft, sure, told
@@ -32,7 +32,7 @@ def _moves(stage: Town, meeting: str, days: int) -> str:
     clerk = stage.secretary
     answer = clerk.says(f"meeting {meeting} date {begins:%Y-%m-%d} 12:00 UTC")
     answer = clerk.presses("Reschedule meeting") if "instead of" in answer else answer
-    stage.later(seconds=CORRECTIONS.total_seconds())
+    stage.later(seconds=CORRECTION_WINDOW.total_seconds())
     return answer
 
 

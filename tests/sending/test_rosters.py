@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.channels import list_outside_channels
+from bot.facts.channels import list_members_outside_channels
 from bot.facts.prompts import replan_prompts
 from bot.ports import Address, ConnectionBroken, Deferred, Gone, Transaction, Uncertain, Undelivered
 from bot.ports.rosters import ROSTER_REFRESH_INTERVAL, ChannelAccess, RosterPage
@@ -79,7 +79,7 @@ class Followed(Office):
 
 def _list_outside(tx: Transaction) -> set[str]:
     names = {tx.people.find_by_name(name)[0].id: name for name in NAMES}
-    return {names[member] for member in list_outside_channels(tx, find_group(tx).id, names)}
+    return {names[member] for member in list_members_outside_channels(tx, find_group(tx).id, names)}
 
 
 @pytest.fixture

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.domain.community import OrganisationRow
-from bot.facts.directory import find_entries
+from bot.facts.directory import search_directory
 from bot.ports import Transaction
 from tests.store.scene import Database
 
@@ -16,7 +16,7 @@ def _fill(tx: Transaction) -> None:
 
 
 def _find(database: Database, words: str) -> list[str]:
-    hits = database.read(lambda tx: list(find_entries(tx, words, by_address=False)))
+    hits = database.read(lambda tx: list(search_directory(tx, words, by_email=False)))
     return [entry.organisation.name for entry, _ in hits]
 
 

@@ -11,7 +11,7 @@ from bot.domain.profiles import Kind
 from bot.domain.votes.rule import Option
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Unit
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Fields, Text, plain
@@ -162,4 +162,4 @@ def test_an_organisation_that_stays_out_is_not_offered_the_ballot(
 
     assert "is recused from this vote" in repr(card)
     assert [button.label for button in card.buttons] == ["Details"]
-    assert office.do(lambda tx: list_waiting_votes(tx, tx.people.find_by_name("lead")[0])) == []
+    assert office.do(lambda tx: list_votes_awaiting_ballot(tx, tx.people.find_by_name("lead")[0])) == []

@@ -56,7 +56,7 @@ class Held:
 
     def who_may_withdraw(self) -> set[str]:
         def able(tx: Transaction, vote: Vote) -> set[int | None]:
-            (objection,) = facts.find_call(tx, vote).objections
+            (objection,) = facts.read_consensus_call(tx, vote).objections
             who = facts.find_who_may_withdraw(tx, vote, objection)
             return {who.member_id, *who.voters}
 
@@ -135,7 +135,7 @@ def test_the_alternate_is_asked_for_a_ballot_on_the_last_day_only(office: Office
 
     def asked(tx: Transaction, vote: Vote) -> set[str]:
         (unit,) = tx.rolls.of_vote(vote.id)
-        return {name for name, one in held.people.items() if facts.is_asked(tx, vote, unit, one)}
+        return {name for name, one in held.people.items() if facts.is_asked_to_vote(tx, vote, unit, one)}
 
     held.asks(lambda tx, vote: tx.votes.set_deadline(vote.id, tx.now + FINAL_DAY_WINDOW + INSTANT))
     assert held.asks(asked) == {"delegate"}

@@ -211,7 +211,7 @@ def select_versions(reader: Reader, output: Output) -> Output | None:
     """The output with the versions that the token may read; None if there are none."""
     if reader.is_member:
         return output
-    return endorsements.keep_endorsed(reader.tx, output) if reader.has_public_board else None
+    return endorsements.filter_endorsed_versions(reader.tx, output) if reader.has_public_board else None
 
 
 def describe_output(reader: Reader, output: Output) -> schemas.Output:

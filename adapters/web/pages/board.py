@@ -18,7 +18,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
 from bot.domain.votes.votes import LIVE_STATES
 from bot.facts.news import collect_news, find_last_visit
-from bot.facts.page_parts import render_part
+from bot.facts.page_parts import render_or_default
 from bot.home.cards import search
 from bot.ports import Transaction
 from bot.prompts.cards import news
@@ -46,10 +46,10 @@ def build_board(tx: Transaction, visit: Visit) -> Content:
     shared = tx.archive.find(SearchCriteria(kinds=(PieceKind.UPDATE,)), MOST_NEWS) if visit.sees else ()
     return {
         "meeting": _describe_meeting(meeting, visit) if meeting else (),
-        "new": render_part(lambda: _render_news(tx, visit), ()),
+        "new": render_or_default(lambda: _render_news(tx, visit), ()),
         "open": list_panels(tx, visit, MOST_VOTES) if visit.sees else (),
-        "decided": render_part(lambda: _find_rows(tx, _list_decided(tx, visit), visit), []),
-        "updates": render_part(lambda: _find_rows(tx, shared, visit), []),
+        "decided": render_or_default(lambda: _find_rows(tx, _list_decided(tx, visit), visit), []),
+        "updates": render_or_default(lambda: _find_rows(tx, shared, visit), []),
     }
 
 

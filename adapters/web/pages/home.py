@@ -27,9 +27,9 @@ from bot.domain.groups.groups import FINAL_GROUP_STATES, Group
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import COUNTED_STATES
 from bot.facts.meetings import find_own_answer
-from bot.facts.page_parts import render_part
+from bot.facts.page_parts import render_or_default
 from bot.facts.people import find_claim
-from bot.facts.reports import DECISIVE
+from bot.facts.reports import DECISIVE_RESULTS
 from bot.facts.votes import is_challenged, list_group_polls
 from bot.groups.cards import call_names
 from bot.groups.cards.call_names import write_title
@@ -78,7 +78,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     l10n = visit.l10n
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
-    tasks = render_part(lambda: list_tasks(tx, l10n, mails=mails), []) if visit.runs else []
+    tasks = render_or_default(lambda: list_tasks(tx, l10n, mails=mails), []) if visit.runs else []
     duties = [card for _, card in list_duties(tx, member, l10n, HERE, besides=ON_DESK if tasks else ())]
     sign_up = next(filter(_asks_to_sign_up, duties), None)
     number = len(waiting) + len(duties) + len(tasks)
@@ -91,7 +91,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         g for g in tx.groups.all() if g.state not in FINAL_GROUP_STATES and g.kind is not GroupKind.PLENARY
     )
     groups = [group for group in open_groups if group.id in own]
-    news = render_part(lambda: _list_news(tx, groups, visit), None) if visit.sees else None
+    news = render_or_default(lambda: _list_news(tx, groups, visit), None) if visit.sees else None
     calm = awaited.title if awaited else l10n.words("Nothing to do")
     return {
         "heading": heading if number else calm,
@@ -100,18 +100,20 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "is_older": read_before(visit) is not None,
         "groups": _list_groups(tx, groups, l10n),
         "news": news,
-        "calls": render_part(lambda: _list_calls(tx, groups, l10n), []) if visit.sees else [],
+        "calls": render_or_default(lambda: _list_calls(tx, groups, l10n), []) if visit.sees else [],
         **select_waiting(open_votes, l10n),
         "others": [panel for panel in open_votes if not panel["waiting"]],
         "duties": sorted(duties, key=lambda duty: duty is not sign_up),
         "sign_up": sign_up,
         "tasks": tasks,
         "now": tx.now,
-        "polls": render_part(lambda: _render_polls(tx, member, visit), []) if visit.sees else (),
-        "results": render_part(lambda: list(_list_results(tx, visit, most_results)), [])
+        "polls": render_or_default(lambda: _render_polls(tx, member, visit), []) if visit.sees else (),
+        "results": render_or_default(lambda: list(_list_results(tx, visit, most_results)), [])
         if visit.sees
         else (),
-        "meeting": render_part(lambda: _describe_meeting(tx, member, visit, is_asked=bool(sign_up)), None),
+        "meeting": render_or_default(
+            lambda: _describe_meeting(tx, member, visit, is_asked=bool(sign_up)), None
+        ),
         "starts": may_start(asker),
         "asks": bool(list_askable_groups(tx, asker)),
         "more": () if awaited else _list_buttons(visit, several=len(waiting) > 1),
@@ -177,7 +179,7 @@ def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[in
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
         if vote.result and tx.now - vote.ended_at < FRESH:
             outcome = plain(name_badge(tx, vote, l10n)).removesuffix(".")
-            tone = "good" if vote.result in DECISIVE and not is_challenged(tx, vote) else ""
+            tone = "good" if vote.result in DECISIVE_RESULTS and not is_challenged(tx, vote) else ""
             yield vote.id, outcome, tone, say_question(vote.rule, l10n)
 
 

@@ -35,8 +35,8 @@ from bot.facts.meetings import (
     number_sessions,
     read_meeting,
 )
-from bot.facts.minutes import find_meeting_at_hand
-from bot.facts.page_parts import render_part
+from bot.facts.minutes import find_most_relevant_meeting
+from bot.facts.page_parts import render_or_default
 from bot.facts.proceedings import read_progress
 from bot.facts.to_do import find_open_duties
 from bot.facts.votes import list_open_votes
@@ -70,7 +70,7 @@ Bar = tuple[int, int]
 def routes(site: Site) -> list[Route]:
     async def current(request: HttpRequest) -> Response:
         visit = await site.visit(request)
-        latest = await site.store.read(find_meeting_at_hand)
+        latest = await site.store.read(find_most_relevant_meeting)
         if latest:
             return site.redirect(f"/meetings/{latest.id}")
         l10n = visit.l10n
@@ -101,7 +101,9 @@ def build_page(
     l10n = visit.l10n
     sees = visit.sees
     editor = (
-        render_part(lambda: build_editor(tx, meeting, visit, unsaved), None) if page["is_edited"] else None
+        render_or_default(lambda: build_editor(tx, meeting, visit, unsaved), None)
+        if page["is_edited"]
+        else None
     )
     is_held = meeting.dropped_at is None
     return page | {
@@ -110,8 +112,8 @@ def build_page(
         "is_edited": editor is not None,
         "editor": editor,
         "online": meeting.link if sees else "",
-        "timelines": render_part(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
-        "participants": render_part(lambda: _render_participants(tx, meeting, visit), []),
+        "timelines": render_or_default(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
+        "participants": render_or_default(lambda: _render_participants(tx, meeting, visit), []),
         "has_few": has_few_members(tx),
         "list_buttons": build_list_buttons(meeting, l10n) if visit.runs else (),
         "signed_up": _count_signed_up(tx, meeting, visit),
@@ -149,7 +151,9 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         "own": None if hall else build_own_part(tx, meeting, visit),
         "owed": find_open_duties(tx, member).updates if member and is_next and common["is_coming"] else (),
         "preparation": build_preparation(tx, meeting, visit, mails=mails) if visit.runs and is_held else None,
-        "agenda": render_part(lambda: _list_agenda(tx, meeting, visit), []) if sees and not is_edited else (),
+        "agenda": render_or_default(lambda: _list_agenda(tx, meeting, visit), [])
+        if sees and not is_edited
+        else (),
         "may_propose": is_next and is_held and (may_edit or (takes_part and not common["is_closed"])),
         "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
         "leads": visit.leads,
@@ -182,14 +186,14 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
         "is_under_way": is_under_way(meeting, tx.now),
         "summary": share(tx, _summarise, meeting, l10n) if sees and is_held else (),
         "papers_due": l10n.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
-        "decided": render_part(lambda: list_decided(tx, meeting, visit), []) if sees else (),
+        "decided": render_or_default(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),
         "facts": cards.render_times(meeting, l10n)[-1:],
     }
 
 
 def _summarise(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    return render_part(lambda: list(summarise(tx, meeting, l10n)), [])
+    return render_or_default(lambda: list(summarise(tx, meeting, l10n)), [])
 
 
 def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content | None) -> Content:

@@ -17,7 +17,7 @@ from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Vote
-from bot.facts.own_data import collect_own_data, list_kept_files
+from bot.facts.own_data import collect_own_data, list_stored_files
 from bot.facts.people import name_organisation
 from bot.files.cards import render_file_links
 from bot.people.cards import own_data as cards
@@ -65,7 +65,7 @@ def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Cont
             }
             for kept, rows in stored.items()
         ],
-        "files": render_file_links(list_kept_files(tx, member.id), l10n, visit.url if is_file else HERE),
+        "files": render_file_links(list_stored_files(tx, member.id), l10n, visit.url if is_file else HERE),
         "exports": (cards.render_exports(tx, member, l10n),),
         "forget": offer_forgetting(tx, member, l10n),
     }
@@ -142,7 +142,7 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
     ]
     files = [
         {"id": file.id, "name": file.name, "url": visit.url + file.path}
-        for file in list_kept_files(tx, member.id)
+        for file in list_stored_files(tx, member.id)
     ]
     data = {"at": tx.now.isoformat(), "kept": sections, "files": files}
     return json.dumps(data, ensure_ascii=False, indent=1)

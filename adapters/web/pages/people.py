@@ -15,8 +15,8 @@ from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.domain.spelling import read_number
-from bot.facts.directory import Entry, find_entries
-from bot.facts.organisations import has_organisations, name_voting_rights
+from bot.facts.directory import Entry, search_directory
+from bot.facts.organisations import describe_voting_rights, has_organisations
 from bot.people.cards import claims, directory
 from bot.people.delegates import find_delegate
 from bot.ports import Transaction
@@ -33,7 +33,7 @@ def routes(site: Site) -> list[Route]:
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     words = visit.query.get("q", "")[:LONGEST_SEARCH].strip()
     start = read_number(visit.query.get("after", ""))
-    found = find_entries(tx, words, by_address=visit.runs, skip=start)
+    found = search_directory(tx, words, by_email=visit.runs, skip=start)
     hits = list(islice(found, PER_PAGE))
     has_more = next(found, None) is not None
     waiting = _list_claims(tx, visit)
@@ -87,7 +87,7 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
     facts = (
         choose_name(tx.community.get_organisation_kind(organisation.kind).names, l10n.language),
         directory.count_people(len(entry.people), l10n) if entry.people else "",
-        "" if organisation.votes else name_voting_rights(tx, organisation, l10n),
+        "" if organisation.votes else describe_voting_rights(tx, organisation, l10n),
     )
     return {
         "number": organisation.id,

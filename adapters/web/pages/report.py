@@ -24,7 +24,7 @@ from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.facts import reports
-from bot.facts.groups import list_reporting_groups, list_roles
+from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import find_report_deadline, list_coming_meetings
 from bot.files.attaching import count_files
 from bot.groups.cards import reports as cards
@@ -95,7 +95,7 @@ def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | 
         "tone": TONES.get(report.state, "") if report else "",
         "due": format_weekday(due, visit.zone, l10n.language),
         "is_late": due < tx.now,
-        "writes": visit.member is not None and bool(list_roles(tx, group, visit.member)),
+        "writes": visit.member is not None and bool(list_acting_roles(tx, group, visit.member)),
     }
 
 
@@ -122,11 +122,11 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     page: Content = {"slug": slug, "name": group.title_in(l10n.language), "report": progress}
     if meeting is None or progress is None or not progress["writes"]:
         return page
-    facts = reports.collect_facts(tx, group, meeting)
+    facts = reports.collect_group_activity(tx, group, meeting)
     previous = progress["previous"]
     audience = find_audience(tx, group, expect(visit.member).id)
     draft = tx.report_drafts.get_saved(group.id, meeting.id)
-    updates = reports.list_attachable(tx, group, meeting)
+    updates = reports.list_attachable_updates(tx, group, meeting)
     tx.preload_people(updates)
     return page | {
         "since": cards.name_period(tx, facts, l10n),

@@ -20,7 +20,7 @@ from adapters.web.site import Site
 from adapters.web.visits import own_path
 from bot.domain.people.mail import parse_email_address
 from bot.facts.prompts import list_secretary_ids
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.people.code_mails import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
@@ -137,7 +137,7 @@ def _find_first_page(tx: Transaction, token: str) -> str:
         return ""
     member = tx.people.member(account.member_id)
     if member.organisation_id is not None and not tx.memberships.of_member(member.id):
-        return "" if list_waiting_votes(tx, member) else "/welcome"
+        return "" if list_votes_awaiting_ballot(tx, member) else "/welcome"
     return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all_listed() else ""
 
 

@@ -15,7 +15,7 @@ from adapters.uploads.file_types import XLSX
 from adapters.web.downloads import attach_file
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Visit
-from bot.facts.directory import find_entries
+from bot.facts.directory import search_directory
 from bot.facts.participants import Participant, list_participants
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -55,7 +55,7 @@ def write_members(tx: Transaction, l10n: Localizer) -> bytes:
     groups = _name_groups(tx, l10n)
     tx.delegations.read_all()
     rows: list[dict[str, str]] = []
-    for entry, _ in find_entries(tx, "", by_address=False):
+    for entry, _ in search_directory(tx, "", by_email=False):
         organisation = entry.organisation
         home = (
             {} if organisation.is_person else {"organisation": organisation.name, "class": organisation.kind}

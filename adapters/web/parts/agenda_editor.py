@@ -17,9 +17,9 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.meetings.sessions import Session
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import UNOPENED_STATES, VoteState
-from bot.facts.agenda import can_describe, can_repeat, find_series, find_timetable, read_background
+from bot.facts.agenda import build_timetable, can_edit_background, can_repeat, find_series, read_background
 from bot.facts.meetings import is_next_meeting
-from bot.facts.routine import will_plenary_take
+from bot.facts.routine import is_step_automatic
 from bot.facts.votes import read_vote
 from bot.groups.cards.reports import name_state
 from bot.meetings.agenda_edits import NEW_MINUTES, list_new_rows, read_edits, write_rows, write_title
@@ -56,7 +56,7 @@ class State:
 def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsaved | None) -> Content:
     l10n = visit.l10n
     typed = unsaved.fields if unsaved else {}
-    starts = dict(find_timetable(tx, meeting))
+    starts = dict(build_timetable(tx, meeting))
     items = list(starts)
     sessions = tx.sessions.of_meeting(meeting.id)
     titles = {item: write_title(tx, item, l10n) for item in items}
@@ -82,7 +82,7 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
             "repeats": repeats,
             "is_ticked": edits.repeats.get(item.id, repeats),
             "can_repeat": is_open and can_repeat(tx, item),
-            "can_describe": is_open and can_describe(tx, visit.find_asker(tx), item),
+            "can_describe": is_open and can_edit_background(tx, visit.find_asker(tx), item),
         }
 
     new_rows = _list_new_rows(sessions, typed)
@@ -183,7 +183,7 @@ def _describe_vote(tx: Transaction, vote_id: int, l10n: Localizer) -> State:
         return State(label, "info", link=l10n.words("View vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:
         return State(label, "info", l10n.words("opens when the meeting starts"))
-    if will_plenary_take(tx, Routine.OPEN, vote.id):
+    if is_step_automatic(tx, Routine.OPEN, vote.id):
         note = l10n.words("opens when this item starts")
     else:
         note = l10n.words("to be opened by the chair or the secretariat")

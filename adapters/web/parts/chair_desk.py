@@ -24,9 +24,9 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts.agenda import find_timetable
-from bot.facts.early_close import is_answered
-from bot.facts.hall import find_hands_profile, is_show_of_hands, list_early_leavers
+from bot.facts.agenda import build_timetable
+from bot.facts.early_close import is_show_of_hands_complete
+from bot.facts.hall import find_show_of_hands_profile, is_show_of_hands, list_early_leavers
 from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
@@ -59,7 +59,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
     if visit.query.get("view") == "agenda" or not visit.leads:
         return None
     hall = expect(build_hall(tx, meeting, visit))
-    timetable = find_timetable(tx, meeting)
+    timetable = build_timetable(tx, meeting)
     items = [item for item, _ in timetable]
     progress = read_progress(tx, meeting)
     item = next((one for one in items if str(one.id) == visit.query.get("item")), progress.current)
@@ -95,7 +95,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
             for vote in _list_results(tx, meeting, held)
         ],
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
-        "can_ask": is_current and find_hands_profile(tx) is not None,
+        "can_ask": is_current and find_show_of_hands_profile(tx) is not None,
         "previous": _describe_previous(tx, items, progress, visit),
         "next": build_next_buttons(tx, meeting, visit.l10n, names_item=item is not None)[0],
         "today": _list_today(tx, meeting, timetable, progress, visit),
@@ -176,7 +176,7 @@ def _build_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) ->
     return build_panel(tx, vote, visit) | {
         "entering": offer_entering(tx, [vote], visit.find_asker(tx), visit.l10n),
         "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
-        "can_close": is_answered(tx, vote),
+        "can_close": is_show_of_hands_complete(tx, vote),
         "closing": tuple(build_closing_buttons(tx, vote, visit.l10n)),
     }
 

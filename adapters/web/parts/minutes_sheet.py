@@ -12,7 +12,7 @@ from bot.domain.groups.updates import ReportState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesVersion
 from bot.facts.minutes import can_be_corrected
-from bot.facts.usage import shows_codes
+from bot.facts.usage import shows_verification_codes
 from bot.groups.cards.reports import name_state
 from bot.minutes import content as minutes_versions
 from bot.minutes.cards import minutes as cards
@@ -130,7 +130,7 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "is_sent": wanted.state is not MinutesState.DRAFT,
         "comments": cards.render_comments(tx, minutes, l10n) if visit.sees and not is_preview else (),
         "is_preview": is_preview,
-        "shows_codes": shows_codes(tx),
+        "shows_codes": shows_verification_codes(tx),
         "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),
         "call": minutes.calls[-1] if has_call else None,
         "files": f"{wanted.address}/{edition}.{_choose_language(visit)}",

@@ -15,7 +15,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.spelling import read_number
 from bot.domain.votes.remarks import Remark
-from bot.facts.people import say_via
+from bot.facts.people import describe_via
 from bot.files.attaching import count_files
 from bot.groups.cards import updates as cards
 from bot.groups.cards.update_lists import fit_content
@@ -79,7 +79,7 @@ def describe_post(
     runs_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
     is_full = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
     about = (
-        say_via(update.via, l10n),
+        describe_via(update.via, l10n),
         cards.name_source(tx, update, l10n),
         tx.groups.get(update.group_id).name_in(l10n.language)
         if names_group and not update.is_announcement

@@ -16,8 +16,8 @@ from bot.domain.votes.drafts import is_secret
 from bot.domain.votes.remarks import takes_reasons
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
-from bot.facts.early_close import LAST_MINUTE, closes_when_all_voted
-from bot.facts.page_parts import render_part
+from bot.facts.early_close import CLOSING_NOTICE_PERIOD, closes_when_all_voted
+from bot.facts.page_parts import render_or_default
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import Turnout
@@ -52,7 +52,7 @@ BALLOT, ROOM = 180, 780
 def list_panels(tx: Transaction, visit: Visit, most: int | None = None) -> list[Content]:
     """The open votes, in the order in which they close."""
     votes = facts.list_open_votes(tx)[:most]
-    panels = (render_part(partial(build_panel, tx, vote, visit), None) for vote in votes)
+    panels = (render_or_default(partial(build_panel, tx, vote, visit), None) for vote in votes)
     return [panel for panel in panels if panel]
 
 
@@ -66,7 +66,7 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     is_consensus = vote.rule.kind is Kind.CONSENSUS
     acting = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
     status = _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, acting, visit)
-    if acting and facts.stays_out(tx, vote, acting[0]):
+    if acting and facts.is_unit_recused(tx, vote, acting[0]):
         acting = None
     has_cast = acting is not None and facts.find_own_ballot(tx, vote, *acting) is not None
     buttons = _list_buttons(tx, vote, visit, has_vote=acting is not None)
@@ -88,7 +88,7 @@ def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """The part of a panel that is the same for all readers."""
     l10n = visit.l10n
-    ends = facts.find_call(tx, vote).ends_at
+    ends = facts.read_consensus_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
     turnout = tx.ballots.count_turnout(vote.id)
     counts = describe_turnout(tx, vote, l10n)
@@ -115,7 +115,7 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "tally": render_running_tally(tx, vote, l10n),
         "missing": counts["missing"],
         "until": say_end(vote, l10n, time_left) if closes_when_all_voted(tx, vote) else time_left,
-        "is_ending": ends - tx.now <= LAST_MINUTE,
+        "is_ending": ends - tx.now <= CLOSING_NOTICE_PERIOD,
         "soon": ends - tx.now < SOON,
         "secrecy": say_secrecy(vote.rule, l10n),
         "rules": (*_render_rules(vote, turnout, visit), *render_hashes(tx, vote, l10n)),

@@ -260,7 +260,7 @@ class CandidateNotSeconded(Notification):
             "You cannot stand for election because you were seconded by only {number} of the {needed} "
             "organisations required.",
             Style.NOTICE,
-            number=len(find_seconding_units(candidate, facts.find_voting_units(tx))),
+            number=len(find_seconding_units(candidate, facts.map_top_organisations(tx))),
             needed=election.rules.seconders,
         )
         return l10n.card(

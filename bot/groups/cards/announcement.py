@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.groups.groups import Group, can_be_joined
 from bot.facts.groups import find_lead, list_member_ids
-from bot.facts.people import mention
+from bot.facts.people import build_mention
 from bot.groups.cards.lifecycle import name_with_state
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -20,7 +20,7 @@ def render_announcement(tx: Transaction, group: Group, l10n: Localizer) -> Card:
     lead = find_lead(tx, group)
     about = join_sentences(
         (purpose + ending,) if purpose else (),
-        l10n.say("{person} leads this group.", person=mention(tx, lead.id)) if lead else (),
+        l10n.say("{person} leads this group.", person=build_mention(tx, lead.id)) if lead else (),
     )
     joined = len(list_member_ids(tx, group.id))
     return l10n.card(

@@ -10,7 +10,7 @@ from bot.domain.groups.call_series import Series, SeriesPattern
 from bot.domain.groups.calls import Call
 from bot.domain.spelling import hash_text
 from bot.facts.calls import is_for_everybody
-from bot.facts.changes import Facts, find_outdated
+from bot.facts.changes import Facts, find_outdated_facts
 from bot.groups.cards import call_names, call_series, calls
 from bot.groups.cards.call_names import write_title
 from bot.notifications.changes import ChangeNotice
@@ -44,7 +44,7 @@ class CallPlanned(calls.CallNotification):
             has_calls = call_series.list_coming(tx, series)
             return call_series.render_series(tx, series, reader, l10n) if has_calls else None
         if self.earlier_start:
-            outdated = find_outdated({"start": self.earlier_start}, list_call_facts(call))
+            outdated = find_outdated_facts({"start": self.earlier_start}, list_call_facts(call))
             return _render_changed(ctx, call, outdated)
         return None if call.cancelled_at else calls.render_call(tx, call, l10n, reader=reader)
 
@@ -95,7 +95,7 @@ class CallChanged(CallChangeNotice):
         call = ctx.tx.calls.get(self.subject_id)
         if call is None or call.ends_at <= ctx.tx.now or self._is_overtaken(ctx, call.series_id):
             return None
-        outdated = find_outdated(self.heard, list_call_facts(call))
+        outdated = find_outdated_facts(self.heard, list_call_facts(call))
         return _render_changed(ctx, call, outdated) if outdated else None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -114,7 +114,7 @@ class CallSeriesChanged(CallChangeNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         series = tx.calls.get_series(self.subject_id)
-        outdated = find_outdated(self.heard, list_series_facts(series)) if series else {}
+        outdated = find_outdated_facts(self.heard, list_series_facts(series)) if series else {}
         if series is None or not outdated or self._is_overtaken(ctx, series.id):
             return None
         if series.ended_at and ("ended" in outdated or not call_series.list_coming(tx, series)):

@@ -12,7 +12,7 @@ from bot.domain.groups.calls import EARLY_JOIN_WINDOW, START_NOTICE_WINDOW, Call
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.people.people import Member
-from bot.facts.calendar_buttons import offer_calendar
+from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.calls import is_for_everybody, list_call_group_ids
 from bot.facts.groups import list_lead_ids
 from bot.groups.cards import call_names
@@ -167,7 +167,7 @@ def list_buttons(call: Call, now: datetime, l10n: Localizer, excuse: Button | No
     if call.is_live(now):
         buttons = [offer_joining(call, l10n), l10n.button("I am here", "in call", str(call.id))]
     else:
-        buttons = [offer_calendar(call, now, l10n), excuse, offer_joining(call, l10n, Style.NORMAL)]
+        buttons = [add_to_calendar_button(call, now, l10n), excuse, offer_joining(call, l10n, Style.NORMAL)]
     return [button for button in buttons if button]
 
 

@@ -15,8 +15,8 @@ from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.prose import escape_plain_text
 from bot.facts.channels import find_channel_link
 from bot.facts.groups import find_lead, list_group_voters, list_held_roles
-from bot.facts.people import list_confirmers, mention
-from bot.facts.update_buttons import offer_update
+from bot.facts.people import build_mention, list_confirmers
+from bot.facts.update_buttons import write_update_button
 from bot.groups.cards.overview import render_purpose
 from bot.groups.cards.role_changes import render_own_role
 from bot.groups.cards.updates import render_latest_line
@@ -79,7 +79,7 @@ def render_welcome(
     link = find_channel_link(tx, group.id, member.id)
     channel = Link(l10n.words("the group’s channel"), link)
     outlook = join_sentences(
-        l10n.say("{person} leads this group.", person=mention(tx, lead.id))
+        l10n.say("{person} leads this group.", person=build_mention(tx, lead.id))
         if lead and lead.id != member.id
         else (),
         l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
@@ -90,7 +90,7 @@ def render_welcome(
         l10n.words("Welcome to {group}", group=group),
         l10n.paragraph(*outlook) if outlook else None,
         *(latest or render_purpose(group, l10n)),
-        Actions((show, offer_update(tx, member, group, l10n))),
+        Actions((show, write_update_button(tx, member, group, l10n))),
         l10n.paragraph(*_describe_role(tx, group, member, l10n), style=Style.MUTED),
     )
 
@@ -197,7 +197,9 @@ def render_waiting(
     return l10n.card(
         title,
         l10n.text(
-            "Your request was sent to {person} on {at}.", person=mention(tx, delegate.id), at=claim.made_at
+            "Your request was sent to {person} on {at}.",
+            person=build_mention(tx, delegate.id),
+            at=claim.made_at,
         )
         if delegate
         else l10n.text("Your request was sent to the secretariat on {at}.", at=claim.made_at),

@@ -10,7 +10,7 @@ from bot.domain.groups.groups import ENDED_STATES, WINDING_UP_STATES, Group, Gro
 from bot.domain.groups.lifecycle import DormancyReason, GroupLife
 from bot.domain.groups.mandates import classify_deliverables
 from bot.domain.policy import Action
-from bot.facts.groups import find_group_life, find_mandate_life, list_vacant_roles
+from bot.facts.groups import list_vacant_roles, read_group_lifecycle, read_mandate_lifecycle
 from bot.groups.notices import GroupNotice
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
@@ -36,7 +36,7 @@ def _list_gaps(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Spans
         yield l10n.say(_MEANS[group.state])
     if group.state is GroupState.PROPOSED:
         return
-    yield from _list_mandate_gaps(tx, find_mandate_life(tx, group), l10n)
+    yield from _list_mandate_gaps(tx, read_mandate_lifecycle(tx, group), l10n)
     for role in list_vacant_roles(tx, group):
         yield l10n.say("This group has no {role}.", role=l10n.name("role", role.value))
 
@@ -163,7 +163,7 @@ class GroupRestProposed(GroupNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        proposed = find_group_life(tx, group).find_dormancy_proposal(tx.now)
+        proposed = read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now)
         if proposed is None:
             return None
         why = (

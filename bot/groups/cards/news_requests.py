@@ -15,8 +15,8 @@ from bot.facts import reports
 from bot.facts.addresses import reads_in_chat
 from bot.facts.groups import find_lead
 from bot.facts.meetings import build_deadline, find_coming_meeting, find_meeting_at, read_meeting
-from bot.facts.people import mention
-from bot.facts.update_buttons import offer_update
+from bot.facts.people import build_mention
+from bot.facts.update_buttons import write_update_button
 from bot.groups.news_requests import REQUEST_KIND
 from bot.groups.notices import GroupNotice
 from bot.groups.reminders import find_report_due_time
@@ -60,20 +60,22 @@ class NewsReminder(Reminder):
         meeting = read_meeting(tx, ctx.deadline.subject_id)
         silent = {
             held.member_id
-            for group in reports.list_collecting_groups(tx, meeting)
-            for held in reports.list_silent(tx, group, reports.find_period_start(tx, group, meeting))
+            for group in reports.list_groups_collecting_updates(tx, meeting)
+            for held in reports.list_silent_representatives(
+                tx, group, reports.find_period_start(tx, group, meeting)
+            )
         }
         return list_recipients(tx, silent)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         meeting = find_meeting_at(tx, ctx.deadline)
-        groups = reports.list_groups_without_news(tx, ctx.reader, meeting) if meeting else []
+        groups = reports.list_groups_awaiting_update(tx, ctx.reader, meeting) if meeting else []
         return _ask_for_news(tx, groups, ctx.reader, ctx.l10n) if groups else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        groups = reports.list_groups_without_news_at(ctx.tx, ctx.reader, meeting, ctx.sent_at)
+        groups = reports.list_groups_awaiting_update_at(ctx.tx, ctx.reader, meeting, ctx.sent_at)
         return mark_request_over(ctx, _ask_for_news(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None)
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
@@ -94,7 +96,7 @@ class NewsRequested(GroupNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         group = tx.groups.get(self.group_id)
-        if tx.now >= ctx.deadline or not reports.is_silent(tx, group, ctx.reader, ctx.due_at):
+        if tx.now >= ctx.deadline or not reports.has_not_posted_since(tx, group, ctx.reader, ctx.due_at):
             return None
         return self._ask(ctx)
 
@@ -127,7 +129,9 @@ def offer_asking(group: Group, l10n: Localizer) -> Button:
 def mark_request_over(ctx: RenderContext, request: Card | None) -> Card:
     """Adds who has answered, or that nobody needs to. `request` is None if its reader has left."""
     card = request or ctx.l10n.card(ctx.l10n.words("Update request"))
-    return mark_overtaken(card, _explain_end(ctx).spans, offer_update(ctx.tx, ctx.reader, None, ctx.l10n))
+    return mark_overtaken(
+        card, _explain_end(ctx).spans, write_update_button(ctx.tx, ctx.reader, None, ctx.l10n)
+    )
 
 
 def _explain_end(ctx: RenderContext) -> Text:
@@ -145,7 +149,7 @@ def _explain_end(ctx: RenderContext) -> Text:
     day = l10n.day(answer.posted_at.astimezone(ZoneInfo(ctx.reader.zone)).date())
     if answer.member_id == ctx.reader.id:
         return l10n.text("You posted an update in {group} on {day}.", group=group, day=day)
-    person = mention(tx, answer.member_id)
+    person = build_mention(tx, answer.member_id)
     return l10n.text("{person} posted an update in {group} on {day}.", person=person, group=group, day=day)
 
 
@@ -163,7 +167,7 @@ def _ask_for_news(
     organisation = tx.organisations.get(member.organisation_id).name
     names = ", ".join(group.name_in(l10n.language) for group in groups)
     slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
-    writer = mention(tx, lead.id) if lead and lead.id != member.id and find_coming_meeting(tx) else None
+    writer = build_mention(tx, lead.id) if lead and lead.id != member.id and find_coming_meeting(tx) else None
     who = l10n.say("{person} is writing the group’s report.", person=writer) if writer else ()
     no_news = l10n.button("Nothing to report", "no-news", *slug)
     card = l10n.card(

@@ -14,7 +14,7 @@ from bot.domain.policy import Action, Target, is_allowed
 from bot.domain.rhythms import Rhythm
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.addresses import reads_in_chat
-from bot.facts.reports import is_silent
+from bot.facts.reports import has_not_posted_since
 from bot.groups.cards.call_series import name_days
 from bot.groups.cards.news_requests import mark_request_over
 from bot.notifications.notification import Notification, RenderContext
@@ -44,7 +44,7 @@ class ScheduledNewsRequest(Notification):
             return None
         if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
             return None
-        if not is_silent(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW):
+        if not has_not_posted_since(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW):
             return None
         return _ask(ctx, schedule)
 

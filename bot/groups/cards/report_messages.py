@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import MAX_ADVANCE, MAX_UNANSWERED_REMINDERS, Deadline
 from bot.facts import reports
-from bot.facts.groups import list_reporting_groups, list_roles
+from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import (
     build_deadline,
     find_coming_meeting,
@@ -68,7 +68,7 @@ class ReportReminder(GroupLeadReminder):
         l10n = ctx.l10n
         meeting = find_meeting_at(tx, ctx.deadline)
         group = tx.groups.get(self.group_id)
-        held = list_roles(tx, group, ctx.reader)
+        held = list_acting_roles(tx, group, ctx.reader)
         if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
             return None
         nothing = offer_nothing(group, l10n)
@@ -109,7 +109,9 @@ class ReportReminder(GroupLeadReminder):
             )
         if meeting.starts_at <= tx.now:
             return mark_overtaken(card, l10n.say("This report was not submitted before the meeting started."))
-        if list_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(tx, meeting):
+        if list_acting_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(
+            tx, meeting
+        ):
             moved = l10n.say(
                 "{meeting} has been rescheduled and now starts on {at}.",
                 meeting=meeting,
@@ -184,9 +186,9 @@ def _describe_draft(
 ) -> Text:
     if tx.report_drafts.get(group.id, meeting.id):
         return l10n.text("Your draft has not been sent yet.")
-    facts = reports.collect_facts(tx, group, meeting)
+    facts = reports.collect_group_activity(tx, group, meeting)
     month = name_period(tx, facts, l10n)
-    news = reports.list_attachable(tx, group, meeting)
+    news = reports.list_attachable_updates(tx, group, meeting)
     if not news and month == l10n.month(to_local(sent_at, tx.community.zone)):
         return l10n.text("There are no updates for this report yet. The report only needs a couple of lines.")
     if not news:
@@ -284,7 +286,7 @@ class UpdateCopied(Notification):
         )
         if can_change:
             change = l10n.button("Edit report", "report", group.slug, style=Style.PRIMARY, form=True)
-            may_change = list_roles(tx, group, ctx.reader) and group.state not in FINAL_GROUP_STATES
+            may_change = list_acting_roles(tx, group, ctx.reader) and group.state not in FINAL_GROUP_STATES
             return l10n.card(title, why, change if may_change else None)
         too_late = l10n.text(
             "The meeting has started, so the report can only be withdrawn, not edited. "

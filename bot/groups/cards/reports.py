@@ -13,7 +13,12 @@ from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.people import add_via, name_in_document, name_organisation
-from bot.facts.reports import GroupFacts, collect_facts, find_reported_meeting, list_attached
+from bot.facts.reports import (
+    GroupActivity,
+    collect_group_activity,
+    find_reported_meeting,
+    list_attached_updates,
+)
 from bot.files.cards import render_files
 from bot.groups.cards.replies import offer_reply
 from bot.phrases import Localizer, gettext_noop
@@ -84,7 +89,7 @@ def render_report_summary(tx: Transaction, report: Update, l10n: Localizer, url:
 def render_whole_report(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Element]:
     """What *Read all* shows of a report below its name and its author."""
     meeting = find_reported_meeting(tx, report)
-    attached = list_attached(tx, report)
+    attached = list_attached_updates(tx, report)
     heading = l10n.count_text("{count} update", "{count} updates", len(attached), Style.HEADING)
     return [
         *render_text_and_links(report, l10n),
@@ -121,13 +126,13 @@ def render_figures(tx: Transaction, report: Update, l10n: Localizer) -> list[Tex
     meeting = find_reported_meeting(tx, report)
     if meeting is None or report.is_nothing_to_report:
         return []
-    facts = collect_facts(tx, tx.groups.get(report.group_id), meeting)
-    figures = join_facts(*count_work(len(list_attached(tx, report)), facts, l10n))
+    facts = collect_group_activity(tx, tx.groups.get(report.group_id), meeting)
+    figures = join_facts(*count_work(len(list_attached_updates(tx, report)), facts, l10n))
     style = Style.MUTED if report.text else Style.NORMAL
     return [l10n.paragraph(*figures, style=style)] if figures else []
 
 
-def count_work(updates: int, facts: GroupFacts, l10n: Localizer) -> Iterator[Spans]:
+def count_work(updates: int, facts: GroupActivity, l10n: Localizer) -> Iterator[Spans]:
     """How many updates, calls, outputs and decisions a group has, if it has any."""
     if updates:
         yield l10n.count("{count} update", "{count} updates", updates)
@@ -196,18 +201,18 @@ def render_entered(report: Update, l10n: Localizer) -> list[Text]:
 
 
 def render_facts(tx: Transaction, group: Group, meeting: Meeting, l10n: Localizer, url: str) -> list[Text]:
-    facts = collect_facts(tx, group, meeting)
+    facts = collect_group_activity(tx, group, meeting)
     lines = [l10n.paragraph("• ", *line) for line in describe_facts(tx, facts, l10n, url)]
     heading = l10n.text("Activity since {month}", Style.HEADING, month=name_period(tx, facts, l10n))
     return [heading, *lines] if lines else []
 
 
-def name_period(tx: Transaction, facts: GroupFacts, l10n: Localizer) -> str:
+def name_period(tx: Transaction, facts: GroupActivity, l10n: Localizer) -> str:
     """The month since which the facts are collected."""
     return l10n.month(to_local(facts.since, tx.community.zone))
 
 
-def describe_facts(tx: Transaction, facts: GroupFacts, l10n: Localizer, url: str) -> Iterator[Spans]:
+def describe_facts(tx: Transaction, facts: GroupActivity, l10n: Localizer, url: str) -> Iterator[Spans]:
     """One line for each thing that a group has done, or is late with."""
     for output in facts.outputs:
         address = find_reading_url(tx, EndorsementSubject.of_output(output), url)

@@ -10,7 +10,7 @@ from bot.domain.groups.lifecycle import GroupMove, can_make_move, find_review_da
 from bot.domain.groups.mandates import Mandate, find_mandate_end
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
-from bot.facts.groups import find_group_life, list_roles
+from bot.facts.groups import list_acting_roles, read_group_lifecycle
 from bot.groups.reminders import GroupLeadReminder, list_active_groups
 from bot.notifications.notification import RenderContext
 from bot.notifications.overtaken import mark_overtaken
@@ -70,12 +70,12 @@ class MandateReviewReminder(GroupMandateReminder):
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        life = find_group_life(tx, group)
+        life = read_group_lifecycle(tx, group)
         if life.mandate is None or life.review_due_since(tx.now) is None:
             return None
         start = l10n.button("Start review", "review", group.slug, style=Style.PRIMARY)
         show = l10n.button("View mandate", "mandate", group.slug)
-        may_review = bool(list_roles(tx, group, ctx.reader) - {Role.FOCAL_POINT})
+        may_review = bool(list_acting_roles(tx, group, ctx.reader) - {Role.FOCAL_POINT})
         words = self.render_words(ctx, group, life.mandate)
         return l10n.card(words.title, *words.body, start if may_review else None, show)
 
@@ -107,7 +107,7 @@ class MandateRenewalReminder(GroupMandateReminder):
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        life = find_group_life(tx, group)
+        life = read_group_lifecycle(tx, group)
         if life.mandate is None or group.state not in ACTIVE_STATES or not life.needs_renewal(tx.now):
             return None
         words = self.render_words(ctx, group, life.mandate)
@@ -129,7 +129,7 @@ class MandateRenewalReminder(GroupMandateReminder):
 
 
 def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:
-    held = list_roles(tx, group, member)
+    held = list_acting_roles(tx, group, member)
     buttons = [l10n.button("View mandate", "mandate", group.slug)]
     if held - {Role.FOCAL_POINT}:
         buttons.insert(0, l10n.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))

@@ -19,7 +19,7 @@ from bot.domain.instants import to_local
 from bot.domain.keys import Key
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.groups import find_group_life, list_lead_ids, list_outdated_groups
+from bot.facts.groups import list_lead_ids, list_outdated_groups, read_group_lifecycle
 from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, mandates
 from bot.groups.decisions import DECISION, read_decision, read_long_text
@@ -249,7 +249,7 @@ def _explain_ending(ctx: Context, group: Group) -> Element:
 
 def _can_rest_freely(ctx: Context, group: Group) -> bool:
     """A group becomes dormant without a decision if that was proposed, or if its mandate is over."""
-    life = find_group_life(ctx.tx, group)
+    life = read_group_lifecycle(ctx.tx, group)
     return bool(life.find_dormancy_proposal(ctx.now) or life.has_mandate_ended(ctx.now))
 
 
@@ -264,7 +264,7 @@ def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _lacks_decision(ctx, group):
         return _ask_for_missing(ctx)
     decision = read_decision(ctx, group)
-    state = find_group_life(ctx.tx, group).state_when_reactivated(ctx.now)
+    state = read_group_lifecycle(ctx.tx, group).state_when_reactivated(ctx.now)
     return _take_step(ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision))
 
 

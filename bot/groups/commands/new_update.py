@@ -28,8 +28,8 @@ from bot.domain.spelling import read_number
 from bot.domain.text_limits import check_text
 from bot.facts.groups import find_objectives
 from bot.facts.meetings import list_coming_meetings
-from bot.facts.reports import list_groups_without_news
-from bot.facts.update_buttons import offer_update
+from bot.facts.reports import list_groups_awaiting_update
+from bot.facts.update_buttons import write_update_button
 from bot.files.attaching import list_attached_ids, list_offered_ids
 from bot.groups import publishing
 from bot.groups.cards import updates as cards
@@ -128,7 +128,7 @@ def read_content(ctx: Context) -> UpdateContent:
 
 
 def offer_writing(ctx: Context, group: Group | None = None) -> Button:
-    return offer_update(ctx.tx, ctx.member, group or find_channel_group(ctx), ctx.l10n)
+    return write_update_button(ctx.tx, ctx.member, group or find_channel_group(ctx), ctx.l10n)
 
 
 def suggest_writing(ctx: Context, refusal: Refusal, group: Group | None = None) -> Refusal:
@@ -257,7 +257,7 @@ def note_no_news(ctx: Context) -> Reply:
             ctx.l10n.words("Reply that you have nothing to report?"), yes=ctx.l10n.words("Nothing to report")
         )
     groups = (
-        [group] if group else [g for m in coming for g in list_groups_without_news(ctx.tx, ctx.member, m)]
+        [group] if group else [g for m in coming for g in list_groups_awaiting_update(ctx.tx, ctx.member, m)]
     )
     for silent in groups:
         if ctx.member.id not in ctx.tx.updates.list_author_ids(silent.id, ctx.now - DUPLICATE_WINDOW):

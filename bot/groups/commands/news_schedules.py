@@ -21,7 +21,7 @@ from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.rhythm_grammar import Repetition, parse_repetition, starts_with_end_clause
 from bot.domain.rhythms import Rhythm
 from bot.facts.groups import list_member_ids
-from bot.facts.reports import is_silent
+from bot.facts.reports import has_not_posted_since
 from bot.groups.cards import news_schedules as cards
 from bot.groups.cards.news_schedules import ScheduledNewsRequest
 from bot.groups.commands.reports import REPORTED
@@ -201,7 +201,9 @@ def show_answers(ctx: Context) -> Reply:
     read = ctx.button("Read updates", "updates", group.slug)
     if not asked:
         return ctx.show(ctx.l10n.words("No recent update requests in {group}", group=group), read)
-    silent_ids = {person.id for person in asked if is_silent(ctx.tx, group, person, asked_at[person.id])}
+    silent_ids = {
+        person.id for person in asked if has_not_posted_since(ctx.tx, group, person, asked_at[person.id])
+    }
     answered = [person for person in asked if person.id not in silent_ids]
     lists = {
         ctx.l10n.words("Answered"): answered,

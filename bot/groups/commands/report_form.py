@@ -18,7 +18,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
-from bot.facts.reports import find_period_start, list_attachable
+from bot.facts.reports import find_period_start, list_attachable_updates
 from bot.groups import publishing
 from bot.groups.cards import reports as cards
 from bot.groups.commands import reports
@@ -49,7 +49,7 @@ def _list_offered(ctx: Context) -> list[tuple[str, str]]:
     l10n = ctx.l10n
     return [
         (str(u.id), f"{cards.write_day(ctx.tx, u, l10n)} · {l10n.prose(u.markdown).excerpt(IN_OPTION)}")
-        for place, u in enumerate(list_attachable(ctx.tx, ctx.group(), meeting))
+        for place, u in enumerate(list_attachable_updates(ctx.tx, ctx.group(), meeting))
         if place < most or u.id in left_out
     ]
 
@@ -181,7 +181,9 @@ def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -
 def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> Text:
     l10n = ctx.l10n
     left_out = values.get(LEFT_OUT, "").split(",")
-    attached = sum(str(update.id) not in left_out for update in list_attachable(ctx.tx, ctx.group(), meeting))
+    attached = sum(
+        str(update.id) not in left_out for update in list_attachable_updates(ctx.tx, ctx.group(), meeting)
+    )
     since = to_local(find_period_start(ctx.tx, ctx.group(), meeting), ctx.tx.community.zone)
     updates = l10n.count_text(
         "{count} update posted since {month} is attached. New updates will be attached too.",
@@ -268,5 +270,5 @@ def _read_content(ctx: Context, meeting: Meeting) -> ReportContent:
 
 def _read_left_out(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
     chosen = ctx.text(LEFT_OUT).split(",")
-    numbers = (update.id for update in list_attachable(ctx.tx, ctx.group(), meeting))
+    numbers = (update.id for update in list_attachable_updates(ctx.tx, ctx.group(), meeting))
     return tuple(sorted((number for number in numbers if str(number) in chosen), reverse=True))

@@ -19,9 +19,9 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_text
-from bot.facts.groups import list_reporting_groups, list_roles
+from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import list_coming_meetings
-from bot.facts.reports import takes_reports
+from bot.facts.reports import accepts_reports
 from bot.files.attaching import list_attached_ids, list_offered_ids
 from bot.groups import publishing, report_drafts
 from bot.groups.cards import report_messages
@@ -40,8 +40,12 @@ router = Router()
 
 def _list_reported_groups(ctx: Context) -> list[Group]:
     """The groups for which the reader can report. A secretary's own come first."""
-    groups = [group for group in list_reporting_groups(ctx.tx) if list_roles(ctx.tx, group, ctx.member)]
-    return sorted(groups, key=lambda group: OFFICE_ROLES.isdisjoint(list_roles(ctx.tx, group, ctx.member)))
+    groups = [
+        group for group in list_reporting_groups(ctx.tx) if list_acting_roles(ctx.tx, group, ctx.member)
+    ]
+    return sorted(
+        groups, key=lambda group: OFFICE_ROLES.isdisjoint(list_acting_roles(ctx.tx, group, ctx.member))
+    )
 
 
 REPORTED = replace(
@@ -229,7 +233,7 @@ def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
 
 
 def refuse_late_change(ctx: Context, group: Group, meeting_id: int | None) -> None:
-    if not takes_reports(ctx.tx, meeting_id):
+    if not accepts_reports(ctx.tx, meeting_id):
         raise suggest_writing(
             ctx, Refusal("The meeting has started, so its reports can no longer be changed."), group
         )

@@ -9,7 +9,7 @@ from bot.commands.params import format_one_word_name, list_own_group_ids
 from bot.domain.groups.groups import can_be_joined
 from bot.domain.policy import Action
 from bot.domain.profiles import BallotForm
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.home.examples import can_post, find_example
 from bot.home.grammar import NOUNS, Verb, list_usable
 from bot.phrases import gettext_noop
@@ -71,7 +71,7 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
 
 def _render_short_form(ctx: Context, noun: str) -> list[Text]:
     if noun == "vote":
-        waiting = list_waiting_votes(ctx.tx, ctx.member)
+        waiting = list_votes_awaiting_ballot(ctx.tx, ctx.member)
         asked = [vote for vote in waiting if vote.rule.kind.ballot_form is not BallotForm.NOTHING]
         return [ctx.l10n.paragraph(Typed(write_example_ballot(vote, ctx.l10n))) for vote in asked[:1]]
     own = list_own_group_ids(ctx)

@@ -27,7 +27,7 @@ from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.calls import is_for_everybody
-from bot.facts.endorsements import find_endorsement, is_endorsing, keep_endorsed
+from bot.facts.endorsements import filter_endorsed_versions, find_endorsement, is_endorsing
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
@@ -118,7 +118,7 @@ def render_piece(
 
 def _read_output(tx: Transaction, piece: Piece, *, only_endorsed: bool) -> Output | None:
     output = tx.outputs.get(piece.number)
-    return keep_endorsed(tx, output) if output and only_endorsed else output
+    return filter_endorsed_versions(tx, output) if output and only_endorsed else output
 
 
 def _mark_matches(text: str, terms: Collection[Term], longest: int = MAX_TEXT_LENGTH) -> Spans:

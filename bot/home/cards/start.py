@@ -10,10 +10,10 @@ from bot.domain.community import choose_name
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.elections.cards import elections
-from bot.facts.page_parts import render_part
+from bot.facts.page_parts import render_or_default
 from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_organisation
-from bot.facts.to_do import list_waiting_votes
-from bot.facts.update_buttons import offer_update
+from bot.facts.to_do import list_votes_awaiting_ballot
+from bot.facts.update_buttons import write_update_button
 from bot.groups.cards import calls, joining
 from bot.groups.cards.update_lists import PAGE, point_at, render_list
 from bot.home.cards.to_do import render_duty
@@ -41,12 +41,12 @@ def render_start(
     if not member.is_in_community:
         return _greet(tx, member, localizers, l10n)
     body: list[Element] = [
-        *render_part(lambda: _render_waiting(tx, member, l10n, url, duties), []),
-        *render_part(lambda: _render_news(tx, member, l10n, url), []),
+        *render_or_default(lambda: _render_waiting(tx, member, l10n, url, duties), []),
+        *render_or_default(lambda: _render_news(tx, member, l10n, url), []),
         Divider(),
-        *render_part(lambda: _render_groups(tx, member, l10n, url), []),
-        *render_part(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
-        *render_part(lambda: _render_call_for_everybody(tx, l10n), []),
+        *render_or_default(lambda: _render_groups(tx, member, l10n, url), []),
+        *render_or_default(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
+        *render_or_default(lambda: _render_call_for_everybody(tx, l10n), []),
     ]
     meeting = tx.meetings.current_or_next()
     if meeting:
@@ -62,7 +62,7 @@ def render_start(
         body += [Divider(), l10n.text("Secretariat", Style.HEADING), _build_office_buttons(l10n)]
     body += [
         Divider(),
-        *render_part(lambda: render_profile(tx, member, l10n), []),
+        *render_or_default(lambda: render_profile(tx, member, l10n), []),
         *_render_privacy(tx, l10n),
     ]
     return l10n.card(title, *body)
@@ -77,7 +77,7 @@ def _render_news(tx: Transaction, member: Member, l10n: Localizer, url: str) -> 
     if not (groups or latest):
         return []
     news, rest = render_list(tx, latest, l10n, url, NEWS_ROOM)
-    writing = [Actions((offer_update(tx, member, None, l10n),))] if groups else []
+    writing = [Actions((write_update_button(tx, member, None, l10n),))] if groups else []
     older = [Actions((l10n.button("Older updates", "updates", *point_at(rest[0])),))] if rest else []
     return [
         Divider(),
@@ -145,7 +145,7 @@ def introduce(tx: Transaction, member: Member, l10n: Localizer, to_do: Card | No
 def _render_waiting(
     tx: Transaction, member: Member, l10n: Localizer, url: str, duties: Iterable[Card]
 ) -> list[Element]:
-    waiting = list_waiting_votes(tx, member)
+    waiting = list_votes_awaiting_ballot(tx, member)
     asked = [part for duty in duties for part in render_duty(duty, l10n)]
     if not waiting and not asked:
         return [

@@ -11,7 +11,7 @@ from math import ceil
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
 from bot.facts.tasks import Task
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.cards.desk import render_task, shorten_task
@@ -36,7 +36,9 @@ def build_to_do(
 
     If the reader asks for their task number `first`, it is at the top.
     """
-    votes_now = [(vote.closes_at, _render_vote(tx, vote, l10n)) for vote in list_waiting_votes(tx, member)]
+    votes_now = [
+        (vote.closes_at, _render_vote(tx, vote, l10n)) for vote in list_votes_awaiting_ballot(tx, member)
+    ]
     dated = [*votes_now, *((until, render_duty(duty, l10n)) for until, duty in duties)]
     dated.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
     tasks = [(str(number), task) for number, (_, task) in enumerate(dated, 1)]

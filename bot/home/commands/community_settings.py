@@ -31,7 +31,7 @@ from bot.domain.settings import (
 )
 from bot.domain.votes.quorum import count_needed
 from bot.facts.briefing import find_briefing_time
-from bot.facts.calendar import AHEAD
+from bot.facts.calendar import MIN_PLANNED_MEETINGS
 from bot.facts.meetings import find_phases, has_no_time_for_papers
 from bot.home.commands.settings import show_profile
 from bot.meetings.calendar import plan_calendar
@@ -250,7 +250,7 @@ def _check_order(periods: Mapping[Setting, timedelta]) -> None:
 
 
 def _render_deadlines(ctx: Context) -> Iterator[Text]:
-    for meeting in ctx.tx.meetings.upcoming()[:AHEAD]:
+    for meeting in ctx.tx.meetings.upcoming()[:MIN_PLANNED_MEETINGS]:
         briefing = find_briefing_time(ctx.tx, meeting)
         if briefing > ctx.now:
             yield ctx.l10n.text(

@@ -17,7 +17,7 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
-from bot.facts.questions import NEVER_MIND
+from bot.facts.questions import NEVER_MIND_BUTTON
 from bot.files.attaching import attach_offered_files, list_offered_files, list_offered_ids, write_file_ids
 from bot.files.cards import join_names, render_files
 from bot.groups.cards.updates import name_update
@@ -102,7 +102,7 @@ def offer_files(ctx: Context) -> Reply:
     title = ctx.l10n.words("Where do you want to share {names}?", names=join_names(files, ctx.l10n))
     card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_offer_places(ctx))
     text = TextAnswer("preview-update", "text", tuple(write_file_ids(list_offered_ids(ctx)).items()))
-    return Reply(replace(card, asks=Asks(NEVER_MIND, text)), is_question=True)
+    return Reply(replace(card, asks=Asks(NEVER_MIND_BUTTON, text)), is_question=True)
 
 
 def _offer_places(ctx: Context) -> Iterator[Button]:

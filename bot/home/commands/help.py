@@ -20,8 +20,8 @@ from bot.domain.spelling import fold_text
 from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.organisations import has_organisations
-from bot.facts.people import find_claim, find_voted_for
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.people import find_claim, find_represented_organisation
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.facts.usage import uses_outputs
 from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
@@ -113,7 +113,7 @@ def _show_role(ctx: Context) -> Reply | None:
         title = ctx.l10n.words("You lead {group}", group=group)
         write = ctx.button("Write an update", "update", group.slug)
         return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
-    if voted_for := find_voted_for(ctx.tx, ctx.member):
+    if voted_for := find_represented_organisation(ctx.tx, ctx.member):
         title = ctx.l10n.words("You vote on behalf of {organisation}", organisation=voted_for.name)
         mine = ctx.button("My to-do list", "home")
         return ctx.show(title, *islice(_advise_voter(ctx), AT_MOST), mine, everything)
@@ -150,7 +150,7 @@ def _advise_newcomer(l10n: Localizer) -> list[Text]:
 
 def _advise_voter(ctx: Context) -> Iterator[Text]:
     l10n = ctx.l10n
-    for vote in list_waiting_votes(ctx.tx, ctx.member)[:1]:
+    for vote in list_votes_awaiting_ballot(ctx.tx, ctx.member)[:1]:
         yield l10n.text("Vote: {command}", command=Typed(write_example_ballot(vote, l10n)))
     yield l10n.text("See all votes: {command}", command=command_hint("votes"))
     until = (l10n.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())

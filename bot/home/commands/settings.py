@@ -15,7 +15,7 @@ from bot.domain.people.codes import SIGN_IN_LINK_LIFETIME
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.zones import parse_zone
-from bot.facts.organisations import name_voting_rights
+from bot.facts.organisations import describe_voting_rights
 from bot.facts.people import name_account
 from bot.people.cards import absences, delegates
 from bot.people.cards.offices import list_seat_fields
@@ -62,7 +62,7 @@ def show_profile(ctx: Context) -> Reply:
     belonging: tuple[tuple[str, Cell], ...] = (
         (
             ctx.l10n.words("Organisation"),
-            (own.name, " · ", name_voting_rights(ctx.tx, own, ctx.l10n))
+            (own.name, " · ", describe_voting_rights(ctx.tx, own, ctx.l10n))
             if own
             else ctx.l10n.words("not confirmed yet"),
         ),

@@ -15,10 +15,10 @@ from bot.domain.community import choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEAD_ROLES
 from bot.domain.policy import Action
-from bot.facts.channel_people import can_add_from
-from bot.facts.page_parts import render_part
+from bot.facts.channel_people import can_add_members_from
+from bot.facts.page_parts import render_or_default
 from bot.facts.people import find_claim
-from bot.facts.to_do import list_waiting_votes
+from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.groups.cards.second_accounts import explain_next_step, render_next_step
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
@@ -95,7 +95,7 @@ def _show_start(ctx: Context) -> Reply:
         return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards))
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     tasks = (
-        render_part(lambda: list_tasks(ctx.tx, ctx.l10n, mails=ctx.can_send_email), [])
+        render_or_default(lambda: list_tasks(ctx.tx, ctx.l10n, mails=ctx.can_send_email), [])
         if is_secretary
         else []
     )
@@ -111,7 +111,7 @@ def _needs_first_steps(ctx: Context) -> bool:
     """Whether a secretary has no group yet. A press on the to-do list and an open vote come first."""
     if ctx.request.args.pressed or ctx.number("task") or not ctx.is_allowed(Action.ADMINISTER):
         return False
-    return lacks_groups(ctx.tx) and not list_waiting_votes(ctx.tx, ctx.member)
+    return lacks_groups(ctx.tx) and not list_votes_awaiting_ballot(ctx.tx, ctx.member)
 
 
 @router.command(
@@ -129,7 +129,7 @@ def enter_start_code(ctx: Context) -> Reply:
     """People type it as `start CODE`. The code is the permission, because no workspace is admitted yet."""
     use_start_code(ctx.tx, ctx.text("code"), ctx.identity.key, ctx.member)
     here = ctx.tx.conversations.get(ctx.request.conversation)
-    if here and can_add_from(ctx.tx, here.key):
+    if here and can_add_members_from(ctx.tx, here.key):
         ctx.tx.rosters.watch(here.id)  # the first steps offer to add its people
     return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n))
 

@@ -166,7 +166,10 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
     counted = [vote for vote in facts.list_motions(tx, meeting) if vote.state in COUNTED_STATES]
     lines = [
         *(_describe_result(tx, vote, l10n) for vote in counted),
-        *(l10n.paragraph(*say_seat(tx, winner, l10n)) for winner in facts.list_unopposed(tx, meeting)),
+        *(
+            l10n.paragraph(*say_seat(tx, winner, l10n))
+            for winner in facts.list_unopposed_winners(tx, meeting)
+        ),
         *(_describe_decision(entry, l10n) for entry in facts.list_decisions(tx, meeting)),
     ]
     if not lines:

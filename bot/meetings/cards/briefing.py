@@ -22,11 +22,16 @@ from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.elections.cards.elections import say_close
 from bot.facts import briefing as facts
-from bot.facts.agenda import find_timetable, read_background
-from bot.facts.briefing import list_nominating, list_votes_to_hold
+from bot.facts.agenda import build_timetable, read_background
+from bot.facts.briefing import list_announced_votes, list_nominating_elections
 from bot.facts.people import name_in_document
-from bot.facts.reports import collect_facts, list_attached, list_groups_without_report, list_reports
-from bot.facts.routine import will_plenary_take
+from bot.facts.reports import (
+    collect_group_activity,
+    list_attached_updates,
+    list_groups_without_report,
+    list_reports,
+)
+from bot.facts.routine import is_step_automatic
 from bot.groups.cards.reports import describe_facts, name_state, render_attached
 from bot.meetings.cards.sessions import say_clock
 from bot.meetings.cards.whereabouts import name_place
@@ -110,13 +115,13 @@ class Briefing:
 
 def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Briefing:
     votes = [
-        *(_build_vote(tx, vote, l10n, url) for vote in facts.list_votes_to_read(tx, meeting)),
-        *(_build_election(tx, election, l10n) for election in facts.list_nominating(tx, meeting)),
+        *(_build_vote(tx, vote, l10n, url) for vote in facts.list_visible_votes(tx, meeting)),
+        *(_build_election(tx, election, l10n) for election in facts.list_nominating_elections(tx, meeting)),
     ]
     reports = list(_build_reports(tx, meeting, l10n, url))
     anchors = {topic.anchor: topic for topic in (*votes, *reports)}
     items, slots = [], []
-    for item, at in find_timetable(tx, meeting):
+    for item, at in build_timetable(tx, meeting):
         title = name_slot(tx, item, l10n)
         background = read_background(tx, item)
         topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
@@ -183,7 +188,7 @@ def _describe_stage(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return l10n.say("Voting closes {at}", at=vote.closes_at)
     if vote.state is VoteState.SCHEDULED:
         return l10n.say("Voting opens {at}", at=vote.opens_at or vote.closes_at)
-    if will_plenary_take(tx, Routine.OPEN, vote.id):
+    if is_step_automatic(tx, Routine.OPEN, vote.id):
         return l10n.say("Voting opens when the meeting reaches this item")
     return l10n.say("The chair or the secretariat will open this vote")
 
@@ -203,8 +208,10 @@ def _build_reports(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str)
     for report in list_reports(tx, meeting):
         anchor = f"update-{report.id}" if report.group_id in reported else f"group-{report.group_id}"
         reported.add(report.group_id)
-        yield replace(build_report(tx, report, meeting, l10n, url, anchor), updates=list_attached(tx, report))
-    news = facts.list_news_for(tx, meeting)
+        yield replace(
+            build_report(tx, report, meeting, l10n, url, anchor), updates=list_attached_updates(tx, report)
+        )
+    news = facts.list_meeting_updates(tx, meeting)
     for group in list_groups_without_report(tx, meeting):
         if group.id not in reported:
             posted = [update for update in news.get(group.id, ()) if update.text and not update.withdrawn_at]
@@ -217,7 +224,9 @@ def build_report(
     group = tx.groups.get(report.group_id)
     member = tx.people.member(report.member_id)
     author = name_in_document(member, l10n)
-    done = describe_facts(tx, collect_facts(tx, group, meeting), l10n, url) if report.is_report else ()
+    done = (
+        describe_facts(tx, collect_group_activity(tx, group, meeting), l10n, url) if report.is_report else ()
+    )
     if report.kind is UpdateKind.ENTERED and member.has_name:
         author = l10n.words("Entered by {person} from the secretariat", person=author)
     label = name_state(report.state, l10n) if report.state else ""
@@ -319,8 +328,11 @@ def summarise(
     A private message stops counting reports once a later one arrives, or each would edit it for everybody.
     """
     questions = [
-        *(name_question(vote.rule, l10n) for vote in list_votes_to_hold(tx, meeting)),
-        *(choose_name(election.question, l10n.language) for election in list_nominating(tx, meeting)),
+        *(name_question(vote.rule, l10n) for vote in list_announced_votes(tx, meeting)),
+        *(
+            choose_name(election.question, l10n.language)
+            for election in list_nominating_elections(tx, meeting)
+        ),
     ]
     if questions:
         named = " · ".join([*questions[:MOST_NAMED], "…"][: len(questions)])

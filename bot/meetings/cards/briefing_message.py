@@ -15,8 +15,8 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prose import ProseLine, Run
 from bot.facts.agenda import list_agenda_items
-from bot.facts.briefing import list_news_for, list_presentations
-from bot.facts.calendar_buttons import offer_calendar
+from bot.facts.briefing import list_meeting_updates, list_presentations
+from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.item_votes import predict_room_minutes
 from bot.facts.meetings import find_own_answer, is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
@@ -125,7 +125,7 @@ def render_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) 
     shared: dict[Group, list[Update]] = {}
     for report in list_reports(tx, meeting):
         shared.setdefault(tx.groups.get(report.group_id), []).append(report)
-    news, without = list_news_for(tx, meeting), list_groups_without_report(tx, meeting)
+    news, without = list_meeting_updates(tx, meeting), list_groups_without_report(tx, meeting)
     shared |= {group: list(news[group.id]) for group in without if group.id in news and group not in shared}
     groups = list(shared)[:MOST_GROUPS]
     most = MOST_UPDATES if len(groups) <= MOST_GROUPS // 2 else 1
@@ -190,7 +190,7 @@ def render_briefing(
         _write_title(tx, meeting, l10n),
         *_render_summary(tx, meeting, l10n, sent_at),
         build_briefing_button(meeting, l10n, Style.PRIMARY),
-        offer_calendar(meeting, tx.now, l10n),
+        add_to_calendar_button(meeting, tx.now, l10n),
     )
 
 
@@ -204,7 +204,7 @@ def adapt_briefing(tx: Transaction, meeting: Meeting, member: Member, card: Card
         *_render_agenda(tx, meeting, l10n),
         *_render_openings(tx, meeting, l10n),
     ]
-    calendar = None if how else offer_calendar(meeting, tx.now, l10n)
+    calendar = None if how else add_to_calendar_button(meeting, tx.now, l10n)
     return l10n.card(card.title, *body, build_briefing_button(meeting, l10n, Style.PRIMARY), calendar)
 
 

@@ -10,9 +10,9 @@ from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, shift_instant
 from bot.domain.meetings.sessions import Session, is_named_in, list_places
 from bot.domain.people.people import Member
-from bot.facts.calendar_buttons import offer_calendar
-from bot.facts.changes import Facts, find_outdated
-from bot.facts.meeting_changes import Fact, affects_travel, collect_facts
+from bot.facts.calendar_buttons import add_to_calendar_button
+from bot.facts.changes import Facts, find_outdated_facts
+from bot.facts.meeting_changes import Fact, affects_travel, collect_meeting_facts
 from bot.facts.meetings import find_own_answer, list_unopened_votes, read_meeting
 from bot.meetings.cards.meetings import render_line, render_times
 from bot.meetings.cards.rescheduling import describe_cancelled, describe_moved, name_with_meeting
@@ -34,7 +34,7 @@ def render_change(
     """What differs from the heard facts; None if nothing does. A channel has no `reader`."""
     if meeting.dropped_at:
         return _render_cancellation(tx, meeting, heard, reader, l10n) if Fact.CANCELLED in heard else None
-    changed = find_outdated(heard, collect_facts(tx, meeting))
+    changed = find_outdated_facts(heard, collect_meeting_facts(tx, meeting))
     sessions = [*_describe_sessions(tx, meeting, changed, l10n)]
     if meeting.ends_at <= tx.now:
         is_about_end = meeting.adjourned_at and sessions and Fact.START not in changed
@@ -56,7 +56,7 @@ def render_change(
     if reader and affects_travel(changed):
         body += _render_own_part(tx, meeting, changed, reader, l10n)
         return l10n.card(title, *body, _build_button(meeting, l10n))
-    calendar = offer_calendar(meeting, tx.now, l10n) if reader and sessions else None
+    calendar = add_to_calendar_button(meeting, tx.now, l10n) if reader and sessions else None
     return l10n.card(title, *body, calendar, _build_button(meeting, l10n))
 
 

@@ -8,7 +8,7 @@ from bot.domain.meetings.agenda import Item, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.elections.timing import list_elections_at_items
-from bot.facts.hall import find_hands_profile
+from bot.facts.hall import find_show_of_hands_profile
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
@@ -58,7 +58,7 @@ def build_next_buttons(
 
 
 def build_question_buttons(tx: Transaction, actor: Actor, item: Item, l10n: Localizer) -> Iterator[Button]:
-    if find_hands_profile(tx) and is_allowed(actor, Action.OPEN_PLENARY_VOTE):
+    if find_show_of_hands_profile(tx) and is_allowed(actor, Action.OPEN_PLENARY_VOTE):
         yield l10n.button("Ask the room", "ask-room", str(item.id), form=True)
         for vote in tx.votes.of_meeting(item.meeting_id):
             yield from build_closing_buttons(tx, vote, l10n)

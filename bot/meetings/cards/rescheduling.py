@@ -10,7 +10,7 @@ from bot.domain.policy import Action
 from bot.domain.votes.meetings import ends_too_early
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.meetings import find_session_number, read_meeting
-from bot.facts.votes import find_call
+from bot.facts.votes import read_consensus_call
 from bot.meetings.cards.meetings import render_line
 from bot.meetings.cards.sessions import name_session
 from bot.notifications.notification import Notification, RenderContext
@@ -49,7 +49,7 @@ def render_open_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     """The open votes of a meeting that changes, and which close too early. A stopped call has no close."""
     elements: list[Element] = []
     votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
-    for vote in (vote for vote in votes if not find_call(tx, vote).objections):
+    for vote in (vote for vote in votes if not read_consensus_call(tx, vote).objections):
         elements.append(l10n.paragraph(*questions.say_question(vote.rule, l10n)))
         elements += _render_kept_close(vote, meeting, l10n)
     return elements

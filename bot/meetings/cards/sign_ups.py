@@ -8,7 +8,7 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts import meetings as meeting_facts
 from bot.facts.meetings import find_own_answer, is_signed_up, number_sessions
-from bot.facts.organisations import list_related
+from bot.facts.organisations import list_related_organisations
 from bot.meetings.cards import sessions
 from bot.meetings.online import can_join_online, list_answers
 from bot.phrases import Localizer
@@ -101,7 +101,7 @@ def build_registration_buttons(
 
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:
     """Whether an organisation has a vote that it would lose without a sign-up."""
-    related = list_related(tx, organisation)
+    related = list_related_organisations(tx, organisation)
     is_at_stake = organisation.votes and tx.community.needs_sign_up
     return is_at_stake and not any(is_signed_up(tx, meeting, other.id) for other in related)
 

@@ -13,17 +13,17 @@ from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.routine import Routine
 from bot.domain.prompts.desk import AGENDA_CHECK_NOTICE, MANDATE_NOTICE, MEETING_PREPARATION_PERIOD, TaskKind
 from bot.domain.votes.votes import Vote
-from bot.facts.agenda import list_agenda_items, waits_for_meeting
+from bot.facts.agenda import is_too_early_to_open, list_agenda_items
 from bot.facts.meetings import (
     find_named_chair,
     find_phases,
     find_report_deadline,
-    is_asked_for,
+    have_reminders_begun,
     is_next_meeting,
 )
-from bot.facts.missing import Missing, find_missing
+from bot.facts.missing import MeetingGaps, find_meeting_gaps
 from bot.facts.people import name_own_organisation
-from bot.facts.routine import find_vote_item, will_plenary_take
+from bot.facts.routine import find_vote_item, is_step_automatic
 from bot.facts.tasks import Task, join_names
 from bot.facts.votes import find_draft_command
 from bot.minutes.cards.item_names import name_item
@@ -51,7 +51,7 @@ def list_meeting_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> li
 
 def list_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
     """The tasks about people, reports and decisions that a meeting still lacks."""
-    missing = find_missing(tx, meeting)
+    missing = find_meeting_gaps(tx, meeting)
     return [
         *_list_proposals(tx, meeting, l10n),
         *_list_reports(tx, meeting, missing, l10n),
@@ -65,7 +65,7 @@ def list_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
 def _is_time_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
     """Whether Plenary's own reminders about it have begun, or the meeting is near. Not once it has begun."""
     is_near = meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now < meeting.starts_at
-    return is_near or is_asked_for(tx, meeting, about) or is_asked_for(tx, meeting, "missing")
+    return is_near or have_reminders_begun(tx, meeting, about) or have_reminders_begun(tx, meeting, "missing")
 
 
 def _find_next_deadline(meeting: Meeting, now: datetime, *due: datetime) -> datetime:
@@ -103,7 +103,7 @@ def _build_proposal_task(
     return Task(TaskKind.PROPOSALS, title, until=until, buttons=(add, decline))
 
 
-def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
+def _list_reports(tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer) -> Iterator[Task]:
     if not (missing.updates and _is_time_for(tx, meeting, "update")):
         return
     title = l10n.count_words(
@@ -114,7 +114,9 @@ def _list_reports(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Loc
     yield Task(TaskKind.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
 
 
-def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
+def _list_sign_ups(
+    tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
+) -> Iterator[Task]:
     if not (missing.registrations and _is_time_for(tx, meeting, "registration")):
         return
     title = l10n.count_words(
@@ -127,7 +129,9 @@ def _list_sign_ups(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Lo
     yield Task(TaskKind.MEETING, title, names, meeting.starts_at, (remind,))
 
 
-def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer) -> Iterator[Task]:
+def _list_vacancies(
+    tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
+) -> Iterator[Task]:
     if missing.delegates and (meeting.starts_at <= tx.now or _is_time_for(tx, meeting, "registration")):
         units = sorted(organisation.name for organisation in missing.delegates)
         title = l10n.count_words(
@@ -149,10 +153,10 @@ def _list_vacancies(tx: Transaction, meeting: Meeting, missing: Missing, l10n: L
 
 
 def _list_votes_to_open(
-    tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer
+    tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
 ) -> Iterator[Task]:
     by_hand = (vote for vote in missing.motions if _needs_opener(tx, vote, meeting))
-    due = [vote for vote in by_hand if not waits_for_meeting(tx, vote, meeting)]
+    due = [vote for vote in by_hand if not is_too_early_to_open(tx, vote, meeting)]
     if not due:
         return
     title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due))
@@ -166,11 +170,11 @@ def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     item = find_vote_item(list_agenda_items(tx, meeting), vote)
     if tx.community.runs_itself and item and item.is_pending:
         return False
-    return not will_plenary_take(tx, Routine.OPEN, vote.id)
+    return not is_step_automatic(tx, Routine.OPEN, vote.id)
 
 
 def _list_ending_mandates(
-    tx: Transaction, meeting: Meeting, missing: Missing, l10n: Localizer
+    tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
 ) -> Iterator[Task]:
     mandates = tx.mandates.map_current()
     names = [

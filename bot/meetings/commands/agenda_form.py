@@ -15,7 +15,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import choose_editing_right, list_agenda_items
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.meetings.agenda import keep_in_sessions, place_items
 from bot.meetings.agenda_edits import NewItem, Row, read_edits, read_rows
 from bot.meetings.commands.item_form import rename_item
@@ -78,7 +78,7 @@ def save_agenda(ctx: Context) -> Reply:
         _take_step(ctx, meeting, rows, read_number(number), -1 if step == "up" else 1)
     if list_agenda_items(ctx.tx, meeting) == before and ctx.tx.agenda.list_series() == series_before:
         return ctx.done("No changes were made")
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     ctx.log("agenda-saved", Key.MEETING.of(meeting.id))
     return ctx.done("Agenda saved")
 

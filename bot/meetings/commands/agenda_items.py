@@ -20,7 +20,7 @@ from bot.elections.stages import hold_at_item
 from bot.facts.agenda import can_edit_agenda, find_series, list_agenda_items
 from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.meetings.agenda import place_items
 from bot.meetings.cards import agenda as cards
 from bot.meetings.cards.course import build_start_button
@@ -205,7 +205,7 @@ def _go_to_item(ctx: Context, step: str) -> Reply:
     if before and step != "next" and _comes_again(ctx, meeting, before, item):
         ctx.tx.agenda.change(before.id, begun_at=None)
     ctx.tx.agenda.change(item.id, begun_at=ctx.now)
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
     open_at_item(ctx.tx, item, ctx.seals)
     hold_at_item(ctx.tx, item, ctx.localizers, ctx.seals)
@@ -258,7 +258,7 @@ def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.It
             order.sort(key=lambda other: other is not item)
         ctx.tx.agenda.set_order([other.id for other in order])
     ctx.tx.agenda.change(item.id, state=state.value)
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     ctx.log(f"item-{state.value}", Key.ITEM.of(item.id), meeting=meeting.id)
 
 

@@ -19,7 +19,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.entered_ballots import find_entered_votes
 from bot.facts.meetings import find_current_meeting, find_session_number
-from bot.facts.roll_call import Entry, list_entries
+from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.attendance_form import (
     AS_SIGNED_UP,
     CALLED,
@@ -104,7 +104,7 @@ def _take_attendance(
     ctx: Context, meeting: Meeting, session: Session
 ) -> tuple[list[Text], list[Text | Button]]:
     """Stores what was typed or ticked. Returns a line for each kind of mark, and the notes on them."""
-    entries = list_entries(ctx.tx, meeting, session)
+    entries = list_roll_call_entries(ctx.tx, meeting, session)
     ticks = read_ticks(ctx, meeting, entries, PEOPLE)
     names, how = _read_marks(ctx)
     by_key = {entry.key: entry for entry in entries}

@@ -17,8 +17,8 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party, choose_best_presence
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.places import find_places, read_parties
-from bot.facts.roll_call import Entry, list_entries
+from bot.facts.places import find_person_presences, read_parties
+from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.attendance_form import (
     AS_SIGNED_UP,
     CALLED,
@@ -118,7 +118,7 @@ def correct_attendance(ctx: Context) -> Reply:
 
 
 def _save_ticks(ctx: Context, meeting: Meeting) -> list[Text]:
-    ticks = read_ticks(ctx, meeting, list_entries(ctx.tx, meeting, None), CALLED, PEOPLE)
+    ticks = read_ticks(ctx, meeting, list_roll_call_entries(ctx.tx, meeting, None), CALLED, PEOPLE)
     words = ctx.request.args.by_name.get(HOW) or AS_SIGNED_UP
     how = None if words == AS_SIGNED_UP else ctx.require_choice("presence", Presence, words, _UNKNOWN_PLACE)
     correction = _Correction(ctx, meeting)
@@ -140,7 +140,7 @@ class _Correction:
         self._ctx = ctx
         self._meeting = meeting
         self._parties = read_parties(ctx.tx, meeting)
-        self._places = find_places(self._parties)
+        self._places = find_person_presences(self._parties)
         self._homes = {member_id: home for member_id, home, _ in ctx.tx.days.list_people(meeting.id)}
         self._last_session_id = list_begun_sessions(ctx, meeting)[-1].id
 

@@ -20,7 +20,7 @@ from bot.domain.refusal import NotAllowed, Refusal, blame_parameter
 from bot.domain.spelling import read_number
 from bot.domain.votes.rights import DRAFT_ACTION_BY_BODY, OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
-from bot.facts.agenda import can_describe, can_edit_agenda, list_agenda_items, locate_background
+from bot.facts.agenda import can_edit_agenda, can_edit_background, list_agenda_items, locate_background
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.files.attaching import attach_offered_files, list_offered_files
@@ -284,7 +284,7 @@ def _offer_way_back(ctx: Context, about: BackgroundSubject, subject_id: int) -> 
 def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.current_or_next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
-    own = (item for item in items if can_describe(ctx.tx, ctx.actor, item))
+    own = (item for item in items if can_edit_background(ctx.tx, ctx.actor, item))
     return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in own]
 
 

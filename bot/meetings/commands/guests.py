@@ -18,7 +18,7 @@ from bot.domain.name_lists import split_names
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
-from bot.facts.minutes import can_be_corrected, plan_indexing
+from bot.facts.minutes import can_be_corrected, schedule_minutes_indexing
 from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.commands.participants import MOST_BOXES, require_open_list, show_changed_list, split_off_way
 from bot.meetings.meeting_choice import ANY_MEETING, find_held_meeting, find_meeting
@@ -184,7 +184,7 @@ def erase_guests(ctx: Context) -> Reply:
         require_open_list(ctx)
         for guest in guests:
             ctx.tx.guests.set_presence(guest.id, Presence.ABSENT)
-    plan_indexing(ctx.tx)
+    schedule_minutes_indexing(ctx.tx)
     ctx.log("guests-erased", Key.MEETING.of(meeting.id), count=len(guests))
     title = l10n.count_words("{count} name erased", "{count} names erased", len(guests))
     return show_changed_list(ctx, meeting, title)

@@ -16,7 +16,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import blame_parameter
 from bot.facts.agenda import can_edit_agenda, can_repeat, choose_editing_right, find_series, list_agenda_items
 from bot.facts.meetings import number_sessions
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.meetings.agenda import keep_in_sessions
 from bot.meetings.agenda_edits import write_title
 from bot.meetings.commands.agenda import show_item
@@ -106,7 +106,7 @@ def change_item(ctx: Context) -> Reply:
         item = start_series(ctx, item)
     elif REPEAT.name in fields:
         stop_series(ctx, item)
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     propose_change(ctx, [item])
     return confirm_change(ctx, item) if fields else show_item(ctx, item, meeting)
 

@@ -16,7 +16,7 @@ from bot.domain.refusal import Refusal
 from bot.facts.entered_ballots import find_entered_votes
 from bot.facts.hall import list_marks_with_voters
 from bot.facts.meetings import list_attendees
-from bot.facts.minutes import is_being_written
+from bot.facts.minutes import are_minutes_unsent
 from bot.facts.places import read_parties
 from bot.facts.roll_call import Entry
 from bot.facts.votes import list_open_votes
@@ -133,7 +133,7 @@ def follow_marks(
     ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], how: Presence
 ) -> list[Organisation]:
     """Signs up those who are there, so that they can vote, or takes that back. Returns whom it changed."""
-    if not is_being_written(ctx.tx, meeting.id):  # a correction of the minutes can still be discarded
+    if not are_minutes_unsent(ctx.tx, meeting.id):  # a correction of the minutes can still be discarded
         return []
     if how is Presence.ABSENT:
         mistaken = _list_mistaken_sign_ups(ctx, meeting)

@@ -15,9 +15,9 @@ from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.policy import Action
 from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal
-from bot.facts.corrections import Difference, keep_present_facts, list_differences
+from bot.facts.corrections import Difference, list_differences, save_current_facts
 from bot.facts.minutes import has_unsent_corrections
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.meetings.commands.actions import PARAMS, give_action, restore_action, take_back_action
 from bot.meetings.decisions import correct_entry
 from bot.minutes.commands.minutes import MEETING, find_minuted_meeting, find_minutes
@@ -68,8 +68,8 @@ def discard_corrections(ctx: Context) -> Reply:
     ]
     for difference in list_differences(ctx.tx, minutes):
         _restore(ctx, minutes.meeting_id, difference)
-    keep_present_facts(ctx.tx, minutes.meeting_id)
-    wake_routine(ctx.tx)
+    save_current_facts(ctx.tx, minutes.meeting_id)
+    replan_routine_steps(ctx.tx)
     ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
     ctx.confirm(
         ctx.l10n.words("Discard corrections?"),

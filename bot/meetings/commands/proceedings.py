@@ -25,9 +25,9 @@ from bot.domain.text_limits import check_text
 from bot.domain.votes.drafts import is_secret, takes_options
 from bot.domain.votes.rule import Rule
 from bot.facts.agenda import list_agenda_items
-from bot.facts.hall import find_hands_profile, list_room_profiles
+from bot.facts.hall import find_show_of_hands_profile, list_room_profiles
 from bot.facts.meetings import find_current_meeting, read_meeting
-from bot.facts.proceedings import list_times_of_work
+from bot.facts.proceedings import list_activity_times
 from bot.meetings.cards.rescheduling import render_open_votes
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.commands import actions, decisions
@@ -151,7 +151,7 @@ def give_item_action(ctx: Context) -> Reply:
 
 
 def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
-    profile = find_hands_profile(ctx.tx)
+    profile = find_show_of_hands_profile(ctx.tx)
     if profile is None:
         return []
     usual = profile.window // timedelta(minutes=1)
@@ -299,7 +299,9 @@ def _note_early_start(ctx: Context, meeting: Meeting) -> None:
         return
     free_from = max(session.ends_at for session in sessions if session.starts_at < ctx.now)
     times = [
-        at for at in list_times_of_work(ctx.tx, meeting) if coming.is_open_for_check_in(at) and at > free_from
+        at
+        for at in list_activity_times(ctx.tx, meeting)
+        if coming.is_open_for_check_in(at) and at > free_from
     ]
     if times:
         starts_at = min(*times, ctx.now - timedelta(minutes=1))  # a session cannot be empty

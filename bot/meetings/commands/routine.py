@@ -11,7 +11,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.votes.history import is_final
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.requests import Reply
 
 router = Router()
@@ -40,7 +40,7 @@ def hold_step(ctx: Context) -> Reply:
             ctx.tx.routine.hold(routine, number)
             subject = Key.VOTE if routine is Routine.FINAL else Key.MINUTES
             ctx.log("routine-held", subject.of(number), step=routine.value)
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     return ctx.show(
         ctx.l10n.words("This step will not run automatically"),
         ctx.l10n.text(

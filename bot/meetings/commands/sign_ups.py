@@ -27,7 +27,7 @@ from bot.facts.meetings import (
     list_attendees,
     list_delegates,
 )
-from bot.facts.organisations import has_organisations, list_related
+from bot.facts.organisations import has_organisations, list_related_organisations
 from bot.meetings.announcements import follow_answer
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MOST_NAMED
@@ -286,7 +286,7 @@ def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
 def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
     if ctx.is_allowed(Action.SIGN_OFF):  # the secretariat
         return list_organisation_options(ctx)
-    related = list_related(ctx.tx, ctx.own_organisation()) if ctx.member.organisation_id else ()
+    related = list_related_organisations(ctx.tx, ctx.own_organisation()) if ctx.member.organisation_id else ()
     return [
         (organisation.name, organisation.name)
         for organisation in related
@@ -413,7 +413,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
 
 def _list_voters(ctx: Context, organisation: Organisation) -> list[int]:
     """The people who vote for an organisation at the global meeting, the delegate first."""
-    unit = list_related(ctx.tx, organisation)[0]
+    unit = list_related_organisations(ctx.tx, organisation)[0]
     held = [d for d in ctx.tx.delegations.of_organisation(unit.id) if d.group_id is None]
     return [d.member_id for d in sorted(held, key=lambda d: d.rank is not Rank.DELEGATE)]
 
@@ -432,7 +432,7 @@ def _name_delegate(ctx: Context, organisation: Organisation) -> None:
 def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
     if organisation.is_person:
         return []
-    if not any(related.votes for related in list_related(ctx.tx, organisation)):
+    if not any(related.votes for related in list_related_organisations(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.l10n)]
     voters = _list_voters(ctx, organisation)
     if voters == [ctx.member.id]:

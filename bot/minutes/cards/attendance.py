@@ -10,7 +10,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
 from bot.facts.hall import find_minuted_presences
 from bot.facts.participants import list_participants
-from bot.facts.places import find_places, read_parties
+from bot.facts.places import find_person_presences, read_parties
 from bot.minutes.cards.persons import keep_for_members, list_names
 from bot.phrases import Cell, Localizer, minutes_noop
 from bot.ports import Transaction
@@ -36,7 +36,7 @@ def _group_by_place(tx: Transaction, meeting: Meeting) -> dict[int, dict[Presenc
     if not tx.attendance.of_meeting(meeting.id):
         return {organisation: {how: []} for organisation, how in presences.items()}
     parties = read_parties(tx, meeting)
-    places = find_places(parties)
+    places = find_person_presences(parties)
     grouped: dict[int, dict[Presence | None, list[int]]] = {}
     for organisation, how in presences.items():
         people = places.get(organisation, {})

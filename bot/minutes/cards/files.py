@@ -15,7 +15,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.agenda import locate_background
 from bot.facts.minutes import list_minuted_votes
-from bot.facts.reports import list_attached
+from bot.facts.reports import list_attached_updates
 from bot.facts.votes import read_vote
 from bot.files.cards import render_file_links
 from bot.minutes.cards.item_names import name_item
@@ -70,7 +70,7 @@ def _link_report_files(tx: Transaction, report: Update, l10n: Localizer, url: st
     if report.withdrawn_at is not None:
         return []
     own = render_file_links(tx.files.list_attached(Key.UPDATE.of(report.id)), l10n, url)
-    subjects = (Key.UPDATE.of(update.id) for update in list_attached(tx, report))
+    subjects = (Key.UPDATE.of(update.id) for update in list_attached_updates(tx, report))
     files = (file for subject in subjects for file in tx.files.list_attached(subject))
     attached = render_file_links(files, l10n, url)
     if len(attached) <= MOST_OF_UPDATES:

@@ -6,7 +6,7 @@ from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import list_places
 from bot.domain.people.people import Member
-from bot.facts.decisions import list_discussion
+from bot.facts.decisions import list_discussion_notes
 from bot.facts.meetings import find_named_chair
 from bot.minutes.cards.attendance import was_anybody_online
 from bot.minutes.cards.hours import say_hours
@@ -68,7 +68,7 @@ def _keep_chair(tx: Transaction, meeting: Meeting) -> Spans:
 
 def _list_minute_takers(tx: Transaction, meeting: Meeting) -> list[Member]:
     """The people who took notes. Without notes it is the secretary, if there is only one."""
-    writers = dict.fromkeys(point.member_id for point in list_discussion(tx, meeting))
+    writers = dict.fromkeys(point.member_id for point in list_discussion_notes(tx, meeting))
     if writers:
         return [tx.people.member(member_id) for member_id in writers]
     secretaries = list(tx.people.list_with_role("secretary"))

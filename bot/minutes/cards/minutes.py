@@ -23,7 +23,7 @@ from bot.facts.minutes import (
     list_votes_final_since,
     read_minutes_state,
 )
-from bot.facts.usage import shows_codes, uses_mandates
+from bot.facts.usage import shows_verification_codes, uses_mandates
 from bot.minutes.cards.files import render_meeting_files
 from bot.minutes.cards.head import say_days
 from bot.minutes.cards.persons import show_persons
@@ -276,7 +276,7 @@ def render_summary(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str)
         l10n.text(
             "Version {number}: {state}.", number=minutes.latest.number, state=l10n.words(_STATES[state])
         ),
-        l10n.fields([fingerprint]) if minutes.number and shows_codes(tx) else None,
+        l10n.fields([fingerprint]) if minutes.number and shows_verification_codes(tx) else None,
         *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
         *call_link,
         endorsements.link_minutes(minutes.meeting_id, l10n, url),
@@ -338,7 +338,9 @@ class MinutesCorrected(Notification):
             "The minutes of {meeting} have been corrected", meeting=read_meeting(tx, minutes.meeting_id)
         )
         card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, ctx.reader, l10n)
-        if vote_facts.find_call(tx, calls[0]).objections:  # the notice keeps its words, and objections end
+        if vote_facts.read_consensus_call(
+            tx, calls[0]
+        ).objections:  # the notice keeps its words, and objections end
             card = l10n.card(title, *card.buttons)
         changes = next((one.changes for one in minutes.versions if one.number == self.version), [])
         return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, l10n)

@@ -47,21 +47,19 @@ def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> 
         "After some had left early, only {count} were present.",
         session.remaining,
     )
-    return join_sentences(
-        met if session.together >= needed else (), lost if session.remaining < needed else ()
-    )
+    return join_sentences(met if session.peak >= needed else (), lost if session.remaining < needed else ())
 
 
 def _say_met(session: SessionCount, l10n: Localizer) -> Spans:
     """Fewer than all who took part were there together if some left before others came."""
-    if session.together < session.present:
+    if session.peak < session.present:
         return l10n.minutes.count(
             "It was met, with {count} present at the same time.",
             "It was met, with {count} present at the same time.",
-            session.together,
+            session.peak,
         )
     return l10n.minutes.count(
-        "It was met, with {count} present.", "It was met, with {count} present.", session.together
+        "It was met, with {count} present.", "It was met, with {count} present.", session.peak
     )
 
 

@@ -15,8 +15,8 @@ from bot.domain.votes.votes import Vote
 from bot.facts import minutes as facts
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import list_minutes_calls, read_minutes_state
-from bot.facts.routine import waits_for_certifier, will_plenary_take
-from bot.facts.votes import find_call
+from bot.facts.routine import is_step_automatic, waits_for_certifier
+from bot.facts.votes import read_consensus_call
 from bot.minutes.cards.minutes import write_title
 from bot.minutes.readers import find_members_version
 from bot.minutes.unsent import find_unsent
@@ -53,8 +53,12 @@ def find_next_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextSt
         return None
     if minutes is None:
         return _build_drafting_step(tx, meeting, l10n)
-    obstacle = facts.find_obstacle(tx, minutes)
-    if obstacle and obstacle.wait is facts.Wait.NEW_VERSION and not facts.find_deciding_vote(tx, minutes):
+    obstacle = facts.find_publication_obstacle(tx, minutes)
+    if (
+        obstacle
+        and obstacle.wait is facts.PublicationBlocker.NEW_VERSION
+        and not facts.find_deciding_vote(tx, minutes)
+    ):
         return _build_correcting_step(tx, minutes, l10n)
     if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
         return _build_publishing_step(tx, meeting, l10n)
@@ -86,7 +90,7 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
     title = l10n.words("The minutes are under review")
     if vote.id not in minutes.calls:
         return NextStep(title, (questions.name_vote(vote, l10n),))
-    call = find_call(tx, vote)
+    call = read_consensus_call(tx, vote)
     if not call.objections:
         return NextStep(
             title, l10n.say("The minutes will be agreed unless someone objects by {at}.", at=call.ends_at)
@@ -105,13 +109,13 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
 def _build_drafting_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
     draft = l10n.button("Create draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
     advice = l10n.say("Plenary drafts the minutes from what was recorded at the meeting.")
-    is_routine = will_plenary_take(tx, Routine.DRAFT, meeting.id)
+    is_routine = is_step_automatic(tx, Routine.DRAFT, meeting.id)
     return NextStep(l10n.words("Write the minutes"), advice, draft, is_routine)
 
 
 def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
     publish = l10n.button("Publish", "note", str(meeting.id), MinutesStep.PUBLISH.value)
-    if will_plenary_take(tx, Routine.PUBLISH, meeting.id):
+    if is_step_automatic(tx, Routine.PUBLISH, meeting.id):
         advice = l10n.say(
             "The minutes have been agreed. "
             "You can publish them now, or they will be published automatically with one day’s notice."

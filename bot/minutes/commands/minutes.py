@@ -20,17 +20,17 @@ from bot.domain.votes.rule import draft_rule
 from bot.elections.stages import say_in_each
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import (
+    are_minutes_unsent,
     can_be_corrected,
-    find_obstacle,
+    find_publication_obstacle,
     has_unsent_corrections,
-    is_being_written,
     list_minuted_votes,
     list_minutes_calls,
     list_votes_to_make_final,
     needs_new_version,
     read_minutes_state,
 )
-from bot.facts.votes import find_call, is_open, read_vote
+from bot.facts.votes import is_open, read_consensus_call, read_vote
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
 from bot.minutes.cards.steps import build_sending_button, build_step_buttons, find_next_step, render_unsent
@@ -169,7 +169,7 @@ def read_minutes(ctx: Context) -> Reply:
     minutes = find_minutes(ctx)
     if _is_too_early(ctx, minutes):
         return Reply(render_unsent(ctx.tx, minutes, ctx.l10n, ctx.url))
-    is_unsent = is_being_written(ctx.tx, minutes.meeting_id)
+    is_unsent = are_minutes_unsent(ctx.tx, minutes.meeting_id)
     has_draft = ctx.is_allowed(Action.DECIDE) and (is_unsent or has_unsent_corrections(ctx.tx, minutes))
     version = None if has_draft else find_members_version(ctx.tx, minutes)
     content = (
@@ -231,7 +231,7 @@ def _draft(ctx: Context) -> Reply:
     before = ctx.tx.minutes.get(meeting.id)
     if before:
         refuse_settled(ctx, before)
-        if not is_being_written(ctx.tx, meeting.id):
+        if not are_minutes_unsent(ctx.tx, meeting.id):
             return _send_corrections(ctx, before)
     minutes = draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     question = ctx.l10n.words("Draft the minutes of {meeting}?", meeting=meeting)
@@ -254,14 +254,14 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     refuse_ended_call(ctx, before)
     refuse_awaited_votes(ctx, before)
     call = objections.lock_open_call(ctx, before)
-    unanswered = find_call(ctx.tx, call).unanswered if call else ()
+    unanswered = read_consensus_call(ctx.tx, call).unanswered if call else ()
     answered = objections.list_ticked(ctx, unanswered)
     minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id, answered)
     question = ctx.l10n.words("Send the corrections?")
     names = ctx.l10n.paragraph(*say_corrections(minutes.latest.changes, ctx.l10n))
     warnings = render_replaced(read_content(minutes.latest.content), ctx.l10n)
     yes = ctx.l10n.words("Send corrections")
-    if is_being_written(ctx.tx, minutes.meeting_id):
+    if are_minutes_unsent(ctx.tx, minutes.meeting_id):
         minutes = _open_call(ctx, minutes)
         again = ctx.l10n.text("The minutes had already been agreed, so a new review period will start.")
         reach = _find_call_reach(ctx, minutes)
@@ -282,7 +282,7 @@ def _circulate(ctx: Context) -> Reply:
     _lock_plenary(ctx)
     draft = find_minutes(ctx)
     refuse_settled(ctx, draft)
-    if not is_being_written(ctx.tx, draft.meeting_id) and needs_new_version(ctx.tx, draft):
+    if not are_minutes_unsent(ctx.tx, draft.meeting_id) and needs_new_version(ctx.tx, draft):
         raise build_unsent_refusal(draft)
     refuse_agreed(ctx, draft)
     if read_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
@@ -375,7 +375,7 @@ def _publish(ctx: Context) -> Reply:
     pending = list_votes_to_make_final(ctx.tx, agreed)
     for vote in pending:
         make_final(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
-    if find_obstacle(ctx.tx, agreed, by_hand=True):
+    if find_publication_obstacle(ctx.tx, agreed, by_hand=True):
         raise build_waiting_refusal(ctx, agreed)
     has_unsent = has_unsent_corrections(ctx.tx, agreed)
     if has_unsent and read_content(agreed.latest.content).has_earlier_layout:  # publishing drafts it again

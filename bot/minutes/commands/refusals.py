@@ -11,7 +11,7 @@ from bot.domain.votes.history import is_final
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import (
     find_deciding_vote,
-    find_obstacle,
+    find_publication_obstacle,
     has_changed_result,
     list_awaited_votes,
     list_minutes_calls,
@@ -86,7 +86,7 @@ def build_unsent_refusal(minutes: Minutes) -> Refusal:
 
 def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
     """Says what the minutes wait for, and offers the step that helps."""
-    obstacle = expect(find_obstacle(ctx.tx, minutes, by_hand=True))
+    obstacle = expect(find_publication_obstacle(ctx.tx, minutes, by_hand=True))
     vote = obstacle.vote
     if vote is None:
         changed = (

@@ -12,7 +12,7 @@ from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.meetings.minutes import Minutes
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
-from bot.facts.minutes import is_being_written
+from bot.facts.minutes import are_minutes_unsent
 from bot.minutes.cards import editors
 from bot.minutes.commands.minutes import find_minuted_meeting, offer_sending
 from bot.minutes.commands.refusals import refuse_before_start, refuse_settled
@@ -49,7 +49,7 @@ class Editing:
         return [*editors.list_language_rows(self.ctx.tx, self.meeting.id, passage, self.texts, self.ctx.l10n)]
 
     def render_round(self) -> list[Text]:
-        if not is_being_written(self.ctx.tx, self.meeting.id):
+        if not are_minutes_unsent(self.ctx.tx, self.meeting.id):
             return [self.ctx.l10n.text("Your corrections are saved as a draft until you send them.")]
         return []
 
@@ -82,7 +82,7 @@ class Editing:
         """Stores a new version of a draft, or offers to send the correction. It also offers to translate."""
         ctx = self.ctx
         body: list[Element | Button] = []
-        if not is_being_written(ctx.tx, self.meeting.id):
+        if not are_minutes_unsent(ctx.tx, self.meeting.id):
             follow_changed_entry(ctx.tx, self.meeting.id)
             body += (*shown, *offer_sending(ctx, self.meeting.id))
         elif self.minutes:

@@ -8,7 +8,7 @@ from bot.commands.context import Context
 from bot.domain.community import choose_name
 from bot.domain.people.delegations import VotingPosition, read_unit_id, seat_unit
 from bot.domain.people.people import Member
-from bot.facts.people import list_places
+from bot.facts.people import load_voting_positions
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw
 from bot.people.cards.delegates import name_body
@@ -38,7 +38,7 @@ def describe_mandates(tx: Transaction, member_id: int, l10n: Localizer) -> tuple
             name_body(tx, place.group_id, l10n),
             tx.people.member(place.alternate_id) if place.alternate_id is not None else None,
         )
-        for place in list_places(tx, member_id)
+        for place in load_voting_positions(tx, member_id)
     )
 
 

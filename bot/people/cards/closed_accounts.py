@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.people.people import Member, UnreachableReason
 from bot.domain.policy import Action
-from bot.facts.closed_accounts import has_way_in, is_in_question, list_closed_accounts
+from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts, may_have_left
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
 from bot.notifications.notification import Notification, RenderContext
@@ -29,7 +29,7 @@ class AccountClosed(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         person = tx.people.member(self.member_id)
-        if not is_in_question(tx, person):
+        if not may_have_left(tx, person):
             return None
         return l10n.card(
             _word_question(tx, person, l10n),
@@ -70,7 +70,7 @@ def _offer_leaving(
 
 def _offer_staying(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> Button:
     number = f"#{person.id}"
-    if has_way_in(tx, person.id):
+    if can_still_sign_in(tx, person.id):
         return l10n.button("No, still a member", "keep-member", number)
     if not mails:
         return l10n.button("Invite with a code", "keep-member", number)

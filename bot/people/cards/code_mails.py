@@ -13,9 +13,9 @@ from bot.domain.people.mail import InvitationProgress
 from bot.domain.people.people import Identity, Member
 from bot.domain.policy import Action
 from bot.domain.refusal import command_hint
-from bot.facts.organisations import list_mandates_held
+from bot.facts.organisations import list_own_delegations
 from bot.facts.people import describe_member, find_tenant
-from bot.facts.second_accounts import CODE_MAIL
+from bot.facts.second_accounts import CODE_EMAIL_KIND
 from bot.notifications.audience import INVITATION_KIND
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Timing
@@ -48,7 +48,7 @@ class AddressCodeMail(MailWithSecret):
 class AccountCodeMail(MailWithSecret):
     """Sends a member the code that a Teams account with their address has asked for."""
 
-    name = CODE_MAIL
+    name = CODE_EMAIL_KIND
     topic = gettext_noop("Your code for Teams")
     reason = gettext_noop(
         "If you did not request this code, do not share it with anyone, and tell the secretariat."
@@ -121,7 +121,7 @@ def render_invitation(
 ) -> Card:
     """Says who invites whom and what for, so that it does not look like phishing."""
     community = choose_name(tx.community.names, l10n.language)
-    is_delegate = any(held.is_plenary_delegate for held in list_mandates_held(tx, member.id))
+    is_delegate = any(held.is_plenary_delegate for held in list_own_delegations(tx, member.id))
     # A first secretary may have no name but their address.
     person = inviter.name if inviter and "@" not in inviter.name else ""
     case = bool(person), is_delegate

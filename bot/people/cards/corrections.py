@@ -8,7 +8,7 @@ from bot.domain.keys import join_key
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.facts.merging import find_merging_obstacle
-from bot.facts.organisations import has_organisations, list_mandates_held
+from bot.facts.organisations import has_organisations, list_own_delegations
 from bot.facts.people import describe_member, find_account_owner, name_own_organisation
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw, ToDo
@@ -44,7 +44,7 @@ def render_entry(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
     accounts = sorted({i.key.platform.value.title() for i in tx.accounts.of_member(member.id)})
     mandates = (
         f"{l10n.name('rank', d.rank.value)}: {tx.organisations.get(d.organisation_id).name}"
-        for d in list_mandates_held(tx, member.id)
+        for d in list_own_delegations(tx, member.id)
     )
     pairs = (
         (l10n.words("Name"), member.name),

@@ -9,7 +9,7 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.facts.directory import Entry
 from bot.facts.elections import name_held_seats
-from bot.facts.organisations import describe_class, has_organisations, list_mandates_held
+from bot.facts.organisations import describe_category, has_organisations, list_own_delegations
 from bot.facts.people import describe_member
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -45,7 +45,7 @@ def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_ad
     for membership in tx.memberships.of_member(member.id):
         special = [l10n.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
         roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
-    mandates = (held for held in list_mandates_held(tx, member.id) if held.group_id is None)
+    mandates = (held for held in list_own_delegations(tx, member.id) if held.group_id is None)
     facts = (
         *dict.fromkeys(l10n.name("rank", held.rank.value) for held in mandates),
         *(l10n.name("office", office) for office in sorted(member.community_roles)),
@@ -60,7 +60,7 @@ def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_ad
 
 
 def list_facts(tx: Transaction, organisation: Organisation, l10n: Localizer) -> Iterator[str]:
-    yield describe_class(tx, organisation, l10n)
+    yield describe_category(tx, organisation, l10n)
     if organisation.parent_id is not None:
         parent = tx.organisations.get(organisation.parent_id)
         yield l10n.words("part of {organisation}", organisation=parent.name)
@@ -111,7 +111,7 @@ def render_added(
     listed = l10n.say(
         "{organisation} has been added to the list ({kind}).",
         organisation=added.name,
-        kind=describe_class(tx, added, l10n),
+        kind=describe_category(tx, added, l10n),
     )
     named = l10n.say("{person} is the organisation’s delegate.", person=delegate.name)
     return l10n.paragraph(*join_sentences(listed, named)), l10n.button(

@@ -33,7 +33,7 @@ from bot.domain.people.organisation_columns import (
 )
 from bot.domain.people.organisation_import import ListUnclear, ParsedList
 from bot.domain.tables import ListRefused, Problem
-from bot.facts.organisations import list_classes
+from bot.facts.organisations import list_categories
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Choice, Input, Several
@@ -208,7 +208,7 @@ def _build_correction(tx: Transaction, problem: Problem, l10n: Localizer) -> Cho
 def _list_values(tx: Transaction, column: str, l10n: Localizer) -> tuple[tuple[str, str], ...]:
     match column:
         case "class":
-            return tuple(list_classes(tx, l10n))
+            return tuple(list_categories(tx, l10n))
         case "language":
             return tuple((code, l10n.name("language", code)) for code in tx.community.languages)
         case "votes":

@@ -9,7 +9,7 @@ from bot.commands.access import find_actor
 from bot.domain.people.people import Member
 from bot.domain.people.retention import YEAR, PersonalDataKind
 from bot.domain.policy import Action
-from bot.facts.own_data import list_kept_files
+from bot.facts.own_data import list_stored_files
 from bot.facts.people import name_organisation
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
@@ -99,7 +99,7 @@ def render_exports(tx: Transaction, member: Member, l10n: Localizer) -> Element:
 
 
 def render_file_consequences(tx: Transaction, member: Member, l10n: Localizer) -> list[Text]:
-    if not list_kept_files(tx, member.id):
+    if not list_stored_files(tx, member.id):
         return []
     return [
         l10n.text(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.domain.files import StoredFile
 from bot.domain.policy import Action
-from bot.facts.own_data import list_kept_files
+from bot.facts.own_data import list_stored_files
 from bot.files.cards import render_file_links
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
@@ -20,7 +20,7 @@ PAGE = 10
 
 def render_own_files(tx: Transaction, member_id: int, l10n: Localizer, url: str) -> list[Text]:
     """How many files of a member are kept, with links to the latest."""
-    files = list_kept_files(tx, member_id)
+    files = list_stored_files(tx, member_id)
     if not files:
         return []
     number = l10n.count_text("You have {count} stored file.", "You have {count} stored files.", len(files))
@@ -30,7 +30,7 @@ def render_own_files(tx: Transaction, member_id: int, l10n: Localizer, url: str)
 def render_left_files(tx: Transaction, member_id: int, l10n: Localizer, url: str, before: int = 0) -> Card:
     """One page of an erased member's files. It continues below the file with the number `before`."""
     erasure = tx.erasures.get(member_id)
-    kept = list_kept_files(tx, member_id) if erasure and erasure.done_at else []
+    kept = list_stored_files(tx, member_id) if erasure and erasure.done_at else []
     files = [file for file in kept if not before or file.id < before]
     if not files:
         return l10n.card(l10n.words("There are no more files from this former member"))
@@ -66,7 +66,7 @@ class FilesLeftBehind(Notification):
     member_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        if not list_kept_files(ctx.tx, self.member_id):
+        if not list_stored_files(ctx.tx, self.member_id):
             return None
         return self.render_expired(ctx)
 

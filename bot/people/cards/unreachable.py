@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from bot.domain.people.people import Member, UnreachableReason
-from bot.facts.organisations import list_mandates_held
+from bot.facts.organisations import list_own_delegations
 from bot.facts.people import describe_member
 from bot.facts.prompts import list_secretary_ids
 from bot.phrases import Localizer, gettext_noop
@@ -80,7 +80,7 @@ def _suggest_remedy(
     if tx.community.is_club:
         return l10n.button("Invite {name}", "invite", f"#{member.id}", name=member.name)
     organisation = tx.organisations.get(member.organisation_id).name
-    if why is UnreachableReason.CLOSED and list_mandates_held(tx, member.id):
+    if why is UnreachableReason.CLOSED and list_own_delegations(tx, member.id):
         return l10n.button("Replace {name}", "delegate", organisation, name=member.name)
     return l10n.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 

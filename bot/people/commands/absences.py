@@ -18,7 +18,7 @@ from bot.domain.groups.standing import Absence
 from bot.domain.instants import parse_instant, parse_postponement, to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.people import list_mandate_partners
+from bot.facts.people import list_fellow_delegates
 from bot.people.absences import change_absence, plan_absence, write_last_day
 from bot.people.cards.absences import describe_mandates, render_stand_in
 from bot.requests import Args, Reply
@@ -199,7 +199,7 @@ def _change(ctx: Context, until: datetime | None) -> None:
 
 
 def _show_absence(ctx: Context, until: datetime) -> Reply:
-    has_partners = bool(list_mandate_partners(ctx.tx, ctx.member.id))
+    has_partners = bool(list_fellow_delegates(ctx.tx, ctx.member.id))
     return ctx.done(
         "Away",
         ctx.l10n.text("You are away until {at}.", at=until),

@@ -12,7 +12,12 @@ from bot.domain.policy import Action
 from bot.domain.profiles import Body, Roll
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.channel_people import can_add_from, find_channel_to_add, list_club_channels, list_undecided
+from bot.facts.channel_people import (
+    can_add_members_from,
+    find_channel_with_people_to_add,
+    list_club_channels,
+    list_undecided_people,
+)
 from bot.facts.votes import count_voting_members
 from bot.people.picked import introduce_person
 from bot.ports.rosters import ChannelPerson, ClubChannel
@@ -68,7 +73,7 @@ def add_people(ctx: Context) -> Reply:
         return ctx.show(title, ctx.l10n.text("Check that Plenary has been added to the channel."), again)
     if SHOWN in ctx.request.args.fields:
         return _confirm_adding(ctx, channel, _store_choice(ctx, channel))
-    if people := list_undecided(ctx.tx, channel):
+    if people := list_undecided_people(ctx.tx, channel):
         return Reply(_build_form(ctx, channel, people))
     if channel.is_loading:
         title = ctx.l10n.words("Looking up the people in {channel}", channel=name)
@@ -85,7 +90,7 @@ def _find_channel(ctx: Context) -> ClubChannel | None:
         return next((one for one in channels if one.id == ctx.number("channel")), None)
     if not ctx.request.conversation.personal:
         return next((one for one in channels if one.key == ctx.request.conversation), None)
-    found = find_channel_to_add(ctx.tx)
+    found = find_channel_with_people_to_add(ctx.tx)
     return found[0] if found else next(iter(channels), None)
 
 
@@ -98,7 +103,7 @@ def _watch_this_channel(ctx: Context) -> ClubChannel:
         if ctx.text("channel")
         else conversations.get(ctx.request.conversation)
     )
-    if place and can_add_from(ctx.tx, place.key):
+    if place and can_add_members_from(ctx.tx, place.key):
         ctx.tx.rosters.watch(place.id)
     if channel := _find_channel(ctx):
         return channel
@@ -166,7 +171,7 @@ def _store_choice(ctx: Context, channel: ClubChannel) -> int:
     shown = set(fields[SHOWN].split(","))
     chosen = set(fields.get("people", "").split(","))
     tx.groups.lock(tx.groups.plenary.id)  # two secretaries may send the form at once
-    people = [person for person in list_undecided(tx, channel) if person.code in shown]
+    people = [person for person in list_undecided_people(tx, channel) if person.code in shown]
     for person in people:
         if person.code in chosen:
             _introduce(ctx, channel, person)
@@ -208,7 +213,7 @@ def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
         return preview_draft(ctx, vote, read_profile(ctx.tx, vote), news=(receipt, *notes))
     size = l10n.count("{count} member can vote.", "{count} members can vote.", total)
     body = (l10n.paragraph(*join_sentences(size, quorum)), *notes)
-    remaining = len(list_undecided(ctx.tx, channel))
+    remaining = len(list_undecided_people(ctx.tx, channel))
     if not remaining and not channel.is_loading:
         return ctx.show(news, *body, ctx.button("People", "people"))
     more = ctx.button("Add remaining people", ADD_PEOPLE, str(channel.id), style=Style.PRIMARY, form=True)

@@ -14,7 +14,7 @@ from bot.domain.people.mail import check_email_address
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.closed_accounts import has_way_in, list_closed_accounts
+from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts
 from bot.people.closed_accounts import close_browser_accounts
 from bot.people.commands.invitations import issue_invitation
 from bot.requests import Reply
@@ -49,7 +49,7 @@ def keep_person(ctx: Context) -> Reply:
     """Invites the person, unless they have another way in."""
     person = ctx.person()
     ctx.tx.organisations.lock(expect(person.organisation_id))  # people press twice
-    if has_way_in(ctx.tx, person.id):
+    if can_still_sign_in(ctx.tx, person.id):
         return _end_question(ctx, person)
     ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Invite"))
     if ctx.text("mail"):

@@ -17,7 +17,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.zones import parse_zone
 from bot.facts.merging import find_merging_obstacle
-from bot.facts.second_accounts import KEPT_APART, SecondAccount, list_second_accounts
+from bot.facts.second_accounts import KEPT_APART_EVENT, SecondAccount, list_second_accounts
 from bot.people.cards import corrections as cards
 from bot.people.cards.second_accounts import AccountsJoined, AccountsKeptApart
 from bot.people.code_mails import move_mail
@@ -149,7 +149,7 @@ def keep_apart(ctx: Context) -> Reply:
     news = ctx.l10n.words("The accounts will stay separate")
     ctx.propose(news, yes=ctx.l10n.words("Not the same person"))
     for pair in pairs:
-        ctx.log(KEPT_APART, pair.subject, member=person.id, other=pair.known.id)
+        ctx.log(KEPT_APART_EVENT, pair.subject, member=person.id, other=pair.known.id)
     key = join_key(AccountsKeptApart.name, pairs[0].subject)
     AccountsKeptApart(person.id).send(ctx.tx, [person.id], key=key)
     told = ctx.l10n.text("{person} has been notified.", person=Strong(person.name))

@@ -17,8 +17,8 @@ from bot.domain.people.organisations import Organisation, check_organisation_nam
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
-from bot.facts.directory import Entry, find_entries, read_entry
-from bot.facts.organisations import describe_class, has_organisations, list_votes_open_to
+from bot.facts.directory import Entry, read_entry, search_directory
+from bot.facts.organisations import describe_category, has_organisations, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
 from bot.people.leaving import end_organisation, refuse_ending
@@ -47,7 +47,7 @@ def list_people(ctx: Context) -> Reply:
     words, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
     if organisation := ctx.tx.organisations.find_by_name(words):
         return _show_organisation(ctx, organisation)
-    hits = list(find_entries(ctx.tx, words, by_address=is_secretary))
+    hits = list(search_directory(ctx.tx, words, by_email=is_secretary))
     if words and not hits:
         raise Refusal("No person or organisation called “{words}” was found.", words=words).offer(
             "People", "people"
@@ -122,7 +122,7 @@ def add_organisation(ctx: Context) -> Reply:
     added = expect(ctx.tx.organisations.find_by_name(name))
     return ctx.show(
         ctx.l10n.words("{organisation} has been added", organisation=name),
-        ctx.l10n.paragraph(describe_class(ctx.tx, added, ctx.l10n)),
+        ctx.l10n.paragraph(describe_category(ctx.tx, added, ctx.l10n)),
         ctx.button("Invite a person", "invite", name, style=Style.PRIMARY),
         ctx.button("People", "people"),
     )

@@ -20,7 +20,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.domain.typed_words import split_normalised
-from bot.facts.closed_accounts import has_way_in, list_closed_accounts
+from bot.facts.closed_accounts import can_still_sign_in, list_closed_accounts
 from bot.facts.people import find_account_owner
 from bot.people.cards.closed_accounts import ask_for_address
 from bot.people.cards.unreachable import invite_next
@@ -110,7 +110,7 @@ def _offer_other_address(ctx: Context, person: Member | None) -> Button | None:
         ctx.can_send_email
         and person
         and list_closed_accounts(ctx.tx, person.id)
-        and not has_way_in(ctx.tx, person.id)
+        and not can_still_sign_in(ctx.tx, person.id)
     ):
         return ctx.button("Use another email address", "keep-member", *ask_for_address(person), form=True)
     return None

@@ -11,7 +11,7 @@ from bot.domain.people.people import Member, check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
-from bot.facts.directory import find_entries
+from bot.facts.directory import search_directory
 from bot.people.cards.directory import count_people, render_people
 from bot.people.commands.claims import make_claim
 from bot.people.commands.invitations import issue_invitation, read_name_and_address
@@ -86,7 +86,7 @@ def _add_person(ctx: Context, name: str, mail: str) -> Member:
 def list_members(ctx: Context) -> Reply:
     words = ctx.text("about")
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    hits = find_entries(ctx.tx, words, by_address=is_secretary)
+    hits = search_directory(ctx.tx, words, by_email=is_secretary)
     people = [member for entry, _ in hits for member in entry.people]
     if words and not people:
         raise Refusal("No one called “{words}” was found.", words=words).offer("People", "people")

@@ -11,7 +11,7 @@ from bot.commands.forms import describe_values
 from bot.domain.people.people import Member
 from bot.domain.votes.stamps import format_stamped_number, parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.page_parts import render_part
+from bot.facts.page_parts import render_or_default
 from bot.meetings.cards import meetings
 from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons
 from bot.phrases import Localizer
@@ -72,7 +72,7 @@ def _list_cards(
     )
     for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
         for render in (kinds.render_prompt, kinds.render_afterwards):
-            if card := render_part(partial(render, tx, prompt, member, l10n, url), None):
+            if card := render_or_default(partial(render, tx, prompt, member, l10n, url), None):
                 yield card
     if not member.organisation_id:
         return

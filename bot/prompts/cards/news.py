@@ -14,8 +14,8 @@ from bot.domain.people.people import Member
 from bot.domain.prose import escape_plain_text
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
-from bot.facts.news import News, Week, collect_news
-from bot.facts.votes import GROUP_NOTICE
+from bot.facts.news import News, WeeklyDigest, collect_news
+from bot.facts.votes import GROUP_NOTICE_KIND
 from bot.groups.cards.update_lists import render_news_of
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.minutes.cards.actions import name_action
@@ -84,7 +84,7 @@ def render_news_lists(tx: Transaction, new: News, l10n: Localizer, url: str) -> 
 
 
 def render_week(
-    tx: Transaction, week: Week, reader: Member, l10n: Localizer, url: str, room: int
+    tx: Transaction, week: WeeklyDigest, reader: Member, l10n: Localizer, url: str, room: int
 ) -> Card | None:
     """What others have done in a group; None if nothing."""
     updates = [update for update in week.updates if update.member_id != reader.id]
@@ -127,7 +127,7 @@ def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
     """Whether the reader's request or notice has turned into the result."""
     if tx.voters.find_unit_of(vote, reader.id):
         return True
-    return reader.id in tx.messages.list_readers([GROUP_NOTICE], vote.id)
+    return reader.id in tx.messages.list_readers([GROUP_NOTICE_KIND], vote.id)
 
 
 def _describe_opened(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:

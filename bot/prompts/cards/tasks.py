@@ -23,10 +23,10 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.elections.cards.tasks import list_seat_tasks
 from bot.facts import votes as facts
 from bot.facts.client_secrets import list_expiring_secrets
-from bot.facts.closed_accounts import list_in_question
+from bot.facts.closed_accounts import list_possible_leavers
 from bot.facts.groups import list_outdated_groups, list_vacant_roles
 from bot.facts.meetings import read_meeting
-from bot.facts.page_parts import render_part
+from bot.facts.page_parts import render_or_default
 from bot.facts.people import describe_member
 from bot.facts.routine import waits_for_certifier
 from bot.facts.second_accounts import list_undecided_accounts
@@ -75,7 +75,7 @@ def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
         lambda: _list_outdated_mandates(tx, l10n),
     ]
     parts += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))
-    tasks = [task for part in parts for task in render_part(lambda part=part: [*part()], [])]  # type: ignore[misc]
+    tasks = [task for part in parts for task in render_or_default(lambda part=part: [*part()], [])]  # type: ignore[misc]
     return sorted(tasks, key=lambda task: rank_task(task.need, task.until, tx.now))
 
 
@@ -155,7 +155,7 @@ def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> I
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
-    if people := list_in_question(tx):
+    if people := list_possible_leavers(tx):
         line = l10n.count_words("{count} person may have left", "{count} people may have left", len(people))
         shown = people[: unreachable.MOST]
         entries = [part for one in shown for part in closed_accounts.render_entry(tx, one, l10n, mails=mails)]
@@ -194,7 +194,7 @@ def _list_unreached(
 ) -> Iterator[Task]:
     """People who act for others and cannot be reached, or have not come yet."""
     # In a club the question whether somebody has left says it all. An organisation also needs a new voter.
-    asked_about = {member.id for member in list_in_question(tx)} if tx.community.is_club else set()
+    asked_about = {member.id for member in list_possible_leavers(tx)} if tx.community.is_club else set()
     lost = [(member, why) for member, why in list_unreached(tx) if member.id not in asked_about]
     meeting = tx.meetings.current_or_next()
     ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])

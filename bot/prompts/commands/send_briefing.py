@@ -8,7 +8,7 @@ from bot.commands.registry import Router
 from bot.domain.keys import join_key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
-from bot.facts.briefing import list_manual_briefings
+from bot.facts.briefing import list_manual_briefing_times
 from bot.facts.prompts import replan_prompts
 from bot.meetings.audience import write_stamp
 from bot.meetings.briefing import BriefingCopy, ScheduledBriefing, list_briefed
@@ -61,7 +61,7 @@ def brief(ctx: Context) -> Reply:
             *previews.describe_messages(ctx, [message]),
         )
         ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
-    if all(at < ctx.now - DUPLICATE_WINDOW for at in list_manual_briefings(tx, meeting)):
+    if all(at < ctx.now - DUPLICATE_WINDOW for at in list_manual_briefing_times(tx, meeting)):
         key = join_key(BriefingCopy.name, meeting.id, write_stamp(ctx.now))
         BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
         replan_prompts(tx)  # writes to the outbox cause no planning

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from bot.domain.community import choose_name
 from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Member, Platform
-from bot.facts.addresses import build_mail_address, find_private_address
+from bot.facts.addresses import build_email_address, find_private_address
 from bot.home.cards.trial import render_trial
 from bot.phrases import Localizer, Localizers
 from bot.ports import Address, Transaction
@@ -52,7 +52,7 @@ def _list_chats(tx: Transaction, member: Member) -> Iterator[Address]:
     accounts = (account.key for account in tx.accounts.of_member(member.id))
     connections = {(key.platform, key.tenant) for key in accounts if key.platform is not Platform.WEB}
     for connection in sorted(connections):
-        address = find_private_address(tx, member, first=connection)
+        address = find_private_address(tx, member, preferred=connection)
         if address and address.connection == connection:
             yield address
 
@@ -67,4 +67,4 @@ def _list_mailboxes(tx: Transaction, member: Member, l10n: Localizer) -> Iterato
         )
         reasons = (reason, say_replies_unread(l10n))
         envelope = Envelope(choose_name(tx.community.names, l10n.language), reasons, is_private=True)
-        yield replace(build_mail_address(email, member), envelope=envelope)
+        yield replace(build_email_address(email, member), envelope=envelope)

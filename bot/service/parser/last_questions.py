@@ -12,7 +12,7 @@ import logging
 
 from bot.commands.context import Context
 from bot.domain.people.people import IdentityKey, Platform
-from bot.facts.questions import FRESH, Question, find_question, load_question
+from bot.facts.questions import PROPOSAL_LIFETIME, Question, find_question, load_question
 from bot.groups.reading import limit_awaited_reply
 from bot.ports import Store, Transaction
 from bot.prompts.kinds import join_cards, render_prompt
@@ -114,7 +114,7 @@ class LastQuestions:
         latest = limit_awaited_reply(load_question(stored), ctx)
         asked_at = ctx.tx.last_questions.get_time(ctx.identity) if latest.no else None
         # An old proposal can no longer be confirmed by typing “yes”.
-        return latest if asked_at and ctx.now - asked_at <= FRESH else latest.expire()
+        return latest if asked_at and ctx.now - asked_at <= PROPOSAL_LIFETIME else latest.expire()
 
     def discard_unsaved(self, request: Request) -> None:
         """Discards the unsaved question, because the question of this request's reply is already stored."""

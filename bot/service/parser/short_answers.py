@@ -19,7 +19,7 @@ from itertools import dropwhile
 from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.domain.typed_words import split_normalised
-from bot.facts.questions import NEVER_MIND, Question, find_question
+from bot.facts.questions import NEVER_MIND_BUTTON, Question, find_question
 from bot.prompts.kinds import list_open_questions
 from bot.reading.intents import Intent, Understood, answer_proposal, read_as_press
 from bot.reading.line import LONGEST_READ, Line
@@ -56,7 +56,7 @@ def read_courtesy(line: Line) -> Understood | None:
     agrees = vocabulary.is_phrase("agreeing", words) and not line.text.endswith("?")
     if agrees and (ctx.last_question.proposed or ctx.last_question.no):
         return _read_yes_or_no(line, "yes")
-    if not words and ctx.last_question.takes_yes and (yes_or_no := _find_yes_or_no(line)):  # 👍 or 👎
+    if not words and ctx.last_question.accepts_typed_yes and (yes_or_no := _find_yes_or_no(line)):  # 👍 or 👎
         return _read_yes_or_no(line, yes_or_no)
     greets = None in vocabulary.mask_phrases("greeting", line.texts)
     if greets or not _WORD_OR_EMOJI.search(line.text):
@@ -124,7 +124,7 @@ def _read_yes_or_no(line: Line, yes_or_no: str) -> Understood | None:
     question = ctx.last_question
     if yes_or_no == "no" and question.no:
         return answer_proposal(question.no)
-    if question.takes_yes and question.proposed:
+    if question.accepts_typed_yes and question.proposed:
         return answer_proposal(question.proposed)
     if question.no and (vote := find_asked_vote(ctx)):
         return remind_to_press(ctx, vote)
@@ -178,7 +178,7 @@ def _join_questions(ctx: Context, cards: Sequence[Card]) -> Card:
     """Returns one card with the title, the first text and the buttons of each question."""
     body: list[Element] = []
     for card in cards:
-        buttons = tuple(button for button in card.buttons if button.command != NEVER_MIND.command)
+        buttons = tuple(button for button in card.buttons if button.command != NEVER_MIND_BUTTON.command)
         texts = [part for part in card.body if isinstance(part, Text)][:1]
         body += [ctx.l10n.paragraph(Strong(card.title)), *texts, Actions(buttons)]
     return ctx.l10n.card(ctx.l10n.words("Which question are you answering?"), *body)

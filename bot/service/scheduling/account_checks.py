@@ -11,7 +11,7 @@ from functools import partial
 
 from bot import ports
 from bot.domain.people.people import Identity
-from bot.facts.addresses import address_account
+from bot.facts.addresses import build_account_address
 from bot.people.closed_accounts import note_account
 from bot.ports.messenger import AccountReader, Connection
 from bot.sending.buckets import Bucket
@@ -67,7 +67,7 @@ class AccountChecker:
         if not accounts:
             self._idle_at = tx.now
         return [
-            (account, address_account(tx, account, tx.people.member(account.member_id)))
+            (account, build_account_address(tx, account, tx.people.member(account.member_id)))
             for account in accounts
         ]
 

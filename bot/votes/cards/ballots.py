@@ -11,7 +11,7 @@ from bot.domain.profiles import BallotForm, Kind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
-from bot.facts.elections import list_withdrawn
+from bot.facts.elections import list_withdrawn_option_keys
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Spans, Strong, Style, Text, Typed, join_sentences
@@ -70,7 +70,7 @@ def render_option_line(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Tex
     """The options of a vote that takes a form, on one line. Other votes have a button for each option."""
     if _has_option_buttons(vote.rule):
         return render_withdrawn(tx, vote, l10n)
-    if withdrawn := list_withdrawn(tx, vote):
+    if withdrawn := list_withdrawn_option_keys(tx, vote):
         standing = name_options(vote.rule, (o.key for o in vote.rule.options if o.key not in withdrawn), l10n)
         names = (f"{standing}.",) if standing else ()
         return [l10n.paragraph(*join_sentences(names, say_withdrawn(tx, vote, l10n)))]

@@ -45,7 +45,7 @@ def _render_call(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card
     return l10n.card(
         questions.name_question(vote.rule, l10n),
         *questions.render_context(tx, vote, l10n, url),
-        consensus.render_clock(facts.find_call(tx, vote), l10n),
+        consensus.render_clock(facts.read_consensus_call(tx, vote), l10n),
         *render_outage(tx, vote, l10n),
         *consensus.render_objections(tx, vote, l10n),
         *build_ballot_buttons(tx, vote, l10n).buttons,

@@ -6,7 +6,12 @@ from collections import Counter
 from collections.abc import Sequence
 
 from bot.domain.people.people import Platform
-from bot.facts.channel_people import can_add_from, find_channel_to_add, list_club_channels, list_undecided
+from bot.facts.channel_people import (
+    can_add_members_from,
+    find_channel_with_people_to_add,
+    list_club_channels,
+    list_undecided_people,
+)
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.rosters import ChannelPerson, ClubChannel
@@ -22,13 +27,20 @@ def name_channel(name: str, l10n: Localizer) -> str:
 
 def offer_adding(tx: Transaction, request: Request, l10n: Localizer) -> Button | None:
     """The button for the channel of the request, or for another one with people to add."""
-    here = tx.conversations.get(request.conversation) if can_add_from(tx, request.conversation) else None
+    here = (
+        tx.conversations.get(request.conversation) if can_add_members_from(tx, request.conversation) else None
+    )
     if here:
         channel = next((one for one in list_club_channels(tx) if one.id == here.id), None)
-        if channel is None or channel.is_loading or channel.is_unreadable or list_undecided(tx, channel):
+        if (
+            channel is None
+            or channel.is_loading
+            or channel.is_unreadable
+            or list_undecided_people(tx, channel)
+        ):
             name = channel.name if channel else ""
             return _build_button(here.id, name or _read_channel_name(request), l10n)
-    if found := find_channel_to_add(tx):
+    if found := find_channel_with_people_to_add(tx):
         other, _ = found
         return _build_button(other.id, other.name, l10n)
     return None

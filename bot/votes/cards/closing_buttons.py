@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.domain.votes.votes import Vote
-from bot.facts.early_close import can_give_notice, is_answered
+from bot.facts.early_close import can_give_closing_notice, is_show_of_hands_complete
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button
@@ -13,9 +13,9 @@ from bot.views import Button
 
 def build_closing_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Button]:
     """The button that ends a vote in the room, for those who may."""
-    if is_answered(tx, vote):
+    if is_show_of_hands_complete(tx, vote):
         label = l10n.words("Close vote {number}", number=vote.id)
         yield Button(label, "close", (str(vote.id), l10n.words("Everybody has voted.")))
-    elif can_give_notice(tx, vote):
+    elif can_give_closing_notice(tx, vote):
         label = l10n.words("Close vote {number} in 1 min", number=vote.id)
         yield Button(label, "close", (str(vote.id), l10n.words("The meeting needs to move on.")))

@@ -50,7 +50,7 @@ class ConsensusCallOpened(ExpiringVoteNotice):
             title = l10n.words("The {month} minutes are ready", month=month)
             card = render_minutes_call(tx, vote, minutes.meeting_id, title, ctx.reader, l10n)
             return add_corrections(card, meeting, minutes.list_opening_changes(vote.id), l10n)
-        call = facts.find_call(tx, vote)
+        call = facts.read_consensus_call(tx, vote)
         buttons = build_own_buttons(tx, vote, ctx.reader, l10n)
         if call.objections:
             return _render_message(tx, vote, l10n, ctx.url, render_clock(call, l10n), *buttons)
@@ -91,7 +91,7 @@ class ObjectionRaised(ObjectionNotice):
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
-        state = facts.find_call(tx, vote)
+        state = facts.read_consensus_call(tx, vote)
         until_then = tx.vote_history.steps(vote.id)[: self.step_number]
         raised = list_objections(until_then)[-1:]
         standing = [one for one in raised if one in state.objections]

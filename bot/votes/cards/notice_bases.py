@@ -83,7 +83,7 @@ def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
         return history.render_suspended(tx, vote, l10n)
     if vote.state is not VoteState.OPEN:
         return votes.render_unopened(vote, l10n)
-    call = facts.find_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
+    call = facts.read_consensus_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
     if call and call.objections:
         return [render_stopped_clock(call, l10n)]
     ends_at = call.ends_at if call else vote.closes_at

@@ -81,7 +81,7 @@ class VoteExtended(ExpiringVoteNotice):
         step = steps[(self.extension_number or 0) - 1]
         if is_outage_extension(step):
             return render_second_deadline(tx, vote, ctx.reader, l10n)
-        if facts.find_call(tx, vote).objections:
+        if facts.read_consensus_call(tx, vote).objections:
             return None
         acting = tx.voters.find_unit_of(vote, ctx.reader.id)
         silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
@@ -223,7 +223,7 @@ class VoteQuestionUnclear(ExpiringVoteNotice):
         if vote is None or remark is None or not remark.is_visible or not accepts_comments(vote):
             return None
         buttons = [l10n.button("Write a reply", "comment", format_stamped_number(vote), form=True)]
-        if vote.state in LIVE_STATES and facts.find_opener(tx, vote) == ctx.reader.id:
+        if vote.state in LIVE_STATES and facts.find_opener_id(tx, vote) == ctx.reader.id:
             cancel = l10n.words("Cancel vote")
             buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))
         return questions.render_news(

@@ -42,7 +42,7 @@ class ObjectorQuestion(ExpiringVoteNotice):
     """the place of the secretary's step in the history of the vote, from 1"""
 
     def find_answer(self, tx: Transaction, vote: Vote) -> AnsweredObjection | None:
-        answers = facts.find_call(tx, vote).answers
+        answers = facts.read_consensus_call(tx, vote).answers
         return next((answer for answer in answers if answer.step_number == self.step_number), None)
 
     def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
@@ -155,7 +155,7 @@ class ObjectionStands(ExpiringVoteNotice):
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
-        call = facts.find_call(tx, vote)
+        call = facts.read_consensus_call(tx, vote)
         if not call.blocking:
             return None
         meeting = read_meeting(tx, expect(tx.minutes.find_by_consensus_call(vote.id)).meeting_id)

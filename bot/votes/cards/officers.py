@@ -234,7 +234,7 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
         if vote := facts.find_open_vote(ctx.tx, ctx.deadline.subject_id):
-            opener = ctx.tx.people.member(facts.find_opener(ctx.tx, vote))
+            opener = ctx.tx.people.member(facts.find_opener_id(ctx.tx, vote))
             yield Recipient(opener, since=find_last_extension(ctx.tx, vote))
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -245,7 +245,7 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
         if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
             return None
         cast = tx.ballots.count_turnout(vote.id).cast
-        likely = list_regular_voters(facts.list_silent_units(tx, vote), _list_past_votes(tx))
+        likely = list_regular_voters(facts.list_units_without_ballot(tx, vote), _list_past_votes(tx))
         usual = l10n.count(
             "{count} regular voter has not voted yet.",
             "{count} regular voters have not voted yet.",

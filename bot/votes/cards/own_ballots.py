@@ -27,7 +27,7 @@ def render_own_ballot(
     tx: Transaction, vote: Vote, unit: Unit, rank: Rank, reader: Member, l10n: Localizer
 ) -> tuple[Element, ...]:
     """The ballot of the reader's rank, also if somebody else has cast it."""
-    if facts.stays_out(tx, vote, unit):
+    if facts.is_unit_recused(tx, vote, unit):
         return (_render_staying_out(unit, l10n),)
     own = facts.find_own_ballot(tx, vote, unit, rank)
     before = facts.find_predecessor(tx, vote, own) if own else None
@@ -104,7 +104,7 @@ def render_own_view(
     tx: Transaction, vote: Vote, unit: Unit, reader: Member, l10n: Localizer, url: str
 ) -> Card:
     """An open vote for somebody who votes: what counts for them now, and the buttons."""
-    if facts.stays_out(tx, vote, unit):
+    if facts.is_unit_recused(tx, vote, unit):
         return l10n.card(
             name_question(vote.rule, l10n),
             _render_staying_out(unit, l10n),

@@ -17,7 +17,7 @@ from bot.domain.votes.quick_polls import (
     QuickPoll,
     Tally,
 )
-from bot.facts.people import add_via, say_via
+from bot.facts.people import add_via, describe_via
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.votes.cards.poll_options import join_spans, name_addition, name_options, render_choice, render_rows
@@ -67,7 +67,7 @@ def _render_closed(
     yield render_result(poll, tally, tx.now, l10n)
     yield from render_rows(tx, poll, tally, zone, l10n)
     secrecy = (_name_secrecy(poll, l10n),)
-    via = (say_via(poll.via, l10n),) if poll.via else ()
+    via = (describe_via(poll.via, l10n),) if poll.via else ()
     facts = views.join_facts(secrecy, via, _say_answers(tally.people, l10n), l10n.say("poll closed"))
     yield l10n.paragraph(*facts, style=views.Style.MUTED)
     plans = poll.dates and may_plan(tx, poll, reader.id if reader else None)

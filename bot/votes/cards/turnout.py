@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.domain.votes.votes import Vote
-from bot.facts.votes import list_silent_units
+from bot.facts.votes import list_units_without_ballot
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Style, join_sentences, plain
@@ -27,7 +27,7 @@ def render_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
 
 def render_missing(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
     """Who has not voted. Only the secretariat may see this card."""
-    names = [unit.name for unit in list_silent_units(tx, vote)]
+    names = [unit.name for unit in list_units_without_ballot(tx, vote)]
     if not names:
         return render_turnout(tx, vote, l10n)
     return l10n.card(
@@ -43,7 +43,7 @@ def render_turnouts(tx: Transaction, votes: Sequence[Vote], l10n: Localizer, *, 
 
 def _describe_vote(tx: Transaction, vote: Vote, l10n: Localizer, *, has_names: bool) -> list[Element]:
     line = render_vote_line(vote, _say_progress(tx, vote, l10n), l10n)
-    names = ", ".join(unit.name for unit in list_silent_units(tx, vote)) if has_names else ""
+    names = ", ".join(unit.name for unit in list_units_without_ballot(tx, vote)) if has_names else ""
     return [line, l10n.text("Not yet voted: {names}", names=names)] if names else [line]
 
 

@@ -13,7 +13,12 @@ from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import find_item_time, list_agenda_items
 from bot.facts.endorsements import find_subject_file
 from bot.facts.routine import find_vote_item
-from bot.facts.versions import find_newer_version, find_subject_group, needs_version_choice, waits_to_open
+from bot.facts.versions import (
+    find_newer_version,
+    find_subject_group,
+    is_expected_to_open,
+    needs_version_choice,
+)
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import ToDo
 from bot.phrases import Localizer
@@ -158,7 +163,7 @@ def render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
         )
     if vote.state not in UNOPENED_STATES:
         return l10n.text("This vote has been cancelled.")
-    if not waits_to_open(tx, vote):
+    if not is_expected_to_open(tx, vote):
         return l10n.text("Draft {number} is no longer on any meeting’s agenda.", number=vote.id)
     if needs_version_choice(tx, vote):
         return render_latest(tx, expect(find_newer_version(tx, vote)), l10n)

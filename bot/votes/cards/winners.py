@@ -61,7 +61,7 @@ def _say_seats(tx: Transaction, election: Election, vote: Vote, l10n: Localizer)
     winners = facts.list_winners(tx, vote)
     if election.state is ElectionState.VOTING:
         return [_say_no_seat(tx, winner, l10n) for winner in winners if facts.has_withdrawn(tx, winner)]
-    ranked = facts.list_ranked(tx, election, vote) or winners
+    ranked = facts.list_ranked_candidates(tx, election, vote) or winners
     # A later offer fills no seat until the runner-up accepts it.
     reached = cut_after_last_seat([c for c in ranked if c.consent not in (Consent.ASKED, Consent.DECLINED)])
     sentences = [say_seat(tx, candidate, l10n) for candidate in reached]

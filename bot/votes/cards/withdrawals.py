@@ -17,7 +17,7 @@ from bot.views import Spans, Text
 
 def mark_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Vote:
     """The vote for display, with a mark on each option whose candidate has withdrawn."""
-    withdrawn = facts.list_withdrawn(tx, vote)
+    withdrawn = facts.list_withdrawn_option_keys(tx, vote)
 
     def mark(option: Option) -> Option:
         label = l10n.words("{name} (withdrawn)", name=choose_name(option.names, l10n.language))
@@ -72,5 +72,5 @@ def _list_names(tx: Transaction, vote: Vote, l10n: Localizer) -> list[str]:
         return (
             [facts.name_candidate(tx, candidate)] if candidate and facts.has_withdrawn(tx, candidate) else []
         )
-    keys = facts.list_withdrawn(tx, vote)
+    keys = facts.list_withdrawn_option_keys(tx, vote)
     return [choose_name(vote.rule.option(key).names, l10n.language) for key in keys]

@@ -18,7 +18,7 @@ from bot.domain.profiles import Kind
 from bot.domain.refusal import Refusal
 from bot.domain.votes.stamps import STAMP_FIELD
 from bot.domain.votes.votes import Unit, Vote, VoteState
-from bot.facts.votes import list_open_votes, stays_out
+from bot.facts.votes import is_unit_recused, list_open_votes
 from bot.ports.votes import CastingFacts
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Form, Style, Text, plain
@@ -69,7 +69,7 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     if acting is None:
         return None
-    is_recused = stays_out(ctx.tx, vote, acting[0])
+    is_recused = is_unit_recused(ctx.tx, vote, acting[0])
     if ctx.text("vote"):
         refuse_not_open(vote, ctx.now)
         if is_recused:

@@ -12,7 +12,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.votes import history
 from bot.domain.votes.votes import Unit, Vote, VoteState
-from bot.facts.routine import wake_routine
+from bot.facts.routine import replan_routine_steps
 from bot.facts.votes import lock_vote
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -61,7 +61,7 @@ def challenge(ctx: Context) -> Reply:
     notifying.ask_judges(ctx.tx, vote)
     notifying.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), readers, unit.id)
     announce(ctx.tx, vote, ctx.after_vote)
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
         "Challenged",

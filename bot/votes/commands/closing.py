@@ -15,17 +15,17 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
 from bot.domain.votes.rights import OPEN_ACTION_BY_BODY, OPEN_VOTE_ACTIONS
 from bot.domain.votes.votes import LIVE_STATES, MIN_TIME_BEFORE_EARLY_CLOSE, Vote, VoteState, may_close_early
-from bot.facts.agenda import list_agenda_items, suggest_items
+from bot.facts.agenda import add_automatic_items, list_agenda_items
 from bot.facts.early_close import (
-    LAST_MINUTE,
-    can_give_notice,
-    count_awaited,
-    find_earliest_notice,
+    CLOSING_NOTICE_PERIOD,
+    can_give_closing_notice,
+    count_awaited_units,
+    find_earliest_notice_time,
     find_ending_meeting,
-    is_answered,
+    is_show_of_hands_complete,
     list_delegated_units,
 )
-from bot.facts.entered_ballots import count_entered
+from bot.facts.entered_ballots import count_entered_ballots
 from bot.facts.hall import is_show_of_hands
 from bot.facts.quorum import count_present
 from bot.facts.routine import find_vote_item
@@ -54,15 +54,15 @@ def _require_closable(ctx: Context) -> None:
     vote = lock_as_opener(ctx)
     if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
         raise Refusal("Vote {number} is not open.", number=vote.id)
-    if _can_close_now(ctx.tx, vote) or can_give_notice(ctx.tx, vote):
+    if _can_close_now(ctx.tx, vote) or can_give_closing_notice(ctx.tx, vote):
         return
-    if is_show_of_hands(ctx.tx, vote) and count_entered(ctx.tx, vote):
+    if is_show_of_hands(ctx.tx, vote) and count_entered_ballots(ctx.tx, vote):
         raise _build_no_sooner_refusal(vote)
     if is_show_of_hands(ctx.tx, vote):
         raise Refusal(
             "Vote {number} can be closed once everyone has voted. Votes outstanding: {count}.",
             number=vote.id,
-            count=count_awaited(ctx.tx, vote),
+            count=count_awaited_units(ctx.tx, vote),
             remedy=phrase("Voting closes {at}.", at=vote.closes_at),
         )
     if meeting := find_ending_meeting(ctx.tx, vote):
@@ -73,7 +73,7 @@ def _require_closable(ctx: Context) -> None:
 
 def _can_close_now(tx: Transaction, vote: Vote) -> bool:
     if is_show_of_hands(tx, vote):
-        return is_answered(tx, vote)
+        return is_show_of_hands_complete(tx, vote)
     delegated, voted = list_delegated_units(tx, vote)
     return may_close_early(vote, delegated, voted, tx.now)
 
@@ -84,8 +84,8 @@ def _build_no_sooner_refusal(vote: Vote) -> Refusal:
 
 
 def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
-    earliest = find_earliest_notice(vote)
-    if max(tx.now, earliest) + LAST_MINUTE >= vote.closes_at:
+    earliest = find_earliest_notice_time(vote)
+    if max(tx.now, earliest) + CLOSING_NOTICE_PERIOD >= vote.closes_at:
         return _build_no_sooner_refusal(vote)
     if tx.now < earliest:
         wait = phrase("You will be able to close the vote from {at}.", at=earliest)
@@ -127,7 +127,7 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     tx = ctx.tx
     l10n = ctx.l10n
     by = ctx.member.id
-    missing = count_awaited(tx, vote)
+    missing = count_awaited_units(tx, vote)
     lacks_votes = count_missing_ballots(tx, vote) > 0
     ctx.confirm(
         l10n.words("Close vote {number} in one minute?", number=vote.id),
@@ -141,7 +141,7 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
         else None,
         yes=l10n.words("Close in one minute"),
     )
-    closes_at = ctx.now + LAST_MINUTE
+    closes_at = ctx.now + CLOSING_NOTICE_PERIOD
     tx.votes.set_deadline(vote.id, closes_at)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
     tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
@@ -270,7 +270,7 @@ def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
     tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN, by, reason=reason)
     tx.vote_history.add_step(drafted.id, StepKind.DRAFTED, by)
     if vote.meeting_id is not None:
-        suggest_items(tx, vote.meeting_id)
+        add_automatic_items(tx, vote.meeting_id)
     details = {"as": drafted.id, "reason": tx.log.store_quote(reason, by)}
     tx.log.append("vote-run-again", Key.VOTE.of(vote.id), details, by)
     return drafted

@@ -34,7 +34,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
-from bot.facts.routine import find_vote_item, wake_routine, will_plenary_take
+from bot.facts.routine import find_vote_item, is_step_automatic, replan_routine_steps
 from bot.facts.versions import find_newer_version, needs_version_choice
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
@@ -230,7 +230,7 @@ def _follow_version(ctx: Context, vote: Vote, rule: Rule) -> Rule:
 
 def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
     """Plenary opens only a text that the secretariat has accepted."""
-    if ctx.is_allowed(Action.OPEN_PLENARY_VOTE) or not will_plenary_take(ctx.tx, Routine.OPEN, vote.id):
+    if ctx.is_allowed(Action.OPEN_PLENARY_VOTE) or not is_step_automatic(ctx.tx, Routine.OPEN, vote.id):
         return
     item = expect(find_vote_item(list(ctx.tx.agenda.of_meeting(expect(vote.meeting_id))), vote))
     ctx.tx.agenda.change(item.id, state=ItemState.PROPOSED.value)
@@ -288,7 +288,7 @@ def hand_in(ctx: Context) -> Reply:
     """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
     vote = find_vote(ctx)
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
-    wake_routine(ctx.tx)
+    replan_routine_steps(ctx.tx)
     if needs_version_choice(ctx.tx, vote):
         ask_which_version(ctx.tx, vote)
     meeting_id = expect(vote.meeting_id)

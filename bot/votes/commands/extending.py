@@ -64,7 +64,7 @@ def extend(ctx: Context) -> Reply:
         read_new_time(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone
     )
     _refuse_close(ctx, vote, closes_at)
-    readers = facts.list_asked(ctx.tx, vote) - {ctx.member.id}
+    readers = facts.list_asked_member_ids(ctx.tx, vote) - {ctx.member.id}
     _postpone_close(ctx, vote, closes_at, reason, readers)
     ask = ctx.confirm if readers else ctx.propose
     ask(
@@ -96,7 +96,7 @@ def _refuse_stopped(ctx: Context, vote: Vote) -> None:
             "Vote {number} is not open.", number=vote.id, remedy="Only open votes can be extended."
         )
         raise offer_vote(ctx, refusal, vote)
-    if facts.find_call(ctx.tx, vote).objections:
+    if facts.read_consensus_call(ctx.tx, vote).objections:
         raise Refusal(
             "The countdown for consensus call {number} is paused because of an objection.",
             number=vote.id,

@@ -16,7 +16,7 @@ from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import was_on_agenda
 from bot.facts.usage import uses_mandates
-from bot.facts.versions import find_newer_version, find_subject_group, waits_to_open
+from bot.facts.versions import find_newer_version, find_subject_group, is_expected_to_open
 from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Button
@@ -70,7 +70,7 @@ def _require_unopened(ctx: Context, vote: Vote, subject: EndorsementSubject) -> 
         ).offer("Details", "vote", str(vote.id))
     if vote.state not in UNOPENED_STATES:
         raise Refusal("This vote has been cancelled.").offer("Outputs", "outputs")
-    if not waits_to_open(ctx.tx, vote):
+    if not is_expected_to_open(ctx.tx, vote):
         raise Refusal("Draft {number} is no longer on any meeting’s agenda.", number=vote.id).offer(
             "Agenda", "agenda"
         )

@@ -9,7 +9,7 @@ from playwright.sync_api import Browser
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.meetings import Meeting
-from bot.facts.minutes import find_meeting_at_hand
+from bot.facts.minutes import find_most_relevant_meeting
 from tests.adapters.web.browsers import assert_accessible, context, signed_in
 from tests.adapters.web.rig import NUMBER, PAGE, Website
 from tests.adapters.web.story import CAST
@@ -209,4 +209,4 @@ def test_the_tab_goes_on_once_the_minutes_are_published_or_the_next_meeting_is_n
         hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")
         hall.run(lambda tx: tx.minutes.publish(int(NUMBER), 2026))
 
-    assert expect(hall.run(find_meeting_at_hand)).id == (int(NUMBER) if stays else coming.id)
+    assert expect(hall.run(find_most_relevant_meeting)).id == (int(NUMBER) if stays else coming.id)

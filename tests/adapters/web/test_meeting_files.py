@@ -16,7 +16,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import ItemKind, ItemState
 from bot.domain.tools.tokens import TokenScope
-from bot.facts.agenda import suggest_items
+from bot.facts.agenda import add_automatic_items
 from bot.facts.meetings import read_meeting
 from bot.minutes.cards.files import MOST_OF_UPDATES
 from bot.minutes.drafts import draft_content
@@ -52,7 +52,7 @@ def _publish_minutes(tx: Transaction) -> None:
 
 def _attach_everywhere(tx: Transaction, meeting_id: int, vote_id: int) -> None:
     (secretary,) = tx.people.find_by_name(SECRETARY)
-    suggest_items(tx, meeting_id)
+    add_automatic_items(tx, meeting_id)
     item = tx.agenda.propose(meeting_id, "Customs delays", ItemKind.INFORMATION, secretary.id)
     tx.agenda.change(item.id, state=ItemState.ACCEPTED.value)
     report = tx.updates.list_reports(meeting_id)[0]
