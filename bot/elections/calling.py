@@ -23,7 +23,7 @@ from bot.elections.stages import say_in_each
 from bot.elections.timing import plan_close
 from bot.facts.agenda import add_automatic_items
 from bot.facts.elections import find_voting_group
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.views import Spans
@@ -147,5 +147,7 @@ def _announce(ctx: Context, election: Election) -> None:
         c.id for group_id in group_ids for c in ctx.tx.conversations.list_followers(group_id)
     }:
         ctx.tx.slots.show(key, conversation)
-    people = {one for group_id in group_ids for one in list_people_in(ctx.tx, group_id)} - {ctx.member.id}
+    people = {one for group_id in group_ids for one in list_group_member_ids(ctx.tx, group_id)} - {
+        ctx.member.id
+    }
     ElectionCalled(election.id).send(ctx.tx, people, key=join_key(key, "called"), deadline=election.closes_at)

@@ -12,7 +12,7 @@ from bot.domain.groups.updates import Update
 from bot.domain.keys import join_key
 from bot.groups.announcing import AnnouncementPosted, choose_deadline
 from bot.groups.cards.updates import render_announcement, render_content
-from bot.notifications.audience import list_reached, list_recipients
+from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw, Timing
 from bot.phrases import gettext_noop
@@ -73,7 +73,9 @@ def list_misinformed(ctx: Context, update: Update) -> set[int]:
     outdated_times = {at for at in set(mail_times.values()) if _has_changed_since(tx, update, at)}
     readers = {reader for reader, at in mail_times.items() if at in outdated_times}
     untold = readers - _list_told(tx, update) - {ctx.member.id}
-    return list_reached(tx, AnnouncementCorrected, list_recipients(tx, untold), mails=ctx.can_send_email)
+    return list_reached_ids(
+        tx, AnnouncementCorrected, list_recipients(tx, untold), can_send_email=ctx.can_send_email
+    )
 
 
 def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:

@@ -14,7 +14,7 @@ from bot.facts.prompts import NEWS_LIFETIME
 from bot.files.attaching import attach_offered_files
 from bot.groups.cards.replies import await_reply
 from bot.groups.cards.updates import render_announcement
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.notifications.invited import render_invited_teaser
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw, Timing
@@ -53,10 +53,10 @@ def find_announcement_reach(ctx: Context, group: Group) -> Reach:
     return find_reach(
         ctx.tx,
         AnnouncementPosted,
-        list_people_in(ctx.tx, group.id),
+        list_group_member_ids(ctx.tx, group.id),
         group.id,
         deadline=ctx.now + NEWS_LIFETIME,
-        mails=ctx.can_send_email,
+        can_send_email=ctx.can_send_email,
         sender_id=ctx.member.id,
     )
 
@@ -87,7 +87,7 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
 
 
 def _send_privately(tx: Transaction, update: Update, *, is_urgent: bool) -> None:
-    readers = list_people_in(tx, update.group_id) - {update.member_id}
+    readers = list_group_member_ids(tx, update.group_id) - {update.member_id}
     key = join_key(Key.UPDATE.of(update.id), AnnouncementPosted.name)
     deadline = choose_deadline(tx.now, is_urgent=is_urgent)
     AnnouncementPosted(update.id).send(tx, readers, key=key, deadline=deadline)

@@ -10,7 +10,7 @@ from bot.facts.prompts import replan_prompts
 from bot.groups.calls import CallBegins, list_expected, list_listening
 from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged, list_call_facts
 from bot.groups.cards.calls import build_start_key
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
@@ -28,7 +28,7 @@ def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
     _release_cancellations(tx, call.group_id)
     key = Key.CALL.of(call.id)
     show_in_channels(tx, key, call.group_id)
-    readers = list_people_in(tx, call.group_id) - {actor_id}
+    readers = list_group_member_ids(tx, call.group_id) - {actor_id}
     CallPlanned(call.id).send(tx, readers, key=join_key(key, call.revision), deadline=call.starts_at)
 
 
@@ -58,7 +58,7 @@ def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | No
 
 def tell_of_change(tx: Transaction, before: Call, call: Call, actor_id: int | None) -> None:
     unaware = list_unaware(tx, call.series_id or call.id)
-    readers = (one for one in list_people_in(tx, call.group_id) - unaware if one != actor_id)
+    readers = (one for one in list_group_member_ids(tx, call.group_id) - unaware if one != actor_id)
     starts_at = min(before.starts_at, call.starts_at)
     CallChanged.send_change(tx, call.id, list_call_facts(before), list_call_facts(call), readers, starts_at)
 

@@ -19,7 +19,7 @@ from bot.facts.channels import show_in_channels
 from bot.groups.call_planning import advance_call, list_unaware, record_call, store_change, tell_of_change
 from bot.groups.cards.call_news import CallSeriesChanged, list_series_facts
 from bot.groups.cards.call_series import list_coming
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.ports import Transaction
 
 
@@ -191,6 +191,6 @@ def cancel_rest(tx: Transaction, series: Series, since: datetime, actor_id: int 
 def _tell_of_series(
     tx: Transaction, heard: Facts, series: Series, starts_at: datetime, actor_id: int | None
 ) -> None:
-    aware = list_people_in(tx, series.group_id) - list_unaware(tx, series.id)
+    aware = list_group_member_ids(tx, series.group_id) - list_unaware(tx, series.id)
     readers = (member_id for member_id in aware if member_id != actor_id)
     CallSeriesChanged.send_change(tx, series.id, heard, list_series_facts(series), readers, starts_at)

@@ -18,10 +18,10 @@ from bot.groups.cards import calls as cards
 from bot.groups.cards.call_names import write_title
 from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
 from bot.groups.cards.news_requests import ask_for_two_lines
-from bot.notifications.audience import Recipient, list_people_in
+from bot.notifications.audience import Recipient, list_group_member_ids
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -87,7 +87,7 @@ class CallReminder(cards.CallNotification, Reminder):
             return None
         card = _remind(ctx, call)
         fate = cards.say_fate(call, ctx.tx.now, ctx.l10n, has_moved=call.starts_at != ctx.deadline)
-        return mark_overtaken(card, fate, *card.buttons)
+        return mark_outdated(card, fate, *card.buttons)
 
 
 def _remind(ctx: RenderContext, call: Call) -> Card:
@@ -176,7 +176,7 @@ class CallFollowUp(cards.CallNotification, Reminder):
         call = ctx.tx.calls.get(self.call_id)
         if call is None:
             return None
-        return mark_overtaken(_ask_what_came(ctx, call), ctx.l10n.say("You no longer need to reply."))
+        return mark_outdated(_ask_what_came(ctx, call), ctx.l10n.say("You no longer need to reply."))
 
 
 def _ask_what_came(ctx: RenderContext, call: Call) -> Card:
@@ -187,7 +187,7 @@ def _ask_what_came(ctx: RenderContext, call: Call) -> Card:
 
 def list_expected(tx: Transaction, call: Call) -> set[int]:
     """The group's people who have not declined a call, and want to be reminded of it."""
-    people = list_people_in(tx, call.group_id)
+    people = list_group_member_ids(tx, call.group_id)
     return people - tx.calls.list_absent(call) - tx.calls.list_muting_members(call.group_id)
 
 

@@ -42,6 +42,6 @@ def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> 
         at = find_time(member.zone)
         rests_until = (sent_at + RECENT_POST_WINDOW for sent_at in just_asked.get(member.id, ()))
         earliest = max(joined_at[member.id], member.snoozed_until or at, *rests_until)
-        if way.arrives and at >= earliest:
+        if way.is_reachable and at >= earliest:
             key = join_key(ScheduledNewsRequest.name, group_id, f"{to_local(at, member.zone):%F}", member.id)
             yield ScheduledNewsRequest(group_id).to_prompt(key, member.id, at, at + OPEN_FOR)

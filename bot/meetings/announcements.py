@@ -31,10 +31,10 @@ from bot.meetings.cards.fates import say_meeting_fate
 from bot.meetings.cards.routine import PublishMinutesNotice
 from bot.meetings.sign_up_reminders import SignUpLastCall
 from bot.minutes.cards.minutes import render_published
-from bot.notifications.audience import Recipient, list_everybody, list_recipients
+from bot.notifications.audience import Recipient, list_community_member_ids, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, Timing
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -90,11 +90,11 @@ class MeetingStartReminder(Reminder):
         card = cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, l10n)
         fate = say_meeting_fate(meeting, ctx.deadline, ctx.tx.now, l10n)
         if not meeting.is_ahead(ctx.tx.now):
-            return mark_overtaken(card, fate)
+            return mark_outdated(card, fate)
         if not _is_coming(ctx, meeting):
             change = l10n.button("Change", "attend", str(meeting.id), form=True)
-            return mark_overtaken(card, l10n.say("You are not attending."), change)
-        return mark_overtaken(card, fate, *card.buttons)
+            return mark_outdated(card, l10n.say("You are not attending."), change)
+        return mark_outdated(card, fate, *card.buttons)
 
     def explain(self, ctx: RenderContext) -> Text:
         return explain_coming(ctx, self.meeting_id)
@@ -226,7 +226,7 @@ class MeetingOutcome(Reminder):
         meeting = read_meeting(tx, ctx.deadline.subject_id)
         outcomes = (facts.list_motions, facts.list_unopposed_winners, facts.list_decisions)
         has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
-        people = list_everybody(tx) if has_outcome else ()
+        people = list_community_member_ids(tx) if has_outcome else ()
         untold = list_untold(tx, (cls,), meeting.id, at - RESEND_THRESHOLD, people)
         return list_recipients(tx, untold, cls(meeting.id, write_stamp(at)))
 
@@ -275,7 +275,7 @@ class MinutesPublished(Reminder):
         present = list_people_present(tx.attendance.of_meeting(meeting_id))
         involved = {*coming, *present, *list_all_delegates(tx)}
         notified = tx.messages.list_readers(PublishMinutesNotice.list_names(), meeting_id)
-        everybody = list_recipients(tx, list_everybody(tx).difference(notified))
+        everybody = list_recipients(tx, list_community_member_ids(tx).difference(notified))
         return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
 
     @classmethod

@@ -23,9 +23,9 @@ from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_unt
 from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
 from bot.meetings.cards.calendar_feeds import list_meeting_events
 from bot.meetings.cards.fates import say_meeting_end
-from bot.notifications.audience import Recipient, list_everybody, list_recipients
+from bot.notifications.audience import Recipient, list_community_member_ids, list_recipients
 from bot.notifications.notification import Notification, RenderContext
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
@@ -36,7 +36,7 @@ from bot.views import Card, Text
 def list_briefed(tx: Transaction, meeting: Meeting) -> set[int]:
     """Everybody who has not declined. The answer of a colleague does not count."""
     answers = tx.sign_ups.answers(meeting.id)
-    return {member for member in list_everybody(tx) if answers.get(member) is not Attendance.NO}
+    return {member for member in list_community_member_ids(tx) if answers.get(member) is not Attendance.NO}
 
 
 class BriefingMessage(Notification):
@@ -55,7 +55,7 @@ class BriefingMessage(Notification):
         meeting = read_meeting(ctx.tx, self.meeting_id)
         card = render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
         fate = say_meeting_end(meeting, ctx.tx.now, ctx.l10n)
-        return mark_overtaken(card, fate, *(() if meeting.dropped_at else card.buttons))
+        return mark_outdated(card, fate, *(() if meeting.dropped_at else card.buttons))
 
     def explain(self, ctx: RenderContext) -> Text:
         return explain_coming(ctx, self.meeting_id)
@@ -119,7 +119,7 @@ class LateBriefing(BriefingMessage):
 
     name = LATE_BRIEFING_KIND
 
-    def list_events(self, ctx: RenderContext) -> list[Event]:
+    def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         return list_meeting_events(ctx, self.meeting_id)
 
 

@@ -14,7 +14,7 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import hash_text
 from bot.facts.addresses import find_calendar_address
 from bot.facts.meetings import read_meeting
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.ports import Transaction
 
 SERIES_AHEAD = timedelta(weeks=3)
@@ -65,7 +65,7 @@ def list_appointments(tx: Transaction) -> dict[str, Appointment]:
 
 def _list_calls(tx: Transaction) -> Iterator[Appointment]:
     calls = tx.calls.list_upcoming([group.id for group in tx.groups.all()])
-    people = {group_id: list_people_in(tx, group_id) for group_id in {call.group_id for call in calls}}
+    people = {group_id: list_group_member_ids(tx, group_id) for group_id in {call.group_id for call in calls}}
     absent = tx.calls.map_absent_by_call(calls)
     next_calls = {call.series_id: call for call in reversed(calls)}
     for call in calls:

@@ -46,7 +46,7 @@ class MeetingChangeMessage(Notification):
         meeting_id, _ = self.read_change(ctx.tx)
         return render_current(read_meeting(ctx.tx, meeting_id), ctx.l10n)
 
-    def list_events(self, ctx: RenderContext) -> list[Event]:
+    def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         meeting_id, _ = self.read_change(ctx.tx)
         return list_meeting_events(ctx, meeting_id)
 
@@ -60,11 +60,11 @@ class MeetingChanged(ChangeNotice, MeetingChangeMessage):
     )
 
     def read_change(self, _tx: Transaction) -> tuple[int, Facts]:
-        return self.subject_id, self.heard
+        return self.subject_id, self.previous_facts
 
     def render_for_invited(self, ctx: RenderContext) -> Card | None:
         meeting = read_meeting(ctx.tx, self.subject_id)
-        return render_invited_change(ctx.tx, meeting, self.heard, ctx.l10n, ctx.url)
+        return render_invited_change(ctx.tx, meeting, self.previous_facts, ctx.l10n, ctx.url)
 
 
 class MeetingMoved(MeetingChangeMessage):
@@ -103,7 +103,7 @@ class SessionChanged(MeetingChangeMessage):
         session = expect(tx.sessions.get(self.session_id))
         return session.meeting_id, {Fact.SESSION.of(session.id): self.old_start}
 
-    def list_events(self, ctx: RenderContext) -> list[Event]:
+    def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         session = ctx.tx.sessions.get(self.session_id)
         return list_meeting_events(ctx, session.meeting_id) if session else []
 

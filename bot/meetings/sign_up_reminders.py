@@ -28,7 +28,7 @@ from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, ToDo
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
@@ -112,7 +112,7 @@ class SignUpLastCall(Reminder):
         return list_recipients(tx, asked - tx.sign_ups.answers(ctx.deadline.subject_id).keys())
 
     @classmethod
-    def name_question(cls) -> str:
+    def get_question_key(cls) -> str:
         return SignUpReminder.name
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -284,7 +284,7 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
         return None
     card = l10n.card(ask_whether_coming(tx, l10n), describe_when_and_where(tx, meeting, l10n), *answers)
     if not meeting.is_ahead(tx.now):
-        return mark_overtaken(card, say_meeting_end(meeting, tx.now, l10n))
+        return mark_outdated(card, say_meeting_end(meeting, tx.now, l10n))
     change = l10n.button("Change", "attend", str(meeting.id), form=True)
     return l10n.card(card.title, *card.body, change if own else build_registration_buttons(tx, meeting, l10n))
 
@@ -294,4 +294,4 @@ def _mark_unanswered(ctx: RenderContext, meeting: Meeting, request: Card) -> Car
     now = ctx.tx.now
     fate = say_meeting_fate(meeting, ctx.deadline, now, ctx.l10n)
     can_answer = ctx.reader.organisation_id is not None and meeting.is_ahead(now)
-    return mark_overtaken(request, fate, *(request.buttons if can_answer else ()))
+    return mark_outdated(request, fate, *(request.buttons if can_answer else ()))

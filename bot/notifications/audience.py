@@ -1,6 +1,8 @@
-"""Decides for each person whether a kind of message goes to them, and how.
+"""Decides for each person whether a kind of message goes to them, and whether it can reach them.
 
-Commands and reminders only say whom a message concerns. Planning, sending and all previews ask here.
+A command or reminder only lists the people whom a message concerns. `choose_audience` then leaves out those
+who should not get it: for example because they are away, want fewer messages, or see the same in a channel.
+Planning, sending and all previews use it.
 """
 
 from __future__ import annotations
@@ -24,93 +26,123 @@ if TYPE_CHECKING:
     from bot.notifications.notification import Notification
 
 INVITATION_KIND = "mail-invitation"
-"""The name of the mails that invite somebody."""
+"""The `Notification.name` of the emails that invite somebody to Plenary."""
 
 
 @dataclass(frozen=True, slots=True)
 class Recipient:
-    """Somebody whom a message concerns. `choose_audience` decides whether they get it."""
+    """A member whom a message concerns. `choose_audience` decides whether they get it."""
 
     member: Member
     notification: Notification | None = None
-    """their reminder, if it has more fields than the deadline's subject"""
+    """Their own reminder, if it has more fields than the id of the deadline's subject."""
     since: datetime = BEGINNING_OF_TIME
-    """they only get the reminders that are due from this time on"""
+    """They only get the reminders that are due from this time on."""
     despite_channel: bool = False
-    """whether they need their own message although a channel shows it to them"""
+    """Whether they need a private message even if they see the same in a channel."""
 
     @property
     def stored_data(self) -> str:
-        """The fields of their reminder as the outbox stores them."""
+        """The fields of their reminder as the outbox stores them; "" if `notification` is None."""
         return self.notification.dump()[1] if self.notification else ""
 
 
-class Way(Enum):
-    """How a message gets to somebody who should have it."""
+class Reachability(Enum):
+    """Whether and how a message can reach a member who should get it."""
 
     DIRECT = "direct"
     INVITATION = "invitation"
-    """by mail with a fresh invitation, because they were invited and have not come"""
+    """By email with a fresh invitation link, because they were invited and have never signed in."""
     BLOCKED = "blocked"
-    """none of their accounts accepts messages. It is planned, so that the secretariat sees it fail"""
-    NOT_HERE = "not here"
-    """they have no account. It is not planned, so that they get a current reminder once they come"""
+    """None of their accounts accepts messages.
+
+    The message is queued anyway, so that the secretariat sees it fail.
+    """
+    NO_ACCOUNT = "not here"
+    """Nothing is queued, so that they get a current reminder once they have an account."""
 
     @property
-    def arrives(self) -> bool:
-        return self in (Way.DIRECT, Way.INVITATION)
+    def is_reachable(self) -> bool:
+        return self in (Reachability.DIRECT, Reachability.INVITATION)
 
     @property
     def is_planned(self) -> bool:
-        return self is not Way.NOT_HERE
+        """Whether the message is put into the outbox."""
+        return self is not Reachability.NO_ACCOUNT
 
 
 def choose_audience(
     tx: Transaction,
     kind: type[Notification],
-    concerned: Iterable[Recipient],
+    candidates: Iterable[Recipient],
     subject_id: int | None = None,
     *,
     at: datetime | None = None,
-    mails: bool = True,
-) -> list[tuple[Recipient, Way]]:
-    """Those of the people concerned who should have a message, each with the way to them.
+    can_send_email: bool = True,
+) -> list[tuple[Recipient, Reachability]]:
+    """Returns those of the `candidates` who should get a message, each with their reachability.
 
-    Channels count only if `subject_id` is given. Absences are those `at` an instant, by default now.
-    `mails` says whether there is a mail server.
+    With a `subject_id`, people who see the same in a channel are left out. `at` is the time for which
+    absences are checked, by default now.
     """
-    readers = [one for one in concerned if _is_meant_for(kind, one.member, at or tx.now)]
+    readers = [recipient for recipient in candidates if _is_meant_for(kind, recipient.member, at or tx.now)]
     if subject_id is not None:
         readers = _drop_channel_readers(tx, kind.list_channel_groups(tx, subject_id), readers)
-    ways = dict(_find_ways(tx, kind, [one.member for one in readers], mails=mails)) if readers else {}
-    return [(one, ways[one.member.id]) for one in readers if one.member.id in ways]
+    reachabilities = (
+        dict(
+            _list_reachabilities(
+                tx, kind, [recipient.member for recipient in readers], can_send_email=can_send_email
+            )
+        )
+        if readers
+        else {}
+    )
+    return [
+        (recipient, reachabilities[recipient.member.id])
+        for recipient in readers
+        if recipient.member.id in reachabilities
+    ]
 
 
-def find_way(tx: Transaction, kind: type[Notification], member: Member, *, mails: bool) -> Way | None:
-    """The way of a planned message to its reader now; None if it is no longer for them."""
-    return next((way for _, way in choose_audience(tx, kind, [Recipient(member)], mails=mails)), None)
+def find_reachability(
+    tx: Transaction, kind: type[Notification], member: Member, *, can_send_email: bool
+) -> Reachability | None:
+    """Returns how a queued message can reach its reader now; None if they should no longer get it."""
+    return next(
+        (
+            reachability
+            for _, reachability in choose_audience(
+                tx, kind, [Recipient(member)], can_send_email=can_send_email
+            )
+        ),
+        None,
+    )
 
 
-def list_reached(
+def list_reached_ids(
     tx: Transaction,
     kind: type[Notification],
-    concerned: Iterable[Recipient],
+    candidates: Iterable[Recipient],
     subject_id: int | None = None,
     *,
     at: datetime | None = None,
-    mails: bool = True,
+    can_send_email: bool = True,
 ) -> set[int]:
-    """The ids of the people who would really get a message, for previews."""
-    audience = choose_audience(tx, kind, concerned, subject_id, at=at, mails=mails)
-    return {one.member.id for one, way in audience if way.arrives}
+    """Returns the ids of the members who would really get a message. Previews use this."""
+    audience = choose_audience(tx, kind, candidates, subject_id, at=at, can_send_email=can_send_email)
+    return {recipient.member.id for recipient, reachability in audience if reachability.is_reachable}
 
 
-def find_return(kind: type[Notification], member: Member, at: datetime) -> datetime | None:
-    """The end of the absence that holds a message back at an instant, if any."""
+def find_return_from_absence(kind: type[Notification], member: Member, at: datetime) -> datetime | None:
+    """Returns the end of the member's absence; None if they are not away `at` that time.
+
+    The result is also None for a kind of message that is sent despite an absence.
+    """
     return member.find_absence_end(at) if kind.audience.if_away is not IfAway.SEND else None
 
 
 def _is_meant_for(kind: type[Notification], member: Member, at: datetime) -> bool:
+    # Only the kinds that anybody may read (`Action.HELP`) go to people outside the community.
     if not (member.is_in_community or kind.audience.right is Action.HELP):
         return False
     if kind.audience.is_optional and member.wants_fewer:
@@ -121,40 +153,60 @@ def _is_meant_for(kind: type[Notification], member: Member, at: datetime) -> boo
 def _drop_channel_readers(
     tx: Transaction, group_ids: Iterable[int], readers: list[Recipient]
 ) -> list[Recipient]:
-    outside = {one.member.id for one in readers}
+    """Leaves out the readers who are in a channel of these groups, unless they have `despite_channel`."""
+    outside_ids = {recipient.member.id for recipient in readers}
     for group_id in group_ids:
-        outside = list_members_outside_channels(tx, group_id, outside)
-    return [one for one in readers if one.despite_channel or one.member.id in outside]
+        outside_ids = list_members_outside_channels(tx, group_id, outside_ids)
+    return [
+        recipient for recipient in readers if recipient.despite_channel or recipient.member.id in outside_ids
+    ]
 
 
-def _find_ways(
-    tx: Transaction, kind: type[Notification], members: Collection[Member], *, mails: bool
-) -> Iterator[tuple[int, Way]]:
-    if kind.has_secret:  # it goes to the address that it proves, not to an account
+def _list_reachabilities(
+    tx: Transaction, kind: type[Notification], members: Collection[Member], *, can_send_email: bool
+) -> Iterator[tuple[int, Reachability]]:
+    """Yields (member id, reachability).
+
+    If the kind has `skips_web_only`, members with neither chat nor email are left out.
+    """
+    if kind.has_secret:  # a code goes to the email address that it verifies, not to an account
         for member in members:
             is_wanted = kind.timing is Timing.URGENT or not member.has_stopped_mail
-            yield member.id, Way.DIRECT if mails and is_wanted else Way.BLOCKED
+            yield member.id, Reachability.DIRECT if can_send_email and is_wanted else Reachability.BLOCKED
         return
-    works = tx.accounts.map_reachability({member.id for member in members})
-    needs_mail = mails and (kind.audience.skips_browser or any(member.id not in works for member in members))
-    mailed = {*tx.mailboxes.list_email_readers()} if needs_mail else set()
-    invited = _list_invited(tx) if needs_mail and kind.overrides("render_for_invited") else set()
-    in_chat = tx.accounts.list_members_in_chat(works) if kind.audience.skips_browser else set()
+    # By member id: whether one of their accounts accepts messages. Members without an account are missing.
+    has_working_account = tx.accounts.map_reachability({member.id for member in members})
+    needs_mail = can_send_email and (
+        kind.audience.skips_web_only or any(member.id not in has_working_account for member in members)
+    )
+    email_readers = {*tx.mailboxes.list_email_readers()} if needs_mail else set()
+    invited_ids = _list_invited(tx) if needs_mail and kind.overrides("render_for_invited") else set()
+    chat_readers = (
+        tx.accounts.list_members_in_chat(has_working_account) if kind.audience.skips_web_only else set()
+    )
     for member in members:
-        if kind.audience.skips_browser and member.id not in mailed and member.id not in in_chat:
+        if kind.audience.skips_web_only and member.id not in email_readers and member.id not in chat_readers:
             continue
         if member.has_stopped_mail and not reads_in_chat(tx, member):
-            yield member.id, Way.BLOCKED if member.id in works else Way.NOT_HERE
-        elif member.id in works:
-            yield member.id, Way.DIRECT if works[member.id] else Way.BLOCKED
-        elif member.id in mailed:
-            yield member.id, Way.DIRECT
+            yield (
+                member.id,
+                Reachability.BLOCKED if member.id in has_working_account else Reachability.NO_ACCOUNT,
+            )
+        elif member.id in has_working_account:
+            yield member.id, Reachability.DIRECT if has_working_account[member.id] else Reachability.BLOCKED
+        elif member.id in email_readers:
+            yield member.id, Reachability.DIRECT
         else:
-            yield member.id, Way.INVITATION if member.mail and member.id in invited else Way.NOT_HERE
+            yield (
+                member.id,
+                Reachability.INVITATION
+                if member.mail and member.id in invited_ids
+                else Reachability.NO_ACCOUNT,
+            )
 
 
 def _list_invited(tx: Transaction) -> set[int]:
-    """The people whose last invitation has arrived or is on its way."""
+    """Returns the ids of the members whose latest invitation is sent or pending."""
     latest = tx.deliveries.map_latest_by_member(INVITATION_KIND)
     return {member for member, (_, state) in latest.items() if state in (PromptState.NEW, PromptState.SENT)}
 
@@ -162,7 +214,7 @@ def _list_invited(tx: Transaction) -> set[int]:
 def list_recipients(
     tx: Transaction, member_ids: Collection[int], notification: Notification | None = None
 ) -> list[Recipient]:
-    """These members as the people whom a message concerns, by id."""
+    """Loads these members, and wraps each in a `Recipient`."""
     return [Recipient(member, notification) for member in tx.people.list_by_ids(member_ids)]
 
 
@@ -170,13 +222,13 @@ def list_secretaries(tx: Transaction) -> list[Recipient]:
     return [Recipient(member) for member in tx.people.list_with_role("secretary")]
 
 
-def list_everybody(tx: Transaction) -> set[int]:
-    """The ids of everybody in the community: confirmed people, and those with an office or a seat."""
+def list_community_member_ids(tx: Transaction) -> set[int]:
+    """Returns the ids of everybody in the community: confirmed people, and those with an office or a seat."""
     return {*tx.people.list_ids_in_community()}
 
 
-def list_people_in(tx: Transaction, group_id: int) -> set[int]:
-    """The ids of a group's people. Everybody belongs to the global meeting."""
+def list_group_member_ids(tx: Transaction, group_id: int) -> set[int]:
+    """Returns the ids of a group's members. Everybody belongs to the group of the global meeting."""
     if group_id == tx.groups.plenary.id:
-        return list_everybody(tx)
-    return {held.member_id for held in tx.memberships.of_group(group_id)}
+        return list_community_member_ids(tx)
+    return {membership.member_id for membership in tx.memberships.of_group(group_id)}

@@ -36,7 +36,10 @@ _PARSERS: dict[object, Callable[[str], object]] = {
     "str": str,
     "int | None": lambda text: int(text) if text else None,
 }
-"""How to read a stored field, by its annotation. `from __future__ import annotations` makes it a string."""
+"""The parser of a stored field, by the field's annotation.
+
+The keys are strings because of `from __future__ import annotations`.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,19 +50,19 @@ class RenderContext:
     reader: Member
     l10n: Localizer
     url: str
-    """the URL of the pages"""
+    """The base URL of Plenary's web pages."""
     key: str
-    """identifies this message in the outbox"""
+    """The unique key of this message in the outbox."""
     due_at: datetime
-    """when the message was planned to go out"""
+    """When the message was planned to go out."""
     deadline: datetime
-    """the time by which the reader should act, or after which the message is no news any more"""
+    """The time by which the reader should act, or after which the message is out of date."""
     sent_at: datetime
-    """when the message was sent; now, if it is still to be sent. “Tomorrow” and tenses count from it"""
+    """When the message was sent, or now if it is unsent. “Tomorrow” and tenses are relative to this time."""
     has_mail_server: bool = True
 
     @classmethod
-    def of(
+    def from_prompt(
         cls,
         tx: Transaction,
         prompt: Prompt,
@@ -67,11 +70,19 @@ class RenderContext:
         l10n: Localizer,
         url: str = "",
         *,
-        mails: bool = True,
+        can_send_email: bool = True,
     ) -> Self:
         sent_at = prompt.sent_at or tx.now
         return cls(
-            tx, reader, l10n, url, prompt.key, prompt.due_at, prompt.deadline, sent_at, has_mail_server=mails
+            tx,
+            reader,
+            l10n,
+            url,
+            prompt.key,
+            prompt.due_at,
+            prompt.deadline,
+            sent_at,
+            has_mail_server=can_send_email,
         )
 
 
@@ -86,18 +97,21 @@ class Notification:
     __dataclass_fields__: ClassVar[dict[str, Field[Any]]]
 
     name: ClassVar[str]
-    """its name in the database, which must never change"""
+    """The kind's name in the database, which must never change."""
     topic: ClassVar[str] = gettext_noop("Notification")
-    """the title of a sent message that has no card any more"""
+    """The title that a sent message shows once it has no card left."""
     reason: ClassVar[str] = ""
-    """why the reader gets it, for an email's footer and for *Why?*. Mark it with `gettext_noop`"""
+    """Why the reader gets it, for an email's footer and the *Why?* button. Mark it with `gettext_noop`."""
     timing: ClassVar[Timing] = Timing.AT_ONCE
     audience: ClassVar[Audience] = Audience()
     redraw: ClassVar[Redraw] = Redraw.ALWAYS
     position: ClassVar[Position] = Position.MIDDLE
     to_do: ClassVar[ToDo] = ToDo.NOT_LISTED
     has_secret: ClassVar[bool] = False
-    """whether it is an email with a code, which `bot.people.code_mails` writes in place of `render`"""
+    """Whether it is an email with a secret code.
+
+    `bot.people.code_mails` builds those, in place of `render`.
+    """
 
     def __init_subclass__(cls) -> None:
         dataclass(frozen=True)(cls)
@@ -105,79 +119,109 @@ class Notification:
         if unreadable and not cls.overrides("load"):
             raise TypeError(f"{cls.__name__} must override `dump` and `load` to store {unreadable}")
 
-    # What it says.
+    # Content.
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """The current card; None if there is nothing left to say. An unsent message is then skipped."""
+        """Returns the current card, or None if there is nothing left to say.
+
+        An unsent message is then skipped.
+        """
         return None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        """What a sent message shows once `render` returns None. Without a card it shows only its topic.
+        """Returns the card that a sent message shows once `render` returns None.
 
-        A reminder keeps its words: see `mark_overtaken`.
+        If this returns None too, the message shows only its topic. A reminder keeps its text: see
+        `mark_outdated`.
         """
         return None
 
     def name_topic(self, ctx: RenderContext) -> str:
+        """Returns `topic` in the reader's language. Override it to name the subject too."""
         return ctx.l10n.words(self.topic)
 
     def explain(self, ctx: RenderContext) -> Text | None:
+        """Returns the sentence that says why the reader gets the message; None if the kind has no
+        `reason`.
+        """
         return ctx.l10n.text(self.reason) if self.reason else None
 
     @property
     def asks_reader(self) -> bool:
-        """Whether this message asks its reader to act, although its kind only informs others."""
+        """Whether this particular message asks its reader to act, although its kind usually only informs."""
         return False
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
-        """When the reader's work is due. That may be before the deadline, if late work is still accepted."""
+        """Returns when the reader's work is due.
+
+        That can be before the deadline, if late work is accepted.
+        """
         return deadline
 
-    # What is different in an email.
+    # Differences in an email.
 
     def adapt_for_mail(self, ctx: RenderContext, card: Card) -> Card:
-        """An email has a subject, and more room."""
+        """Returns the card as an email should show it. An email has a subject line, and more space."""
         return card
 
     def render_for_invited(self, ctx: RenderContext) -> Card | None:
-        """The email for people who were invited and never came. They only get kinds that override this.
+        """Returns the email for people who were invited and have never signed in.
 
-        `ctx.url` is then the link of a fresh invitation, which leads on to the path that is appended.
+        They only get the kinds that override this method. `ctx.url` is then the link of a fresh invitation,
+        which leads on to any path that is appended to it.
         """
         return None
 
-    def list_events(self, ctx: RenderContext) -> Sequence[Event]:
-        """The events that it is about. A calendar invitation that is due for one is attached."""
+    def list_calendar_events(self, ctx: RenderContext) -> Sequence[Event]:
+        """Returns the events that it is about.
+
+        If a calendar invitation is due for one, the email includes it.
+        """
         return ()
 
     def find_writer(self, tx: Transaction) -> Member | None:
-        """The member whose words it passes on, and who gets the replies. Such a kind is sent at once."""
+        """Returns the member whose text the message passes on, if any. Replies to the email go to them.
+
+        Such a kind is sent at once.
+        """
         return None
 
-    # Who gets it.
+    # Recipients.
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
-        """The groups whose channels show the same. The people in these channels get no private message."""
+        """Returns the ids of the groups whose channels show the same content.
+
+        The people in these channels get no private message.
+        """
         return ()
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
-        """The members who get it at any hour right now, such as those in a running meeting."""
+        """Returns the ids of the members whose working hours do not apply now, such as those in a meeting."""
         return ()
 
     def note_delivery(self, tx: Transaction) -> None:
-        """Runs when a chat or the mail server has accepted the message, but not if only a page shows it."""
+        """Called when a chat or the email server has accepted the message, but not if only a page
+        shows it.
+        """
 
-    # How it is stored.
+    # Queuing and storage.
 
     def send(self, tx: Transaction, to: Iterable[int], *, key: str, deadline: datetime | None = None) -> None:
-        """Queues it for those of these members whom it is for. Nobody gets the same `key` twice."""
+        """Queues the message for those of the members in `to` who should get it (see `choose_audience`).
+
+        Nobody gets the same `key` twice. `deadline` defaults to now.
+        """
         subject_id, _ = self.dump()
         audience = choose_audience(tx, type(self), list_recipients(tx, {*to}), subject_id)
-        readers = (recipient.member.id for recipient, way in audience if way.is_planned)
-        prompts = [self.to_prompt(join_key(key, one), one, tx.now, deadline or tx.now) for one in readers]
+        reader_ids = (recipient.member.id for recipient, reachability in audience if reachability.is_planned)
+        prompts = [
+            self.to_prompt(join_key(key, reader_id), reader_id, tx.now, deadline or tx.now)
+            for reader_id in reader_ids
+        ]
         if tx.deliveries.plan(prompts):
+            # Other messages about the subject may show who was notified, so they may need a redraw.
             tx.drawings.note_notification(subject_id)
 
     def to_prompt(self, key: str, reader_id: int | None, due_at: datetime, deadline: datetime) -> Prompt:
@@ -189,7 +233,7 @@ class Notification:
         return cls.load(prompt.subject_id, prompt.data)
 
     def dump(self) -> tuple[int, str]:
-        """The subject's id, and the other fields joined by colons.
+        """Returns the subject's id (0 for a kind without fields), and the other fields joined by colons.
 
         A kind with another format overrides this and `load`. Stored formats must never change.
         """
@@ -201,25 +245,27 @@ class Notification:
         """The opposite of `dump`. A field that may be stored empty must be `str` or `int | None`."""
         declared = fields(cls)
         others = declared[1:]
+        # The last field may contain colons. Missing fields are read as "".
         texts = data.split(":", len(others) - 1) + [""] * len(others)
         values = [_PARSERS[field.type](text) for field, text in zip(others, texts, strict=False)]
+        # The slice drops the subject's id for a kind without fields.
         return cls(*[subject_id, *values][: len(declared)])
 
-    # What the outbox and the planner ask about a kind.
+    # Properties of the kind, for the outbox and the planner.
 
     @classmethod
     def list_names(cls) -> tuple[str, ...]:
-        """The names under which its messages are stored."""
+        """Returns the names under which the messages of this kind are stored."""
         return (cls.name,)
 
     @classmethod
     def is_question(cls) -> bool:
-        """Whether the message waits for an answer. Such a kind needs `render_expired`."""
+        """Whether the message expects an answer. Such a kind must override `render_expired`."""
         return cls.to_do is not ToDo.NOT_LISTED
 
     @classmethod
     def overrides(cls, method: str) -> bool:
-        """Whether the kind has its own version of an optional method."""
+        """Whether the kind overrides this method, that is, whether several classes in its MRO define it."""
         return sum(method in vars(base) for base in cls.__mro__) > 1
 
 

@@ -13,19 +13,23 @@ class Timing(Enum):
 
     AT_ONCE = auto()
     URGENT = auto()
-    """before everything else, because its reader has just asked for it, as with a link to sign in"""
+    """Before everything else, because the reader has just asked for it, such as a sign-in link."""
     PUNCTUAL = auto()
-    """a reminder at its exact time, which is never moved into the reader's working hours"""
+    """At its exact time. Such a reminder is never moved into the reader's working hours."""
     IN_WORKING_HOURS = auto()
-    """in its reader's working hours, in one message with everything else that is due then"""
+    """In the reader's working hours, in one message with everything else that is due then."""
     ALONE_IN_WORKING_HOURS = auto()
-    """in working hours, as a message of its own"""
+    """In working hours, as a message of its own."""
     VOTE_REQUEST = auto()
-    """in working hours, before other messages. If it is skipped, it can be planned again"""
+    """In working hours, before other messages. If it is skipped, it can be planned again."""
     AFTER_CORRECTIONS = auto()
-    """in working hours, and never before some minutes for further changes have passed; see `ChangeNotice`"""
+    """In working hours, after waiting some minutes for further changes; see `ChangeNotice`."""
     UNLESS_WEEK_IS_FULL = auto()
-    """in working hours, but from Friday it can wait until Monday; see `bot.prompts.full_weeks`"""
+    """In working hours.
+
+    From Friday on, it waits until Monday if the reader has had several messages that week. See
+    `bot.prompts.full_weeks`.
+    """
 
     @property
     def waits_for_working_hours(self) -> bool:
@@ -38,7 +42,7 @@ class IfAway(Enum):
     SEND = auto()
     SKIP = auto()
     HOLD = auto()
-    """they get it when they are back. This suits a message that is planned only once"""
+    """They get it when they are back. This suits a message that is planned only once."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,29 +50,32 @@ class Audience:
     """Narrows down the people whom a message concerns. `choose_audience` applies it."""
 
     right: Action = Action.SEE
-    """what the reader must be allowed whenever the message is rendered. `Action.HELP` means anybody"""
+    """The permission that the reader needs whenever the message is rendered. `Action.HELP` means anybody."""
     if_away: IfAway = IfAway.SEND
     is_optional: bool = False
-    """whether it is left out for people who have asked for fewer messages"""
-    skips_browser: bool = False
-    """whether it is left out for people with neither chat nor email, because the pages show them the same"""
+    """Whether people who have asked for fewer messages are left out."""
+    skips_web_only: bool = False
+    """Whether people with neither chat nor email are left out, because the web pages show them the same."""
 
 
 class Redraw(Enum):
-    """How a sent message follows later changes."""
+    """Which later changes cause a sent message to be edited."""
 
     ALWAYS = auto()
     BUTTONS_ONLY = auto()
-    """it reports a moment and keeps its words. It must not quote a member's text, which can be withdrawn"""
+    """The message reports a moment, so its text stays as it was sent.
+
+    It must not quote a member's text, because that can be withdrawn.
+    """
     REMOVED_WORDS_ONLY = auto()
-    """it is about the past, and need only follow words that are removed or edited"""
+    """The message is about the past, and only needs to change if text that it shows is removed or edited."""
 
 
 class Position(Enum):
     """Where a card goes if one message has several."""
 
     FIRST = auto()
-    """it also becomes the subject of an email"""
+    """The first card also provides the subject line of an email."""
     MIDDLE = auto()
     LAST = auto()
 
@@ -79,4 +86,4 @@ class ToDo(Enum):
     NOT_LISTED = auto()
     LISTED = auto()
     ON_DESK = auto()
-    """listed, except for a secretary whose desk shows the same task"""
+    """Listed, except for a secretary whose desk (the secretariat's task list) shows the same task."""

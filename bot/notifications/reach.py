@@ -1,4 +1,4 @@
-"""Whom a vote, a poll or an announcement would reach, and the sentence that says so in its preview."""
+"""Works out whom a vote, a poll or an announcement would reach, and describes that for its preview."""
 
 from __future__ import annotations
 
@@ -11,80 +11,104 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.daytime import choose_send_time
 from bot.domain.prompts.prompts import find_time_after_pause
 from bot.facts.channels import list_members_outside_channels
-from bot.notifications.audience import Way, choose_audience, list_recipients
+from bot.notifications.audience import Reachability, choose_audience, list_recipients
 from bot.notifications.notification import Notification
 from bot.notifications.reminder import Reminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, Style, Text, join_sentences
 
-MOST_NAMED = 8
+MAX_NAMES_SHOWN = 8
 
 
 @dataclass(frozen=True, slots=True)
 class Reach:
-    """How a message would get to the people whom it concerns. Each person is in at most one part."""
+    """How a message would get to the people whom it concerns.
+
+    Each person is in at most one of `channel_reader_ids`, `arrival_times` and `unreached`.
+    """
 
     at: datetime
-    """when it is sent"""
+    """When the message is sent."""
     channel_names: Sequence[str]
-    """empty for a channel whose name we do not know, or must not show"""
-    in_channels: Collection[int]
-    """the members who only see it in a channel"""
-    arrivals: Mapping[int, datetime]
-    """the members who get a message, each with its time"""
+    """The names of the channels that show it. A name is "" if it is unknown or must not be shown."""
+    channel_reader_ids: Collection[int]
+    """The members who only see it in a channel."""
+    arrival_times: Mapping[int, datetime]
+    """When the private message arrives, by the id of each member who gets one."""
     unreached: Sequence[Member]
     has_newcomers: bool
-    """whether some of the unreached lack only an account or an invitation"""
+    """Whether some of the `unreached` lack only an account or an invitation."""
     always_names_channels: bool = False
-    """whether the preview names the channels even if nobody depends on them"""
+    """Whether the preview names the channels even if `channel_reader_ids` is empty."""
 
     @property
-    def delays(self) -> list[datetime]:
-        """The times of the messages that wait for their readers' hours."""
-        return [arrival for arrival in self.arrivals.values() if arrival > self.at]
+    def delayed_times(self) -> list[datetime]:
+        """The arrival times of the messages that wait for their readers' working hours."""
+        return [arrival for arrival in self.arrival_times.values() if arrival > self.at]
 
 
 def find_reach(
     tx: Transaction,
     kind: type[Notification],
-    people: Collection[int],
+    member_ids: Collection[int],
     group_id: int | None,
     *,
     deadline: datetime,
-    mails: bool,
+    can_send_email: bool,
     sender_id: int | None = None,
     awake: Collection[int] = (),
 ) -> Reach:
-    """`group_id` names the group whose channels show it, if any.
+    """Works out who would get a message of this kind if it were sent now, and when.
 
-    The sender gets no message. People who are `awake` get theirs at any hour.
+    `group_id` is the group whose channels show it, if any. The sender gets no message. The members in `awake`
+    get theirs at any hour.
     """
-    outside = {*people} if group_id is None else list_members_outside_channels(tx, group_id, people)
-    addressed = (outside if kind.overrides("list_channel_groups") else {*people}) - {sender_id}
-    audience = choose_audience(tx, kind, list_recipients(tx, addressed), mails=mails)
+    outside_channels = (
+        {*member_ids} if group_id is None else list_members_outside_channels(tx, group_id, member_ids)
+    )
+    # Some kinds send no private message to the people who see the same in a channel.
+    recipient_ids = (outside_channels if kind.overrides("list_channel_groups") else {*member_ids}) - {
+        sender_id
+    }
+    audience = choose_audience(tx, kind, list_recipients(tx, recipient_ids), can_send_email=can_send_email)
 
     def find_arrival(member: Member) -> datetime:
         if not kind.timing.waits_for_working_hours:
             return tx.now
         paused_until = member.snoozed_until if issubclass(kind, Reminder) else None
-        wanted = find_time_after_pause(paused_until, deadline, tx.now)
-        return wanted if member.id in awake else choose_send_time(wanted, deadline, member.zone, member.hours)
+        wanted_at = find_time_after_pause(paused_until, deadline, tx.now)
+        return (
+            wanted_at
+            if member.id in awake
+            else choose_send_time(wanted_at, deadline, member.zone, member.hours)
+        )
 
-    arrivals = {one.member.id: find_arrival(one.member) for one, way in audience if way.arrives}
-    missed = [(one.member, way) for one, way in audience if not way.arrives and one.member.id in outside]
+    arrivals = {
+        recipient.member.id: find_arrival(recipient.member)
+        for recipient, reachability in audience
+        if reachability.is_reachable
+    }
+    missed = [
+        (recipient.member, reachability)
+        for recipient, reachability in audience
+        if not reachability.is_reachable and recipient.member.id in outside_channels
+    ]
     return Reach(
         at=tx.now,
-        channel_names=[] if group_id is None else name_channels(tx, group_id, sender_id),
-        in_channels={*people} - outside - arrivals.keys(),
-        arrivals=arrivals,
+        channel_names=[] if group_id is None else list_channel_names(tx, group_id, sender_id),
+        channel_reader_ids={*member_ids} - outside_channels - arrivals.keys(),
+        arrival_times=arrivals,
         unreached=[member for member, _ in missed],
-        has_newcomers=any(way is Way.NOT_HERE and not member.has_stopped_mail for member, way in missed),
+        has_newcomers=any(
+            reachability is Reachability.NO_ACCOUNT and not member.has_stopped_mail
+            for member, reachability in missed
+        ),
     )
 
 
-def name_channels(tx: Transaction, group_id: int, reader_id: int | None) -> list[str]:
-    """The names of a group's channels. Only the people in a private channel learn its name."""
+def list_channel_names(tx: Transaction, group_id: int, reader_id: int | None) -> list[str]:
+    """Returns the names of a group's channels, with "" for a private channel that the reader is not in."""
     readers = () if reader_id is None else (reader_id,)
     names = []
     for channel in tx.rosters.list_channels(group_id):
@@ -93,19 +117,23 @@ def name_channels(tx: Transaction, group_id: int, reader_id: int | None) -> list
     return names
 
 
-def render_reach(reach: Reach, l10n: Localizer, zone: str, *, has_names: bool = True) -> Text | None:
-    """Such as “18 see it in #general. 6 get a message, tomorrow from 08:00 UTC”, and whom it misses."""
+def render_reach(reach: Reach, l10n: Localizer, zone: str, *, shows_names: bool = True) -> Text | None:
+    """Returns a muted paragraph about who gets the message and who does not; None if there is nothing to say.
+
+    For example: “18 people will see it in #general. 6 people will be notified now.” Without `shows_names`,
+    the people who cannot be reached are only counted.
+    """
     sentences = join_sentences(
-        _say_channels(reach, l10n),
-        *_say_messages(reach, l10n, zone),
-        _name_unreached(reach, l10n) if has_names else _count_unreached(reach, l10n),
+        _describe_channels(reach, l10n),
+        *_describe_private_messages(reach, l10n, zone),
+        _name_unreached(reach, l10n) if shows_names else _count_unreached(reach, l10n),
     )
     return l10n.paragraph(*sentences, style=Style.MUTED) if sentences else None
 
 
-def _say_channels(reach: Reach, l10n: Localizer) -> Spans:
+def _describe_channels(reach: Reach, l10n: Localizer) -> Spans:
     names = ", ".join(dict.fromkeys(name or l10n.words("a channel") for name in reach.channel_names))
-    if count := len(reach.in_channels):
+    if count := len(reach.channel_reader_ids):
         return l10n.count(
             "{count} person will see it in {channels}.",
             "{count} people will see it in {channels}.",
@@ -117,23 +145,23 @@ def _say_channels(reach: Reach, l10n: Localizer) -> Spans:
     return ()
 
 
-def _say_messages(reach: Reach, l10n: Localizer, zone: str) -> Iterator[Spans]:
-    delays = reach.delays
-    if at_once := len(reach.arrivals) - len(delays):
+def _describe_private_messages(reach: Reach, l10n: Localizer, zone: str) -> Iterator[Spans]:
+    delayed_times = reach.delayed_times
+    if immediate_count := len(reach.arrival_times) - len(delayed_times):
         yield l10n.count(
-            "{count} person will be notified now.", "{count} people will be notified now.", at_once
+            "{count} person will be notified now.", "{count} people will be notified now.", immediate_count
         )
-    if delays:
-        start = _write_start(min(delays), reach.at, l10n, zone)
+    if delayed_times:
+        start = _format_start(min(delayed_times), reach.at, l10n, zone)
         yield l10n.count(
             "{count} person will be notified {start}.",
             "{count} people will be notified {start}.",
-            len(delays),
+            len(delayed_times),
             start=start,
         )
 
 
-def _write_start(start: datetime, now: datetime, l10n: Localizer, zone: str) -> str:
+def _format_start(start: datetime, now: datetime, l10n: Localizer, zone: str) -> str:
     local = to_local(start, zone)
     today = to_local(now, zone).date()
     hour = l10n.hour(local, zone)
@@ -147,7 +175,7 @@ def _write_start(start: datetime, now: datetime, l10n: Localizer, zone: str) -> 
 def _name_unreached(reach: Reach, l10n: Localizer) -> Spans:
     if not reach.unreached:
         return ()
-    named = [member.name for member in reach.unreached[:MOST_NAMED]]
+    named = [member.name for member in reach.unreached[:MAX_NAMES_SHOWN]]
     return l10n.say("{names} cannot be reached.", names=l10n.join_some(named, len(reach.unreached)))
 
 

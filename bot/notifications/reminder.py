@@ -20,14 +20,14 @@ from bot.notifications.options import Timing, ToDo
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 
-History = Mapping[int, Sequence[datetime]]
-"""When members got reminders about a deadline, oldest first."""
+ReminderHistory = Mapping[int, Sequence[datetime]]
+"""By member id, the times at which they got reminders about one deadline, oldest first."""
 
-AS_SECRETARY = gettext_noop(
+SECRETARY_REASON = gettext_noop(
     "You are receiving this because you are a member of the secretariat, which follows up "
     "on outstanding items."
 )
-"""Why a secretary gets a reminder."""
+"""The `reason` of a reminder that goes to the secretariat."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,7 +37,7 @@ class PlanningContext:
     tx: Transaction
     deadline: Deadline
     rule: PromptRule
-    history: History
+    history: ReminderHistory
 
 
 class Reminder(Notification):
@@ -47,24 +47,30 @@ class Reminder(Notification):
     to_do = ToDo.LISTED
 
     whom: ClassVar[str]
-    """the only word that a rule's `whom` may have, such as `leads`. It selects nobody: `recipients` does"""
+    """The only value that the community file allows for `whom` in a rule of this kind, such as `leads`.
+
+    It does not select the readers: `recipients` does that.
+    """
     label: ClassVar[str] = ""
-    """its name under *What Plenary will do* on a meeting's page; without one it is not listed there"""
+    """Its name under *What Plenary will do* on a meeting's page. Without a label, it is not listed there."""
     asks_nothing: ClassVar[bool] = False
-    """whether it only informs. It is then on nobody's to-do list"""
+    """Whether it only informs. It is then on nobody's to-do list."""
     has_start: ClassVar[bool] = False
-    """whether its subject has a start, as a vote has. A rule can then send it at the start or half-way"""
-    opening: ClassVar[type[Notification] | None] = None
-    """the kind that is sent at that start instead, with the same fields. No pause of reminders stops it"""
+    """Whether its subject has a start, as a vote does. A rule can then send it at the start or half-way."""
+    opening_kind: ClassVar[type[Notification] | None] = None
+    """The kind that is sent in its place at the subject's start, with the same fields.
+
+    Readers get it even if they have paused their reminders.
+    """
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterable[Deadline]:
-        """Its current deadlines, each with its subject, such as the start of each coming meeting."""
+        """Returns the current deadlines, each with its subject, such as the start of each coming meeting."""
         raise NotImplementedError
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
-        """The people whom it still concerns. Every planning asks again."""
+        """Returns the people whom the reminder still concerns. The planner calls this on every run."""
         raise NotImplementedError
 
     @classmethod
@@ -74,7 +80,10 @@ class Reminder(Notification):
 
     @classmethod
     def build_channel_key(cls, tx: Transaction, deadline: Deadline) -> str:
-        """Override it to post the last reminder in the channels of the global meeting too, under this key."""
+        """Returns the key of a channel message that goes with the last reminder.
+
+        If a kind overrides this, that message is posted in the channels of the global meeting.
+        """
         raise NotImplementedError
 
     @classmethod
@@ -83,17 +92,21 @@ class Reminder(Notification):
         return deadline.at == meeting.starts_at
 
     @classmethod
-    def name_question(cls) -> str:
-        """Of several due reminders that ask the same question, a message shows only the latest."""
+    def get_question_key(cls) -> str:
+        """Returns a key that is equal for kinds that ask the same question.
+
+        If several such reminders are due, a message shows only the latest.
+        """
         return cls.name
 
     @classmethod
     def is_switched_on(cls, tx: Transaction) -> bool:
+        """Whether the community file has a rule for this kind."""
         return any(rule.about == cls.name for rule in tx.community.prompts)
 
     @classmethod
     def list_names(cls) -> tuple[str, ...]:
-        return (cls.name, cls.opening.name) if cls.opening else (cls.name,)
+        return (cls.name, cls.opening_kind.name) if cls.opening_kind else (cls.name,)
 
     @classmethod
     def is_question(cls) -> bool:

@@ -16,7 +16,7 @@ from bot.domain.spelling import hash_text
 from bot.domain.votes.votes import VoteState
 from bot.facts.changes import Facts, find_outdated_facts
 from bot.facts.prompts import NEWS_LIFETIME, list_secretary_ids
-from bot.notifications.audience import list_everybody
+from bot.notifications.audience import list_community_member_ids
 from bot.notifications.changes import ChangeNotice
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Position, Redraw
@@ -61,7 +61,7 @@ class CommunityRulesChanged(ChangeNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        changed = find_outdated_facts(self.heard, _collect_facts(tx.community))
+        changed = find_outdated_facts(self.previous_facts, _collect_facts(tx.community))
         votes = list(_render_votes(tx, changed, l10n))
         if votes:
             votes.append(l10n.text("Votes that are already open will keep their current rules.", Style.MUTED))
@@ -128,7 +128,9 @@ def follow_new_rules(tx: Transaction, before: Community) -> None:
     facts = _collect_facts(tx.community)
     known = _collect_facts(before)
     heard = {name: known.get(name, value) for name, value in facts.items()}  # a new profile changes no rule
-    CommunityRulesChanged.send_change(tx, 0, heard, facts, list_everybody(tx), tx.now + NEWS_LIFETIME)
+    CommunityRulesChanged.send_change(
+        tx, 0, heard, facts, list_community_member_ids(tx), tx.now + NEWS_LIFETIME
+    )
 
 
 def _update_drafts(tx: Transaction, before: Community) -> None:

@@ -10,8 +10,8 @@ from itertools import islice
 from bot.domain.people.people import Member
 from bot.domain.prompts import prompts as rules
 from bot.meetings.sign_up_reminders import SignUpReminder
-from bot.notifications.audience import Recipient, find_return
-from bot.notifications.reminder import History
+from bot.notifications.audience import Recipient, find_return_from_absence
+from bot.notifications.reminder import ReminderHistory
 from bot.ports import Transaction
 from bot.prompts.planning import (
     TOGETHER,
@@ -62,9 +62,9 @@ def _forecast_schedule(
     rule = schedule.rule
     deadline = schedule.deadline
 
-    def list_own_times(sent: History) -> Iterator[tuple[Recipient, tuple[rules.SendTime, ...]]]:
+    def list_own_times(sent: ReminderHistory) -> Iterator[tuple[Recipient, tuple[rules.SendTime, ...]]]:
         audience = list_audience(tx, schedule, sent, at=deadline.at, mails=mails)
-        reached = (one for one, way in audience if way.arrives and reader in (None, one.member.id))
+        reached = (one for one, way in audience if way.is_reachable and reader in (None, one.member.id))
         return schedule_readers(tx, schedule, reached)
 
     def list_coming(recipient: Recipient, times: tuple[rules.SendTime, ...]) -> Iterator[ForecastPrompt]:
@@ -96,12 +96,12 @@ def _list_deliveries(
     tx: Transaction,
     schedule: Schedule,
     times: tuple[rules.SendTime, ...],
-    history: History,
+    history: ReminderHistory,
     recipient: Recipient,
 ) -> Iterator[tuple[rules.SendTime, datetime]]:
     """A reader's coming reminders, each with the time at which it arrives."""
     member = recipient.member
-    start = find_return(schedule.kind, member, tx.now) or tx.now
+    start = find_return_from_absence(schedule.kind, member, tx.now) or tx.now
     delayed: list[datetime] = []
     for time in _list_left(start, schedule, times, history, recipient):
         due = max(time.at, start)
@@ -118,7 +118,7 @@ def _list_left(
     start: datetime,
     schedule: Schedule,
     times: tuple[rules.SendTime, ...],
-    history: History,
+    history: ReminderHistory,
     recipient: Recipient,
 ) -> list[rules.SendTime]:
     """The latest time before `start` and those after it, unless something was sent for them."""

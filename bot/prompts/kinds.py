@@ -79,7 +79,7 @@ def render_prompt(
     """The current card of a message; None if there is nothing left to say to this reader."""
     if not may_read(tx, prompt, member):
         return None
-    ctx = RenderContext.of(tx, prompt, member, l10n, url, mails=mails)
+    ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url, can_send_email=mails)
     return _render_unless_gone(partial(load_notification(prompt).render, ctx))
 
 
@@ -97,7 +97,7 @@ def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer)
     unnamed = l10n.words("Notification")
     if not may_read(tx, prompt, member):
         return unnamed
-    ctx = RenderContext.of(tx, prompt, member, l10n)
+    ctx = RenderContext.from_prompt(tx, prompt, member, l10n)
     return render_or_default(lambda: load_notification(prompt).name_topic(ctx), unnamed)
 
 
@@ -107,7 +107,7 @@ def render_afterwards(
     """What an old message shows once it has nothing left to ask; None if its kind has no such card."""
     if not may_read(tx, prompt, member):
         return None
-    ctx = RenderContext.of(tx, prompt, member, l10n, url)
+    ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
     return render_or_default(
         partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx)), None
     )
@@ -116,7 +116,9 @@ def render_afterwards(
 def adapt_for_mail(
     tx: Transaction, prompt: Prompt, member: Member, card: Card, l10n: Localizer, url: str
 ) -> Card:
-    return load_notification(prompt).adapt_for_mail(RenderContext.of(tx, prompt, member, l10n, url), card)
+    return load_notification(prompt).adapt_for_mail(
+        RenderContext.from_prompt(tx, prompt, member, l10n, url), card
+    )
 
 
 def join_cards(cards: Sequence[tuple[Prompt, Card]], l10n: Localizer, answered: Sequence[Card] = ()) -> Card:
@@ -143,7 +145,7 @@ def identify_part(prompt: Prompt) -> Hashable:
     reminder = ASKING.get(prompt.kind)
     if reminder is None:
         return prompt.key
-    return reminder.name_question(), prompt.subject_id, prompt.data, prompt.deadline
+    return reminder.get_question_key(), prompt.subject_id, prompt.data, prompt.deadline
 
 
 def list_duties(

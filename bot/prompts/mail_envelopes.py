@@ -41,7 +41,9 @@ def prepare_mail(
 
 def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer) -> Envelope:
     community = choose_name(tx.community.names, l10n.language)
-    explained = (load_notification(one).explain(RenderContext.of(tx, one, member, l10n)) for one in prompts)
+    explained = (
+        load_notification(one).explain(RenderContext.from_prompt(tx, one, member, l10n)) for one in prompts
+    )
     reasons = [reason for reason in explained if reason] or [_explain_membership(tx, member, community, l10n)]
     writers = (load_notification(prompt).find_writer(tx) for prompt in prompts)
     writer = next(filter(None, writers), None)
@@ -119,8 +121,8 @@ def _list_uids(
     uids: set[str] = set()
     for prompt in prompts:
         if prompt.kind not in REMINDERS:
-            ctx = RenderContext.of(tx, prompt, member, l10n, url)
-            uids.update(event.uid for event in load_notification(prompt).list_events(ctx))
+            ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
+            uids.update(event.uid for event in load_notification(prompt).list_calendar_events(ctx))
     return uids
 
 

@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.facts.addresses import find_private_address
 from bot.facts.people import describe_member
-from bot.notifications.audience import list_reached, list_recipients
+from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts import kinds
 from bot.views import Card, Element, Several, Strong, Style, Text
@@ -40,7 +40,9 @@ def select_arriving(ctx: Context, prompts: Sequence[Prompt]) -> list[Prompt]:
         if prompt.member_id is not None:
             readers.setdefault(prompt.kind, set()).add(prompt.member_id)
     reached = {
-        name: list_reached(ctx.tx, kinds.KINDS[name], list_recipients(ctx.tx, ids), mails=ctx.can_send_email)
+        name: list_reached_ids(
+            ctx.tx, kinds.KINDS[name], list_recipients(ctx.tx, ids), can_send_email=ctx.can_send_email
+        )
         for name, ids in readers.items()
     }
     return [prompt for prompt in prompts if prompt.member_id in reached.get(prompt.kind, ())]

@@ -14,7 +14,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import build_timetable
 from bot.facts.routine import find_notice, is_step_automatic
 from bot.meetings.announcements import SessionStartReminder
-from bot.notifications.audience import list_reached
+from bot.notifications.audience import list_reached_ids
 from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -71,8 +71,8 @@ def _forecast(tx: Transaction, schedule: Schedule, *, mails: bool) -> Iterator[S
     for time in (time for time in times if time.at > tx.now):
         asked = (one for one in concerned if one.since <= time.at)
         needing = (one for one in asked if time in list_needed(schedule, times, ignored[one.member.id]))
-        readers = list_reached(
-            tx, schedule.kind, needing, schedule.deadline.subject_id, at=time.at, mails=mails
+        readers = list_reached_ids(
+            tx, schedule.kind, needing, schedule.deadline.subject_id, at=time.at, can_send_email=mails
         )
         for reader in readers:
             ignored[reader].append(time.at)

@@ -12,7 +12,7 @@ from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Unit, Vote
 from bot.facts import votes as facts
 from bot.facts.prompts import NEWS_LIFETIME
-from bot.notifications.audience import Recipient, list_people_in, list_recipients
+from bot.notifications.audience import Recipient, list_group_member_ids, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway
 from bot.notifications.reminder import PlanningContext, Reminder
@@ -47,7 +47,7 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
         vote = facts.read_vote(tx, ctx.deadline.subject_id)
-        people = list_people_in(tx, vote.group_id) - {facts.find_opener_id(tx, vote)}
+        people = list_group_member_ids(tx, vote.group_id) - {facts.find_opener_id(tx, vote)}
         people -= list_told(tx, vote.id)
         if not people:
             return []

@@ -12,7 +12,7 @@ from bot.domain.votes.votes import Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
 from bot.facts.prompts import NEWS_LIFETIME
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.notifications.notification import Notification
 from bot.ports import Transaction
 from bot.votes.cards.consensus_notices import ConsensusCallOpened
@@ -64,7 +64,7 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
 
     Somebody who has voted before their request was sent has no such message.
     """
-    people = list_people_in(tx, vote.group_id)
+    people = list_group_member_ids(tx, vote.group_id)
     by_mail = {*tx.mailboxes.list_email_readers()}
     readers = people & by_mail
     if vote.rule.body != Body.PLENARY:

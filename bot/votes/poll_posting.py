@@ -68,11 +68,11 @@ def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
         people,
         group.id,
         deadline=poll.closes_at,
-        mails=ctx.can_send_email,
+        can_send_email=ctx.can_send_email,
         sender_id=poll.asker_id,
     )
     where = render_reach(reach, ctx.l10n, ctx.member.zone)
-    if not reach.arrivals:
+    if not reach.arrival_times:
         _preview_poll(ctx, poll, where or _say_seen_without_messages(ctx, poll))
         return
     check_daily_limit(ctx)

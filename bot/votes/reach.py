@@ -12,8 +12,8 @@ from bot.domain.votes.votes import Unit, Vote
 from bot.facts.channels import list_members_outside_channels
 from bot.facts.prompts import NEWS_LIFETIME
 from bot.facts.votes import list_asked_member_ids
-from bot.notifications.audience import list_people_in
-from bot.notifications.reach import Reach, find_reach, name_channels, render_reach
+from bot.notifications.audience import list_group_member_ids
+from bot.notifications.reach import Reach, find_reach, list_channel_names, render_reach
 from bot.notifications.reminder import Reminder
 from bot.ports import Transaction
 from bot.views import Text
@@ -49,17 +49,18 @@ def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = Non
     """
     tx = ctx.tx
     asked = list_asked_member_ids(tx, vote, units)
-    others = list_people_in(tx, vote.group_id) - asked
+    others = list_group_member_ids(tx, vote.group_id) - asked
     requests = _find_requests(ctx, vote, asked)
     notices = _find_notices(ctx, vote, others)
-    timely_notices = {reader: at for reader, at in notices.arrivals.items() if at < vote.closes_at}
-    arrivals = {**requests.arrivals, **timely_notices}
+    timely_notices = {reader: at for reader, at in notices.arrival_times.items() if at < vote.closes_at}
+    arrivals = {**requests.arrival_times, **timely_notices}
     without_message = (asked | others) - arrivals.keys()
     return replace(
         requests,
-        channel_names=name_channels(tx, vote.group_id, ctx.member.id),
-        in_channels=without_message - list_members_outside_channels(tx, vote.group_id, without_message),
-        arrivals=arrivals,
+        channel_names=list_channel_names(tx, vote.group_id, ctx.member.id),
+        channel_reader_ids=without_message
+        - list_members_outside_channels(tx, vote.group_id, without_message),
+        arrival_times=arrivals,
         unreached=[*requests.unreached, *notices.unreached],
         has_newcomers=requests.has_newcomers or notices.has_newcomers,
         always_names_channels=True,
@@ -75,7 +76,7 @@ def _find_requests(ctx: Context, vote: Vote, asked: set[int]) -> Reach:
         asked if is_sent else (),
         vote.group_id,
         deadline=vote.closes_at,
-        mails=ctx.can_send_email,
+        can_send_email=ctx.can_send_email,
         sender_id=find_minutes_sender(ctx.tx, vote),
         awake=list_sitting(ctx.tx, vote.meeting_id),
     )
@@ -89,7 +90,7 @@ def _find_notices(ctx: Context, vote: Vote, others: set[int]) -> Reach:
         others if is_sent else (),
         vote.group_id,
         deadline=vote.closes_at + NEWS_LIFETIME,
-        mails=ctx.can_send_email,
+        can_send_email=ctx.can_send_email,
         sender_id=ctx.member.id,
     )
 

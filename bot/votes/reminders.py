@@ -133,7 +133,7 @@ class VoteReminder(BallotRequest, Reminder):
     name = "vote"
     whom = "voters"
     has_start = True
-    opening = VoteOpened
+    opening_kind = VoteOpened
     to_do = ToDo.NOT_LISTED  # the list finds open votes without their messages
 
     @classmethod

@@ -28,7 +28,7 @@ def note_previews() -> Iterator[list[Preview]]:
     previews: list[Preview] = []
     kinds: set[type[Notification]] = set()
     choose_audience = reach.choose_audience
-    say_messages = reach._say_messages
+    say_messages = reach._describe_private_messages
 
     def choose(tx: Any, kind: type[Notification], *details: Any, **options: Any) -> Any:
         kinds.add(kind)
@@ -40,7 +40,7 @@ def note_previews() -> Iterator[list[Preview]]:
         kinds.clear()
         return sentences
 
-    with patch.multiple(reach, choose_audience=choose, _say_messages=say):
+    with patch.multiple(reach, choose_audience=choose, _describe_private_messages=say):
         yield previews
 
 

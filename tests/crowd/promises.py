@@ -82,7 +82,7 @@ class Promises:
 
     def _compare(self, promise: _Promise) -> Iterator[tuple[str, str]]:
         now = self._world.now
-        arrivals = promise.preview.reach.arrivals
+        arrivals = promise.preview.reach.arrival_times
         served = self._list_readers(promise, _SERVED)
         for member_id, arrival in arrivals.items():
             if now > arrival + LATE and member_id not in served:

@@ -101,7 +101,7 @@ def _asked_whether_same(office: Office) -> list[Prompt]:
 
 
 def _card(tx: Transaction, prompt: Prompt) -> Card:
-    ctx = RenderContext.of(tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"))
+    ctx = RenderContext.from_prompt(tx, prompt, tx.people.find_by_name("sol")[0], WORDS("en"))
     card = SamePersonSuspected.from_prompt(prompt).render(ctx)
     assert card
     return card

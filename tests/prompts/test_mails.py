@@ -16,7 +16,7 @@ from tests.rigs.office import WORDS, find_group
 
 
 def render(tx: Transaction, prompt: Prompt, reader: int) -> Card | None:
-    ctx = RenderContext.of(tx, prompt, tx.people.member(reader), WORDS("en"))
+    ctx = RenderContext.from_prompt(tx, prompt, tx.people.member(reader), WORDS("en"))
     return load_notification(prompt).render(ctx)
 
 
@@ -64,7 +64,7 @@ def test_only_a_lead_reads_that_they_lead_the_group(bot: Prompted) -> None:
     prompt = Prompt("", "news", bot.do(find_group).id, bot.now, bot.now, "", 0)
 
     def explain(tx: Transaction, reader: int) -> str:
-        ctx = RenderContext.of(tx, prompt, tx.people.member(reader), WORDS("en"))
+        ctx = RenderContext.from_prompt(tx, prompt, tx.people.member(reader), WORDS("en"))
         return plain(expect(load_notification(prompt).explain(ctx)).spans)
 
     said = bot.do(lambda tx: [explain(tx, reader) for reader in readers])

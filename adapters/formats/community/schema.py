@@ -241,7 +241,7 @@ class PromptShape(Entry):
             )
         if self.at and not kind.has_start:
             yield Fault(f"`{self.about}` has no start time to count from", "write `before`", ("at",))
-        if Milestone.OPENING in self.at and not (kind.opening or kind.asks_nothing):
+        if Milestone.OPENING in self.at and not (kind.opening_kind or kind.asks_nothing):
             yield Fault(f"`{self.about}` has no opening to announce", "write `at: [half-way]`", ("at",))
         if self.then and whom != _LEADS:
             yield Fault(f"prompts about `{self.about}` go to {whom} only", "remove it", ("then",))

@@ -27,7 +27,7 @@ from bot.elections.cards.elections import (
 )
 from bot.elections.cards.seats import explain_missing_rights, name_seats
 from bot.facts import elections as facts
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, Redraw, Timing, ToDo
 from bot.phrases import Localizer, gettext_noop
@@ -56,7 +56,9 @@ def _list_urgent_readers(tx: Transaction, election_id: int) -> Collection[int]:
     election = expect(tx.elections.get(election_id))
     is_now = election.office and election.closes_at <= election.called_at + IMMEDIATE_NOMINATION_PERIOD
     has_come = election.item_id and election.closes_at <= tx.now
-    return set(list_people_in(tx, facts.find_voting_group(tx, election).id)) if is_now or has_come else ()
+    return (
+        set(list_group_member_ids(tx, facts.find_voting_group(tx, election).id)) if is_now or has_come else ()
+    )
 
 
 class ElectionNotice(Notification):
@@ -87,7 +89,7 @@ class ElectionCalled(Notification):
 
     name = "election-called"
     timing = Timing.IN_WORKING_HOURS
-    audience = Audience(skips_browser=True)
+    audience = Audience(skips_web_only=True)
 
     election_id: int
 

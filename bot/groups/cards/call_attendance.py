@@ -7,14 +7,14 @@ from collections.abc import Collection
 from bot.domain.groups.calls import Call
 from bot.facts.calls import is_for_everybody
 from bot.groups.cards.calls import name_call
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Style
 
 
 def count_expected(tx: Transaction, call: Call, l10n: Localizer) -> str:
-    people = list_people_in(tx, call.group_id)
+    people = list_group_member_ids(tx, call.group_id)
     expected = len(people - tx.calls.list_absent(call))
     if is_for_everybody(tx, call.group_id):
         return l10n.count_words(
@@ -37,7 +37,7 @@ def render_expected(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bo
     """Apologies go to those who run the group, so only they see the names."""
     if not is_host:
         return l10n.text("Only the leads and the secretariat can see who cannot attend.", Style.MUTED)
-    people = list_people_in(tx, call.group_id)
+    people = list_group_member_ids(tx, call.group_id)
     absent = people & tx.calls.list_absent(call)
     return l10n.fields(
         (

@@ -51,7 +51,7 @@ class CallPlanned(calls.CallNotification):
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return _render_old_news(ctx, self.call_id)
 
-    def list_events(self, ctx: RenderContext) -> list[Event]:
+    def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         return _list_coming_events(ctx, self.call_id)
 
     @classmethod
@@ -95,13 +95,13 @@ class CallChanged(CallChangeNotice):
         call = ctx.tx.calls.get(self.subject_id)
         if call is None or call.ends_at <= ctx.tx.now or self._is_overtaken(ctx, call.series_id):
             return None
-        outdated = find_outdated_facts(self.heard, list_call_facts(call))
+        outdated = find_outdated_facts(self.previous_facts, list_call_facts(call))
         return _render_changed(ctx, call, outdated) if outdated else None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return calls.render_outcome(ctx, self.subject_id)
 
-    def list_events(self, ctx: RenderContext) -> list[Event]:
+    def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         return calls.list_events(ctx, self.subject_id)
 
 
@@ -114,7 +114,7 @@ class CallSeriesChanged(CallChangeNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         series = tx.calls.get_series(self.subject_id)
-        outdated = find_outdated_facts(self.heard, list_series_facts(series)) if series else {}
+        outdated = find_outdated_facts(self.previous_facts, list_series_facts(series)) if series else {}
         if series is None or not outdated or self._is_overtaken(ctx, series.id):
             return None
         if series.ended_at and ("ended" in outdated or not call_series.list_coming(tx, series)):
@@ -134,7 +134,7 @@ class CallSeriesChanged(CallChangeNotice):
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return _render_old_news(ctx, self.subject_id)
 
-    def list_events(self, ctx: RenderContext) -> list[Event]:
+    def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         return _list_coming_events(ctx, self.subject_id)
 
 

@@ -17,9 +17,9 @@ from bot.facts.calls import is_for_everybody, list_call_group_ids
 from bot.facts.groups import list_lead_ids
 from bot.groups.cards import call_names
 from bot.groups.cards.call_names import write_title
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.notifications.notification import Notification, RenderContext
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import IN_PLACE_FIELD, Args
@@ -48,7 +48,7 @@ def name_dated_call(tx: Transaction, call: Call, zone: str, l10n: Localizer) -> 
 
 def _list_zones(tx: Transaction, group_id: int, reader: Member | None) -> set[str]:
     """The zone of one reader, or those of a group's people for its channels."""
-    readers = [reader] if reader else tx.people.list_by_ids(list_people_in(tx, group_id))
+    readers = [reader] if reader else tx.people.list_by_ids(list_group_member_ids(tx, group_id))
     return {member.zone for member in readers}
 
 
@@ -214,7 +214,7 @@ def render_start(
     about = " · ".join(filter(None, (omit_title(tx, call).topic, call.place)))
     topic = l10n.paragraph(about) if about else None
     if not call.is_live(tx.now):
-        return mark_overtaken(l10n.card(title, topic), say_fate(call, tx.now, l10n, has_moved=True))
+        return mark_outdated(l10n.card(title, topic), say_fate(call, tx.now, l10n, has_moved=True))
     is_there = reader is not None and tx.calls.is_present(call.id, reader.id)
     here = l10n.button("I am here", "in call", str(call.id))
     offered = [offer_joining(call, l10n)]

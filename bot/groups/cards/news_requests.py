@@ -23,7 +23,7 @@ from bot.groups.reminders import find_report_due_time
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -129,7 +129,7 @@ def offer_asking(group: Group, l10n: Localizer) -> Button:
 def mark_request_over(ctx: RenderContext, request: Card | None) -> Card:
     """Adds who has answered, or that nobody needs to. `request` is None if its reader has left."""
     card = request or ctx.l10n.card(ctx.l10n.words("Update request"))
-    return mark_overtaken(
+    return mark_outdated(
         card, _explain_end(ctx).spans, write_update_button(ctx.tx, ctx.reader, None, ctx.l10n)
     )
 

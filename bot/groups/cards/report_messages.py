@@ -32,7 +32,7 @@ from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.notifications.audience import Recipient
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -99,16 +99,16 @@ class ReportReminder(GroupLeadReminder):
             "You no longer need to send this report, because the meeting or the group has changed."
         )
         if meeting is None:
-            return mark_overtaken(l10n.card(self.name_topic(ctx)), changed)
+            return mark_outdated(l10n.card(self.name_topic(ctx)), changed)
         card = l10n.card(
             _name_deadline(ctx, group, meeting), _describe_draft(tx, group, meeting, ctx.sent_at, l10n)
         )
         if meeting.dropped_at:
-            return mark_overtaken(
+            return mark_outdated(
                 card, l10n.say("{meeting} has been cancelled, so no report is needed.", meeting=meeting)
             )
         if meeting.starts_at <= tx.now:
-            return mark_overtaken(card, l10n.say("This report was not submitted before the meeting started."))
+            return mark_outdated(card, l10n.say("This report was not submitted before the meeting started."))
         if list_acting_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(
             tx, meeting
         ):
@@ -118,8 +118,8 @@ class ReportReminder(GroupLeadReminder):
                 at=meeting.starts_at,
             )
             finish = l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
-            return mark_overtaken(card, moved, finish)
-        return mark_overtaken(card, changed)
+            return mark_outdated(card, moved, finish)
+        return mark_outdated(card, changed)
 
     def name_topic(self, ctx: RenderContext) -> str:
         return ctx.l10n.words("{group}’s report", group=ctx.tx.groups.get(self.group_id))

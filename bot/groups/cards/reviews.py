@@ -13,7 +13,7 @@ from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.groups import list_acting_roles, read_group_lifecycle
 from bot.groups.reminders import GroupLeadReminder, list_active_groups
 from bot.notifications.notification import RenderContext
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text
@@ -42,7 +42,7 @@ class GroupMandateReminder(GroupLeadReminder):
             else l10n.say("The group is no longer active.")
         )
         show = l10n.button("View mandate", "mandate", group.slug)
-        return mark_overtaken(self.render_words(ctx, group, mandate), fate, show)
+        return mark_outdated(self.render_words(ctx, group, mandate), fate, show)
 
     def explain(self, ctx: RenderContext) -> Text:
         return ctx.l10n.text(

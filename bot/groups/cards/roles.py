@@ -19,8 +19,8 @@ from bot.groups.reminders import list_active_groups
 from bot.notifications.audience import Recipient, list_secretaries
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, ToDo
-from bot.notifications.overtaken import mark_overtaken
-from bot.notifications.reminder import AS_SECRETARY, PlanningContext, Reminder
+from bot.notifications.overtaken import mark_outdated
+from bot.notifications.reminder import SECRETARY_REASON, PlanningContext, Reminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Strong, Style, Text
@@ -30,7 +30,7 @@ class VacantRoleReminder(Reminder):
     """Tells the secretariat before a meeting that a group has no lead or no focal point."""
 
     name = "role-vacant"
-    reason = AS_SECRETARY
+    reason = SECRETARY_REASON
     audience = Audience(right=Action.ADMINISTER, if_away=IfAway.SKIP)
     to_do = ToDo.ON_DESK
     whom = "secretary"
@@ -78,7 +78,7 @@ class VacantRoleReminder(Reminder):
             else l10n.say("There are no longer any vacant roles.")
         )
         card = l10n.card(l10n.words("Vacant role in {group}", group=group))
-        return mark_overtaken(card, fate, l10n.button("View group", "show", group.slug))
+        return mark_outdated(card, fate, l10n.button("View group", "show", group.slug))
 
 
 class OrganisationUnrepresented(GroupOrganisationNotice):

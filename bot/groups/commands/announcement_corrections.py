@@ -71,7 +71,7 @@ def correct_announcement(ctx: Context) -> Reply:
         return ctx.show(l10n.words("There is no one left to notify about the correction"), about, read)
     reach = _find_reach(ctx, readers, is_urgent=ctx.has_chosen_variant)
     times = render_reach(reach, l10n, ctx.member.zone)
-    if reach.delays and not ctx.has_confirmed:
+    if reach.delayed_times and not ctx.has_confirmed:
         title = l10n.words("Send the correction?")
         ctx.confirm(title, about, times, yes=l10n.words("Send"), variant=l10n.words("Send to everyone now"))
     send_correction(ctx.tx, update, readers, is_urgent=ctx.has_chosen_variant)
@@ -81,5 +81,5 @@ def correct_announcement(ctx: Context) -> Reply:
 def _find_reach(ctx: Context, readers: set[int], *, is_urgent: bool) -> Reach:
     deadline = choose_deadline(ctx.now, is_urgent=is_urgent)
     return find_reach(
-        ctx.tx, AnnouncementCorrected, readers, None, deadline=deadline, mails=ctx.can_send_email
+        ctx.tx, AnnouncementCorrected, readers, None, deadline=deadline, can_send_email=ctx.can_send_email
     )

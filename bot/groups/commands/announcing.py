@@ -16,7 +16,7 @@ from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.spelling import fold_text
 from bot.groups.announcing import find_announcement_reach, post_announcement
 from bot.groups.commands.new_update import show_posted
-from bot.notifications.audience import list_people_in
+from bot.notifications.audience import list_group_member_ids
 from bot.notifications.reach import render_reach
 from bot.requests import Reply
 from bot.views import Form, Text
@@ -126,7 +126,7 @@ def announce(ctx: Context) -> Reply:
 def _ask_first(ctx: Context, group: Group, text: str) -> None:
     l10n = ctx.l10n
     reach = find_announcement_reach(ctx, group)
-    size = len(list_people_in(ctx.tx, group.id))
+    size = len(list_group_member_ids(ctx.tx, group.id))
     if group.kind is GroupKind.PLENARY:
         title = l10n.count_words("Send this to {count} member?", "Send this to all {count} members?", size)
     else:
@@ -143,7 +143,7 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
         render_reach(reach, l10n, ctx.member.zone),
         _explain_newcomers(ctx) if reach.has_newcomers else None,
         yes=l10n.words("Send"),
-        variant=l10n.words("Send to everyone now") if reach.delays else "",
+        variant=l10n.words("Send to everyone now") if reach.delayed_times else "",
     )
 
 

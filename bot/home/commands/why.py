@@ -120,7 +120,7 @@ def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
     kind = ASKING.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
     notification = (kind or KINDS[prompt.kind]).from_prompt(prompt)
-    reason = notification.explain(RenderContext.of(ctx.tx, prompt, ctx.member, ctx.l10n))
+    reason = notification.explain(RenderContext.from_prompt(ctx.tx, prompt, ctx.member, ctx.l10n))
     if reason is None:
         return [ctx.l10n.text("This message was a notification about someone’s activity, not a reminder.")]
     if rule is None:

@@ -23,7 +23,7 @@ from bot.meetings.cards.whereabouts import name_place
 from bot.meetings.online import can_join_online
 from bot.minutes.cards.decisions import label_with_outcome, name_outcome
 from bot.minutes.cards.item_names import name_item
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Moment, Strong, Style, Text, join_sentences, link_button
@@ -149,7 +149,7 @@ def render_session(
         see_agenda,
     )
     fate = say_session_fate(tx, meeting, session, l10n, has_moved=has_moved)
-    return mark_overtaken(card, fate, see_agenda) if fate else card
+    return mark_outdated(card, fate, see_agenda) if fate else card
 
 
 def _find_number(tx: Transaction, session: Session) -> int:

@@ -12,7 +12,7 @@ from bot.facts.to_do import has_owner
 from bot.notifications.audience import Recipient
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
-from bot.notifications.overtaken import mark_overtaken
+from bot.notifications.overtaken import mark_outdated
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
@@ -72,14 +72,12 @@ class OwnActionMessage(Notification):
             return None
         card = _render_own_action(ctx, action)
         if ctx.sent_at < action.due_at <= tx.now:
-            return mark_overtaken(card, ctx.l10n.say("The deadline has passed."), *card.buttons)
+            return mark_outdated(card, ctx.l10n.say("The deadline has passed."), *card.buttons)
         return card
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         action = ctx.tx.actions.get_including_withdrawn(self.action_id)
-        return (
-            mark_overtaken(_render_own_action(ctx, action), _say_fate(action, ctx.l10n)) if action else None
-        )
+        return mark_outdated(_render_own_action(ctx, action), _say_fate(action, ctx.l10n)) if action else None
 
 
 def _render_own_action(ctx: RenderContext, action: ActionPoint) -> Card:

@@ -63,8 +63,10 @@ def remind_of_poll(ctx: Context) -> Reply:
     poll = _find_poll(ctx)
     people = _list_silent(ctx, poll)
     show = ctx.button("View poll", "answers", str(poll.id), "own")
-    reach = find_reach(ctx.tx, PollReminder, people, None, deadline=poll.closes_at, mails=ctx.can_send_email)
-    if not (people if poll.anonymous else reach.arrivals):
+    reach = find_reach(
+        ctx.tx, PollReminder, people, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
+    )
+    if not (people if poll.anonymous else reach.arrival_times):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already answered, has paused reminders or will "
             "receive the poll soon."
@@ -117,11 +119,17 @@ def remind_of_vote(ctx: Context) -> Reply:
     people = {expect(reminder.member_id) for reminder in reminders}
     awake = list_in_session(ctx.tx, vote.id)
     reach = find_reach(
-        ctx.tx, VoteReminder, people, None, deadline=vote.closes_at, mails=ctx.can_send_email, awake=awake
+        ctx.tx,
+        VoteReminder,
+        people,
+        None,
+        deadline=vote.closes_at,
+        can_send_email=ctx.can_send_email,
+        awake=awake,
     )
     is_secret = vote.rule.secrecy is not Secrecy.OPEN
     details = ctx.button("Details", "vote", str(vote.id))
-    if not (people if is_secret else reach.arrivals):
+    if not (people if is_secret else reach.arrival_times):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already voted, was notified in the last 24 hours or "
             "will be notified soon."
@@ -140,7 +148,7 @@ def _say_readers(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
             "Everyone who can be reached will receive one reminder, outside their quiet hours. "
             "You will not see their names."
         )
-    return render_reach(reach, ctx.l10n, ctx.member.zone, has_names=False)
+    return render_reach(reach, ctx.l10n, ctx.member.zone, shows_names=False)
 
 
 def _confirm(ctx: Context, question: Text, readers: Text | None, quotes: str = "") -> None:

@@ -115,7 +115,9 @@ def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
     if label := _NAMES.get(one.about, kind.label):
         return ctx.l10n.words(label)
     prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.data, one.member.id)
-    return kind.from_prompt(prompt).name_topic(RenderContext.of(ctx.tx, prompt, one.member, ctx.l10n))
+    return kind.from_prompt(prompt).name_topic(
+        RenderContext.from_prompt(ctx.tx, prompt, one.member, ctx.l10n)
+    )
 
 
 def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:

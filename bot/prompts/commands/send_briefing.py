@@ -14,7 +14,7 @@ from bot.meetings.audience import write_stamp
 from bot.meetings.briefing import BriefingCopy, ScheduledBriefing, list_briefed
 from bot.meetings.cards.briefing_message import render_briefing
 from bot.meetings.meeting_choice import MEETING, find_coming_meeting
-from bot.notifications.audience import list_reached, list_recipients
+from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.prompts import previews
 from bot.prompts.upcoming import count_audience
 from bot.requests import Reply
@@ -51,7 +51,7 @@ def brief(ctx: Context) -> Reply:
         briefed = list_recipients(tx, list_briefed(tx, meeting))
         readers = {
             ctx.member.id,
-            *list_reached(tx, ScheduledBriefing, briefed, meeting.id, mails=ctx.can_send_email),
+            *list_reached_ids(tx, ScheduledBriefing, briefed, meeting.id, can_send_email=ctx.can_send_email),
         }
         audience = count_audience(len(readers), channels, ctx.l10n)
         message = previews.Message(render_briefing(tx, meeting, ctx.l10n), ())

@@ -98,7 +98,7 @@ def _count_recipients(ctx: Context, proposal: Proposal | None) -> int:
     secretaries, because reading them is their job.
     """
     if proposal and proposal.reach:
-        return len(proposal.reach.arrivals.keys() - {ctx.member.id})
+        return len(proposal.reach.arrival_times.keys() - {ctx.member.id})
     readers = {prompt.member_id for prompt in _list_queued_messages(ctx)} - {None, ctx.member.id}
     if len(readers) >= MANY_RECIPIENTS:
         readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}

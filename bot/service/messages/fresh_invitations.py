@@ -68,7 +68,7 @@ def build_fresh_invitation(
     code, link = make_link(url)
     cards = []
     for due_prompt in sorted(prompts, key=_rank_card):
-        ctx = RenderContext.of(tx, due_prompt, member, l10n, f"{link}&to=")
+        ctx = RenderContext.from_prompt(tx, due_prompt, member, l10n, f"{link}&to=")
         cards.append(load_notification(due_prompt).render_for_invited(ctx))
     expires_at = tx.now + INVITATION_LIFETIME
     card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], expires_at, l10n)

@@ -46,7 +46,7 @@ class VoteResult(ResultNotice):
 
     name = "result"
     timing = Timing.UNLESS_WEEK_IS_FULL
-    audience = Audience(is_optional=True, skips_browser=True)
+    audience = Audience(is_optional=True, skips_web_only=True)
 
     def explain(self, ctx: RenderContext) -> Text:
         vote = read_vote(ctx.tx, self.vote_id)

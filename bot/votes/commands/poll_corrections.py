@@ -11,7 +11,7 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.facts.groups import list_polled_ids
-from bot.notifications.audience import list_reached, list_recipients
+from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.notifications.reach import find_reach, render_reach
 from bot.ports.outgoing import PromptState
 from bot.requests import Reply
@@ -50,7 +50,9 @@ def _prepare_correction(ctx: Context, poll: QuickPoll) -> tuple[PollCorrected, s
     outdated = {reader for reader, at in mail_times.items() if at <= edit_times[-1]}
     asked = list_polled_ids(tx, tx.groups.get(expect(poll.group_id)))
     untold = (outdated & asked) - _list_told(ctx, correction)
-    return correction, list_reached(tx, PollCorrected, list_recipients(tx, untold), mails=ctx.can_send_email)
+    return correction, list_reached_ids(
+        tx, PollCorrected, list_recipients(tx, untold), can_send_email=ctx.can_send_email
+    )
 
 
 def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
@@ -82,7 +84,7 @@ def correct_poll(ctx: Context) -> Reply:
     if not readers:
         return ctx.show(ctx.l10n.words("There is no one left to notify about the correction"), show)
     reach = find_reach(
-        ctx.tx, PollCorrected, readers, None, deadline=poll.closes_at, mails=ctx.can_send_email
+        ctx.tx, PollCorrected, readers, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
     )
     key = Key.POLL.of(poll.id, "corrected", correction.edits)
     correction.send(ctx.tx, readers, key=key, deadline=poll.closes_at)

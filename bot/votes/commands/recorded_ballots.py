@@ -25,7 +25,7 @@ from bot.domain.votes.rolls import as_unit
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import NO_VOTER_ID, Ballot, Unit, Vote, VoteState
 from bot.facts.votes import find_counting_ballot, find_voting_unit, lock_vote
-from bot.notifications.audience import Recipient, list_reached
+from bot.notifications.audience import Recipient, list_reached_ids
 from bot.notifications.notification import Notification
 from bot.requests import Args, Reply
 from bot.views import Form, Style, Text
@@ -168,7 +168,7 @@ def _enter_in_room(ctx: Context, vote: Vote, unit: Unit) -> Reply:
 def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
     """Says whether the member gets the notice."""
     voters = [Recipient(member) for member in _list_voters(ctx, vote, unit)]
-    if list_reached(ctx.tx, BallotEntered, voters, mails=ctx.can_send_email):
+    if list_reached_ids(ctx.tx, BallotEntered, voters, can_send_email=ctx.can_send_email):
         return ctx.l10n.text("{person} will be notified and can change this ballot.", person=unit.name)
     return ctx.l10n.text(
         "{person} cannot be notified. Read out the ballot you entered so that they can check it.",
