@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Hashable
 
 from bot.sending.bounded_dict import BoundedDict
-from bot.sending.buckets import Bucket, Rate
+from bot.sending.buckets import Rate, TokenBucket
 
 REMEMBERED = 20_000
 
@@ -27,12 +27,12 @@ class Limiter:
     ) -> None:
         self._rate = rate
         self._clock = clock
-        self._buckets = BoundedDict[Hashable, Bucket](remembered)
+        self._buckets = BoundedDict[Hashable, TokenBucket](remembered)
 
     def take(self, key: Hashable) -> float:
         """Takes a token and returns 0; if there is none, returns the seconds until the next."""
         now = self._clock()
-        bucket = self._buckets[key] = self._buckets.get(key) or Bucket(self._rate)
+        bucket = self._buckets[key] = self._buckets.get(key) or TokenBucket(self._rate)
         if not (wait := bucket.find_wait(now)):
             bucket.take(now)
         return wait

@@ -22,7 +22,7 @@ from bot.ports import Transaction
 from bot.ports.messenger import Connection
 from bot.ports.people import Installation, Tenant
 from bot.requests import ConversationKey
-from bot.sending.sender import mark_cut
+from bot.sending.sender import mark_connection_broken
 
 REMOVED = "the app was removed there"
 
@@ -66,7 +66,7 @@ def record_removal(tx: Transaction, connection: Connection, at: datetime) -> Non
     if installation is None or not installation.token or at <= installation.installed_at:
         return
     tx.installations.save(replace(installation, token=""))
-    mark_cut(tx, connection, REMOVED)
+    mark_connection_broken(tx, connection, REMOVED)
     tenant = tx.tenants.get(*connection)
     about = {"platform": connection[0].value, "key": connection[1]}
     tx.log.append("workspace-removed", Key.TENANT.of(tenant.id if tenant else 0), about)

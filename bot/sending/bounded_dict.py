@@ -9,11 +9,11 @@ T = TypeVar("T")
 
 
 class BoundedDict(dict[K, T]):
-    """Keeps the `most` entries that were set last."""
+    """Keeps the `max_size` entries that were set most recently. Reading an entry does not refresh it."""
 
-    def __init__(self, most: int) -> None:
+    def __init__(self, max_size: int) -> None:
         super().__init__()
-        self._most = most
+        self._most = max_size
 
     def __setitem__(self, key: K, value: T) -> None:
         self.pop(key, None)

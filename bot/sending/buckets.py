@@ -1,4 +1,4 @@
-"""The token bucket that limits both the requests that we take and the messages that we send."""
+"""A token bucket, for rate-limiting both incoming requests and outgoing messages."""
 
 from __future__ import annotations
 
@@ -15,20 +15,23 @@ class Rate:
 
 
 @dataclass(slots=True)
-class Bucket:
-    """Had `tokens` at the time `since`; by default it is full. Times are seconds of a monotonic clock."""
+class TokenBucket:
+    """Had `tokens` at the time `updated_at`, and has refilled at `rate` since. By default it is full.
+
+    Times are seconds of a monotonic clock.
+    """
 
     rate: Rate
     tokens: float = 0.0
-    since: float = -math.inf
+    updated_at: float = -math.inf
 
     def count_tokens(self, now: float) -> float:
-        return min(self.rate.burst, self.tokens + (now - self.since) * self.rate.per_second)
+        return min(self.rate.burst, self.tokens + (now - self.updated_at) * self.rate.per_second)
 
     def find_wait(self, now: float, needed: int = 1) -> float:
-        """Seconds until it has the `needed` tokens."""
+        """Returns the seconds until the bucket has the `needed` tokens; 0 if it has them now."""
         return max(0.0, (needed - self.count_tokens(now)) / self.rate.per_second)
 
     def take(self, now: float) -> None:
-        """Takes a token. If there is none, later calls wait longer."""
-        self.tokens, self.since = self.count_tokens(now) - 1, now
+        """Takes a token. If there is none, the count goes negative, so later calls wait longer."""
+        self.tokens, self.updated_at = self.count_tokens(now) - 1, now

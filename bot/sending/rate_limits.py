@@ -1,6 +1,8 @@
-"""The limits of platforms: token buckets per tenant and method, and per conversation.
+"""The platforms' rate limits, and the token buckets that keep outgoing calls within them.
 
-Only one sender at a time uses a connection, so that the counts in its memory are complete.
+A tenant is one Slack workspace or Teams tenant, and a `Connection` is the pair (platform, tenant key). Each
+connection has one bucket for posts, one for edits, and one for each conversation. Only one replica at a time
+sends through a connection, so the counts in its memory are complete.
 """
 
 from __future__ import annotations
@@ -9,92 +11,101 @@ from bot.domain.people.people import Platform
 from bot.ports import EMAIL_TENANT, Address
 from bot.ports.messenger import Connection, MessengerCall
 from bot.sending.bounded_dict import BoundedDict
-from bot.sending.buckets import Bucket, Rate
+from bot.sending.buckets import Rate, TokenBucket
 
-_KEPT = 10_000
-"""Most buckets to keep. The least recently used one is full again anyway."""
+_MAX_BUCKETS = 10_000
+"""Dropping the least recently used bucket is harmless, because it is full again by then."""
 
 
 # Posts and edits have separate rates, so that they do not wait for each other. In a workspace, Slack
 # allows several hundred `chat.postMessage` and 50 `chat.update` per minute. Teams allows 30 calls per second
 # in a tenant. We use less, because answers to people need some too.
-TENANT = {
+TENANT_POST_RATES = {
     Platform.SLACK: Rate(burst=10, per_second=4.5),
     Platform.TEAMS: Rate(burst=5, per_second=15),
     Platform.WEB: Rate(burst=1e6, per_second=1e6),
 }
 """Posts in all conversations of a tenant."""
-EDITS = {
+TENANT_EDIT_RATES = {
     Platform.SLACK: Rate(burst=5, per_second=0.75),
     Platform.TEAMS: Rate(burst=5, per_second=10),
     Platform.WEB: Rate(burst=1e6, per_second=1e6),
 }
 """Edits in all conversations of a tenant."""
-BY_MAIL = Rate(burst=10, per_second=0.5), Rate(burst=5, per_second=1 / 60)
-"""For the whole mail server (some accept only 30 messages per minute), and for one recipient."""
+EMAIL_RATES = Rate(burst=10, per_second=0.5), Rate(burst=5, per_second=1 / 60)
+"""The rate of the whole email server (some accept only 30 messages per minute), and that of one recipient."""
 # Slack allows one post per second in a channel, and limits edits only for the whole workspace. Teams allows 7
 # calls per second and 1,800 per hour in a conversation, including edits.
-CONVERSATION = {
+CONVERSATION_RATES = {
     Platform.SLACK: Rate(burst=1, per_second=1),
     Platform.TEAMS: Rate(burst=5, per_second=0.49),
     Platform.WEB: Rate(burst=1e6, per_second=1e6),
 }
 # Per minute, Slack allows 100 `conversations.members` and 50 `conversations.info`, which is at most every
 # second call. In Teams these calls count towards the tenant's limit, like messages.
-ROSTERS = {
+ROSTER_RATES = {
     Platform.SLACK: Rate(burst=20, per_second=0.8),
     Platform.TEAMS: Rate(burst=4, per_second=2),
 }
 """Calls that read the members of a tenant's channels."""
-KEPT_FOR_POSTS = 2
-"""Calls in a conversation that edits leave for posts."""
+TOKENS_RESERVED_FOR_POSTS = 2
+"""An edit must leave this many tokens in its conversation's bucket."""
 
-_ANY = Rate(burst=1, per_second=1)
-"""For any other platform."""
+_DEFAULT_RATE = Rate(burst=1, per_second=1)
+"""The rate of a platform that is not listed above."""
 
 
-class Budgets:
-    """Counts the calls that are still allowed. The caller gives times as seconds of a monotonic clock."""
+class CallBudgets:
+    """Counts the calls that the rate limits still allow. All times are seconds of a monotonic clock."""
 
     def __init__(self) -> None:
-        self._buckets = BoundedDict[tuple[str, ...], Bucket](_KEPT)
+        # The key is (platform, tenant, call) for a tenant, and (platform, tenant, "", id) for a conversation.
+        self._buckets = BoundedDict[tuple[str, ...], TokenBucket](_MAX_BUCKETS)
+        # When each pause ends. The key is (platform, tenant), or (platform, tenant, call) for one kind of
+        # call.
         self._paused: dict[tuple[str, ...], float] = {}
+        # By connection, the time until which another replica may have used up its budget.
         self._empty_at: dict[tuple[str, ...], float] = {}
 
-    def take_over(self, connection: Connection, idle: float, now: float) -> None:
-        """Takes a connection over. Another sender may have used up its budget until `idle` seconds ago.
+    def take_over(self, connection: Connection, idle_seconds: float, now: float) -> None:
+        """Resets a connection's buckets after another replica has used it until `idle_seconds` ago.
 
-        The first message in a conversation is let through anyway: it does no harm, and a reader may be
-        waiting.
+        That replica may have emptied them, so they refill from that time on. The first message in a
+        conversation is let through anyway: it does no harm, and a reader may be waiting.
         """
-        self._empty_at[connection] = now - idle
+        self._empty_at[connection] = now - idle_seconds
         for key in [key for key in self._buckets if key[:2] == connection]:
             del self._buckets[key]
 
-    def count_free(
+    def count_allowed_calls(
         self, connection: Connection, now: float, call: MessengerCall = "post"
     ) -> tuple[int, float]:
-        """How many calls of this kind the tenant allows now, and the seconds until there is one."""
-        bucket = self._find_bucket((*connection, call), _find_rates(connection, call)[0])
+        """Returns how many calls of this kind the tenant allows now, and the seconds until it allows one."""
+        bucket = self._get_or_create_bucket((*connection, call), _find_rates(connection, call)[0])
         wait = max(self._find_pause(connection, call, now), bucket.find_wait(now))
         return (0 if wait else int(bucket.count_tokens(now))), wait
 
     def take(
-        self, address: Address, now: float, call: MessengerCall = "post", *, awaited: bool = False
+        self, address: Address, now: float, call: MessengerCall = "post", *, is_awaited: bool = False
     ) -> float:
-        """Takes one call and returns 0, or returns the seconds to wait.
+        """Counts one call and returns 0 if the limits allow it. Otherwise returns the seconds to wait.
 
-        An `awaited` message does not wait for its conversation, which then has a longer pause afterwards.
+        A message that its reader is waiting for (`is_awaited`) ignores the conversation's limit. Later
+        messages in that conversation then wait longer.
         """
-        tenant = address.connection
-        place = address.conversation.id or (address.person.user if address.person else "")
-        tenant_rate, conversation_rate = _find_rates(tenant, call)
-        buckets = [self._find_bucket((*tenant, call), tenant_rate)]
-        wait = max(self._find_pause(tenant, call, now), buckets[0].find_wait(now))
+        connection = address.connection
+        conversation_id = address.conversation.id or (address.person.user if address.person else "")
+        tenant_rate, conversation_rate = _find_rates(connection, call)
+        buckets = [self._get_or_create_bucket((*connection, call), tenant_rate)]
+        wait = max(self._find_pause(connection, call, now), buckets[0].find_wait(now))
         if conversation_rate:
-            buckets.append(self._find_bucket((*tenant, "", place), conversation_rate, tokens=1))
-            if not awaited:
-                wait = max(wait, buckets[1].find_wait(now, 1 + (KEPT_FOR_POSTS if call == "edit" else 0)))
+            buckets.append(
+                self._get_or_create_bucket((*connection, "", conversation_id), conversation_rate, tokens=1)
+            )
+            if not is_awaited:
+                wait = max(
+                    wait, buckets[1].find_wait(now, 1 + (TOKENS_RESERVED_FOR_POSTS if call == "edit" else 0))
+                )
         if not wait:
             for bucket in buckets:
                 bucket.take(now)
@@ -103,32 +114,36 @@ class Budgets:
     def pause(
         self, connection: Connection, seconds: float, now: float, call: MessengerCall | None = None
     ) -> None:
-        """Waits because the platform asked for it, with this kind of call or with all."""
-        paused = (*connection, *((call,) if call else ()))
-        self._paused[paused] = max(self._paused.get(paused, 0.0), now + seconds)
+        """Blocks one kind of call, or all calls if `call` is None, because the platform has asked for a
+        pause.
+        """
+        key = (*connection, *((call,) if call else ()))
+        self._paused[key] = max(self._paused.get(key, 0.0), now + seconds)
 
     def _find_pause(self, connection: Connection, call: MessengerCall, now: float) -> float:
-        """Seconds until the platform accepts this kind of call again."""
-        return max(
-            *(self._paused.get(paused, 0.0) - now for paused in (connection, (*connection, call))), 0.0
-        )
+        """Returns the seconds until the platform accepts this kind of call again; 0 if it is not paused."""
+        return max(*(self._paused.get(key, 0.0) - now for key in (connection, (*connection, call))), 0.0)
 
-    def _find_bucket(self, key: tuple[str, ...], rate: Rate, tokens: int = 0) -> Bucket:
-        """A new bucket had `tokens` when its connection was last used by another sender."""
+    def _get_or_create_bucket(self, key: tuple[str, ...], rate: Rate, tokens: int = 0) -> TokenBucket:
+        """A new bucket is full, except after `take_over`: then it had `tokens` when the other replica
+        stopped.
+        """
         since = self._empty_at.get(key[:2], float("-inf"))
-        bucket = self._buckets[key] = self._buckets.get(key) or Bucket(rate, tokens, since)
+        bucket = self._buckets[key] = self._buckets.get(key) or TokenBucket(rate, tokens, since)
         return bucket
 
 
 def find_roster_rate(connection: Connection) -> Rate:
-    return ROSTERS.get(connection[0], _ANY)
+    return ROSTER_RATES.get(connection[0], _DEFAULT_RATE)
 
 
 def _find_rates(connection: Connection, call: MessengerCall) -> tuple[Rate, Rate | None]:
-    """The rates of a tenant and of one of its conversations, if it counts there."""
+    """Returns the tenant's rate and the rate of one conversation, which is None if this call has none."""
     platform, key = connection
     if key == EMAIL_TENANT:
-        return BY_MAIL
+        return EMAIL_RATES
     if call == "post":
-        return TENANT.get(platform, _ANY), CONVERSATION.get(platform, _ANY)
-    return EDITS.get(platform, _ANY), None if platform is Platform.SLACK else CONVERSATION.get(platform)
+        return TENANT_POST_RATES.get(platform, _DEFAULT_RATE), CONVERSATION_RATES.get(platform, _DEFAULT_RATE)
+    return TENANT_EDIT_RATES.get(
+        platform, _DEFAULT_RATE
+    ), None if platform is Platform.SLACK else CONVERSATION_RATES.get(platform)

@@ -1,4 +1,4 @@
-"""Background work waits for a busy store, and only warns if the store stays busy."""
+"""Lets background work retry while the database is busy, and logs only a warning if it stays busy."""
 
 from __future__ import annotations
 
@@ -12,15 +12,19 @@ from bot import ports
 
 T = TypeVar("T")
 
-PAUSES = (0.2, 0.5, 1.0, 2.0, 4.0)
-"""Seconds between attempts. Together they are 8 seconds, less than `BEGINS`; a busy store takes longer."""
+RETRY_DELAYS = (0.2, 0.5, 1.0, 2.0, 4.0)
+"""Seconds between attempts.
+
+They add up to about 8 seconds, less than the sender's `CALL_START_WINDOW`. The attempts themselves add to
+that if the database is busy.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class RetryingStore:
-    """Tries again if the store is busy or away for some seconds. Only for work that may be done twice.
+    """Retries a transaction if the database is busy or down for some seconds. Only for idempotent work.
 
-    Without this, claimed messages would wait for the end of their lease, and sent ones would be sent again.
+    Without this, leased messages would wait for the end of their lease, and sent ones would be sent again.
     """
 
     store: ports.Store
@@ -32,18 +36,18 @@ class RetryingStore:
         return await _run_with_retries(lambda: self.store.read(work))
 
 
-async def _run_with_retries(step: Callable[[], Awaitable[T]]) -> T:
-    for pause in PAUSES:
+async def _run_with_retries(attempt: Callable[[], Awaitable[T]]) -> T:
+    for delay in RETRY_DELAYS:
         try:
-            return await step()
+            return await attempt()
         except (ports.Overloaded, ports.CommitUnknown):
-            await asyncio.sleep(pause)
-    return await step()
+            await asyncio.sleep(delay)
+    return await attempt()
 
 
-def log_failure(log: Logger, what: str, error: BaseException, **extra: str) -> None:
-    """Logs that `what` failed. A busy or absent store is only a warning, because the work is tried again."""
+def log_failure(log: Logger, message: str, error: BaseException, **extra: str) -> None:
+    """Logs an error, or only a warning if the database was busy or down, because the work is retried."""
     if isinstance(error, ports.Overloaded | ports.CommitUnknown):
-        log.warning("%s: %s", what, error, extra=extra)
+        log.warning("%s: %s", message, error, extra=extra)
     else:
-        log.error(what, exc_info=error, extra=extra)
+        log.error(message, exc_info=error, extra=extra)

@@ -1,6 +1,8 @@
-"""Asks the platforms who is in the channels that follow a group. No answer or message waits for it.
+"""Fetches rosters in the background: the lists of who is in each channel that follows a group.
 
-In a club it also looks up the people who are no members yet, so that a secretary can add them.
+No reply or message waits for these calls. A roster is leased while it is read, so only one replica stores it.
+In a club (a community whose members are people, not organisations), this module also looks up the profiles of
+the people in a channel who are not members yet, so that a secretary can add them.
 """
 
 from __future__ import annotations
@@ -29,27 +31,29 @@ from bot.ports.rosters import (
     RosterReader,
 )
 from bot.requests import NO_PROFILE, Hints
-from bot.sending.buckets import Bucket
+from bot.sending.buckets import TokenBucket
 from bot.sending.rate_limits import find_roster_rate
 from bot.sending.retrying_store import RetryingStore, log_failure
-from bot.sending.sender import LONGEST_CALL
+from bot.sending.sender import CALL_TIMEOUT
 
 T = TypeVar("T")
 
 log = logging.getLogger("plenary.sending")
 
-RETRY = timedelta(minutes=1)
-PAUSES = 3
-"""How often one call waits for the platform's limit, so that a long list need not begin again."""
-LONGEST_PAUSE = 60.0
-LIMITED = (ports.Throttled, ports.Deferred)
-MOST_LOOKUPS = 100
-"""Profiles that are looked up after one reading. In Slack they take two minutes."""
-LOOKUPS_RESUME = timedelta(minutes=5)
-"""After this time, lookups go on even if the platform has failed or the process has died."""
+FIRST_RETRY_DELAY = timedelta(minutes=1)
+"""The delay after a failed reading. It doubles with each further failure."""
+MAX_RATE_LIMIT_RETRIES = 3
+"""How often one call waits out a rate limit, so that a long roster need not be read from the start again."""
+MAX_PAUSE_SECONDS = 60.0
+"""If the platform asks for a longer pause, the call fails instead of waiting."""
+RATE_LIMIT_ERRORS = (ports.Throttled, ports.Deferred)
+MAX_PROFILE_LOOKUPS = 100
+"""How many profiles are looked up after one reading of a roster. In Slack, that takes two minutes."""
+LOOKUP_RESUME_DELAY = timedelta(minutes=5)
+"""Unfinished lookups continue after this time, even if the platform has failed or the process has died."""
 
 Users = Mapping[str, Hints | None]
-"""A channel's accounts, each with its profile if the list has one."""
+"""A channel's accounts by the platform's user id, each with its profile if the roster includes one."""
 
 
 @dataclass(slots=True)
@@ -60,7 +64,7 @@ class RosterKeeper:
     messengers: Mapping[Connection, object]
     monotonic: Callable[[], float]
     _tasks: dict[Connection, asyncio.Task[None]] = field(default_factory=dict)
-    _buckets: dict[Connection, Bucket] = field(default_factory=dict)
+    _buckets: dict[Connection, TokenBucket] = field(default_factory=dict)
 
     async def round(self) -> None:
         """Starts to read the rosters that are due, and returns without waiting for a platform."""
@@ -68,7 +72,7 @@ class RosterKeeper:
         store = self.store.store
         for connection in await store.read(lambda tx: tx.rosters.list_due_connections()) - self._tasks.keys():
             leases = await store.run(partial(_claim, connection=connection))
-            self._tasks[connection] = asyncio.create_task(self._renew_all(leases))
+            self._tasks[connection] = asyncio.create_task(self._renew_in_background(leases))
 
     async def finish(self) -> bool:
         """Waits for the rosters that are being read; returns whether there were any."""
@@ -79,7 +83,8 @@ class RosterKeeper:
             task.cancel()
         await asyncio.gather(*self._tasks.values(), return_exceptions=True)
 
-    async def _renew_all(self, leases: Sequence[RosterLease]) -> None:
+    async def _renew_in_background(self, leases: Sequence[RosterLease]) -> None:
+        """Runs `_renew_each` as a task: logs a failure, and releases the leases if the task is cancelled."""
         try:
             await self._renew_each(leases)
         except asyncio.CancelledError:
@@ -89,37 +94,40 @@ class RosterKeeper:
             log_failure(log, "reading rosters failed", error)
 
     async def _renew_each(self, leases: Sequence[RosterLease]) -> None:
+        """Reads and stores each roster, and then looks up the missing profiles."""
         lookups: list[tuple[RosterLease, list[IdentityKey]]] = []
-        for number, lease in enumerate(leases):
+        for index, lease in enumerate(leases):
             try:
-                entrance, users = await self._read(lease.address)
-            except LIMITED as limit:  # it applies to the other channels too
-                await self._give_up(leases[number:], limit)
+                entrance, users = await self._read_roster(lease.address)
+            except RATE_LIMIT_ERRORS as limit:  # it applies to the other channels too
+                await self._give_up(leases[index:], limit)
                 return
             except ports.Undelivered as failure:
                 await self._give_up([lease], failure)
             else:
-                if unknown := await self.store.run(
-                    partial(_save, lease=lease, entrance=entrance, users=users)
+                if unknown_accounts := await self.store.run(
+                    partial(_save_roster, lease=lease, entrance=entrance, users=users)
                 ):
-                    lookups.append((lease, unknown))
-        for lease, unknown in lookups:  # last, because reminders may wait for the rosters
-            await self._look_up(lease, unknown)
+                    lookups.append((lease, unknown_accounts))
+        for lease, unknown_accounts in lookups:  # last, because reminders may wait for the rosters
+            await self._look_up_profiles(lease, unknown_accounts)
 
-    async def _look_up(self, lease: RosterLease, unknown: Sequence[IdentityKey]) -> None:
+    async def _look_up_profiles(self, lease: RosterLease, unknown_accounts: Sequence[IdentityKey]) -> None:
         profiles: dict[IdentityKey, Hints] = {}
         try:
-            for key in unknown[:MOST_LOOKUPS]:
+            for key in unknown_accounts[:MAX_PROFILE_LOOKUPS]:
                 profiles[key] = await self._read_profile(lease.address.connection, key.user)
         except ports.Undelivered as failure:
             log.warning("a profile could not be read", extra={"reason": str(failure)[:200]})
-        await self.store.run(partial(_save_lookups, lease=lease, unknown=unknown, profiles=profiles))
+        await self.store.run(
+            partial(_save_lookups, lease=lease, unknown_accounts=unknown_accounts, profiles=profiles)
+        )
 
     async def _read_profile(self, connection: Connection, user: str) -> Hints:
         reader = self.messengers.get(connection)
         if isinstance(reader, ProfileReader):
             with suppress(ports.Gone, ports.ContentRejected):  # the platform does not show us this account
-                return await self._call(connection, partial(reader.read_profile, user))
+                return await self._call_with_retries(connection, partial(reader.read_profile, user))
         return NO_PROFILE
 
     async def _give_up(self, leases: Sequence[RosterLease], failure: ports.Undelivered) -> None:
@@ -127,40 +135,46 @@ class RosterKeeper:
         for lease in leases:
             await self.store.run(partial(_note_failure, lease=lease, failure=failure))
 
-    async def _read(self, address: ports.Address) -> tuple[ChannelAccess, Users]:
-        """Reads all pages. Half a list is of no use, because we could not tell who has left."""
+    async def _read_roster(self, address: ports.Address) -> tuple[ChannelAccess, Users]:
+        """Returns the channel's details (name, link, privacy) and all pages of its roster.
+
+        A partial roster is useless, because it would not show who has left.
+        """
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, RosterReader):
             raise ports.Gone("no connection for this tenant")
-        entrance = await self._call(address.connection, partial(reader.find_entrance, address))
+        entrance = await self._call_with_retries(address.connection, partial(reader.find_entrance, address))
         users: dict[str, Hints | None] = {}
         cursors: set[str] = set()
         cursor = ""
         while cursor not in cursors:
             cursors.add(cursor)
-            page = await self._call(address.connection, partial(reader.list_members, address, cursor))
+            page = await self._call_with_retries(
+                address.connection, partial(reader.list_members, address, cursor)
+            )
             users |= {user: page.profiles.get(user) for user in page.users}
             if not page.cursor:
                 return entrance, users
             cursor = page.cursor
         raise ports.Uncertain("the pages of a roster repeat")
 
-    async def _call(self, connection: Connection, call: Callable[[], Awaitable[T]]) -> T:
-        for _ in range(PAUSES):
+    async def _call_with_retries(self, connection: Connection, call: Callable[[], Awaitable[T]]) -> T:
+        for _ in range(MAX_RATE_LIMIT_RETRIES):
             try:
                 return await self._call_once(connection, call)
-            except LIMITED as limit:
-                if limit.seconds > LONGEST_PAUSE:
+            except RATE_LIMIT_ERRORS as limit:
+                if limit.seconds > MAX_PAUSE_SECONDS:
                     raise
                 await asyncio.sleep(limit.seconds)
         return await self._call_once(connection, call)
 
     async def _call_once(self, connection: Connection, call: Callable[[], Awaitable[T]]) -> T:
-        bucket = self._buckets.setdefault(connection, Bucket(find_roster_rate(connection)))
+        """Calls the platform within the rate for rosters. Raises `Uncertain` after a timeout."""
+        bucket = self._buckets.setdefault(connection, TokenBucket(find_roster_rate(connection)))
         await asyncio.sleep(min(bucket.find_wait(self.monotonic()), 1 / bucket.rate.per_second))
         bucket.take(self.monotonic())
         with suppress(TimeoutError):
-            async with asyncio.timeout(LONGEST_CALL.total_seconds()):
+            async with asyncio.timeout(CALL_TIMEOUT.total_seconds()):
                 return await call()
         raise ports.Uncertain("no answer in time")
 
@@ -173,10 +187,10 @@ def _is_outdated(tx: ports.Transaction, lease: RosterLease) -> bool:
     return lease.read_at is None or lease.read_at < tx.now - MAX_ROSTER_AGE
 
 
-def _save(
+def _save_roster(
     tx: ports.Transaction, lease: RosterLease, entrance: ChannelAccess, users: Users
 ) -> list[IdentityKey]:
-    """Stores a roster, and returns the accounts to look up."""
+    """Stores a roster, and returns the accounts whose profiles must be looked up."""
     was_private = tx.rosters.is_private(lease.conversation_id)
     tx.rosters.save(lease, entrance, users)
     channel = tx.conversations.get_by_id(lease.conversation_id)
@@ -188,38 +202,56 @@ def _save(
 
 
 def _plan_lookups(tx: ports.Transaction, lease: RosterLease, users: Users) -> list[IdentityKey]:
-    """Stores the profiles that need no lookup, and returns the other accounts, the new ones first."""
+    """Stores the profiles that need no lookup, and returns the other accounts, the new ones first.
+
+    An account is due if it was never looked up, or long ago. It needs no lookup if the roster includes its
+    profile, or if it is already settled whether the person is a member.
+    """
     channel_id = lease.conversation_id
     keys = [IdentityKey(*lease.address.connection, user) for user in users]
-    times = tx.channel_people.map_lookup_times(channel_id, keys)
-    new = [key for key in keys if key not in times]
-    due = new + [key for key, at in times.items() if abs(tx.now - at) >= MAX_ROSTER_AGE]
-    known = {key: users[key.user] or NO_PROFILE for key in due if users[key.user] or is_decided(tx, key)}
-    save_profiles(tx, channel_id, known)
-    tx.channel_people.set_lacks_profiles(channel_id, lacks_profiles=any(key not in known for key in new))
-    unknown = [key for key in due if key not in known]
-    if unknown:
-        tx.rosters.schedule_refresh(channel_id, tx.now + LOOKUPS_RESUME)
-    return unknown
+    lookup_times = tx.channel_people.map_lookup_times(channel_id, keys)
+    new_accounts = [key for key in keys if key not in lookup_times]
+    due_accounts = new_accounts + [
+        key for key, at in lookup_times.items() if abs(tx.now - at) >= MAX_ROSTER_AGE
+    ]
+    known_profiles = {
+        key: users[key.user] or NO_PROFILE for key in due_accounts if users[key.user] or is_decided(tx, key)
+    }
+    save_profiles(tx, channel_id, known_profiles)
+    tx.channel_people.set_lacks_profiles(
+        channel_id, lacks_profiles=any(key not in known_profiles for key in new_accounts)
+    )
+    unknown_accounts = [key for key in due_accounts if key not in known_profiles]
+    if unknown_accounts:
+        tx.rosters.schedule_refresh(channel_id, tx.now + LOOKUP_RESUME_DELAY)
+    return unknown_accounts
 
 
 def _save_lookups(
     tx: ports.Transaction,
     lease: RosterLease,
-    unknown: Sequence[IdentityKey],
+    unknown_accounts: Sequence[IdentityKey],
     profiles: Mapping[IdentityKey, Hints],
 ) -> None:
+    """Stores the profiles.
+
+    If `MAX_PROFILE_LOOKUPS` has cut the lookups short, the next reading is due at once.
+    """
     save_profiles(tx, lease.conversation_id, profiles)
-    if len(profiles) == len(unknown):
+    if len(profiles) == len(unknown_accounts):
         tx.channel_people.set_lacks_profiles(lease.conversation_id, lacks_profiles=False)
-    elif len(profiles) == MOST_LOOKUPS:
+    elif len(profiles) == MAX_PROFILE_LOOKUPS:
         tx.rosters.schedule_refresh(lease.conversation_id, tx.now)
 
 
 def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Undelivered) -> None:
-    """A recent list outlasts a short outage. After a refusal, the channel reaches nobody."""
-    wait = min(RETRY * 2 ** min(lease.failures, 10), ROSTER_REFRESH_INTERVAL)
-    if isinstance(failure, LIMITED):
+    """Schedules a retry with exponential backoff.
+
+    A recent roster is kept during a short outage. After a refusal it is dropped, because the channel then
+    reaches nobody.
+    """
+    wait = min(FIRST_RETRY_DELAY * 2 ** min(lease.failures, 10), ROSTER_REFRESH_INTERVAL)
+    if isinstance(failure, RATE_LIMIT_ERRORS):
         wait = max(wait, timedelta(seconds=failure.seconds))
-    keeps_list = isinstance(failure, (*LIMITED, ports.Uncertain)) and not _is_outdated(tx, lease)
+    keeps_list = isinstance(failure, (*RATE_LIMIT_ERRORS, ports.Uncertain)) and not _is_outdated(tx, lease)
     tx.rosters.mark_failed(lease, wait, keeps_list=keeps_list)

@@ -1,4 +1,8 @@
-"""Delivers the messages of each connection, independent of other connections and other work."""
+"""Runs one worker per connection, so that its messages do not wait for other connections or other work.
+
+A connection is a Slack workspace, a Teams tenant or the email server. Its worker repeatedly claims (leases)
+due messages from the outbox, and sends them concurrently.
+"""
 
 from __future__ import annotations
 
@@ -12,19 +16,18 @@ from bot.sending.retrying_store import log_failure
 
 log = logging.getLogger("plenary.sending")
 
-CONCURRENT = 12
-"""Most messages of one connection under way at once, and in memory."""
-LOOKS_EVERY = 1.0
-"""Seconds between two looks for new messages."""
+MAX_CONCURRENT_SENDS = 12
+"""A worker claims no further messages while this many are in flight, which also limits its memory."""
+POLL_INTERVAL_SECONDS = 1.0
 
 SendTask = Callable[[], Awaitable[None]]
 
 
-class Claims(Protocol):
-    """The source of a worker's messages."""
+class MessageSource(Protocol):
+    """What a worker needs from the outbox. `bot.service.messages.outbox` implements it."""
 
     async def claim(self, connection: Connection, room: int) -> Sequence[SendTask]:
-        """Leases up to `room` posts and some edits, and returns a job for each."""
+        """Leases up to `room` posts and some edits, and returns a task that sends each."""
 
     async def begin(self) -> None:
         """Called before the first claim."""
@@ -33,14 +36,14 @@ class Claims(Protocol):
         """Called when the sender stops."""
 
     def find_wait(self, connection: Connection) -> float:
-        """Seconds until the connection's budget allows a message."""
+        """Returns the seconds until the connection's rate limit allows a message."""
 
 
 class Worker:
-    """Delivers for one connection, up to `CONCURRENT` messages at once."""
+    """Sends the messages of one connection, several at once."""
 
-    def __init__(self, claims: Claims, connection: Connection) -> None:
-        self._claims = claims
+    def __init__(self, source: MessageSource, connection: Connection) -> None:
+        self._claims = source
         self._connection = connection
         self._woken = asyncio.Event()
         self._stopping = False
@@ -50,14 +53,19 @@ class Worker:
         self._woken.set()
 
     async def round(self) -> None:
-        """Delivers everything that can go now, once."""
-        await asyncio.gather(*(job() for job in await self._claims.claim(self._connection, CONCURRENT)))
+        """Claims one batch of due messages, and waits until they are sent."""
+        await asyncio.gather(
+            *(job() for job in await self._claims.claim(self._connection, MAX_CONCURRENT_SENDS))
+        )
 
     async def run(self) -> None:
-        """Delivers until it is stopped, then waits for messages under way, so that their outcome is known."""
+        """Sends until `stop` is called.
+
+        Then waits for the messages in flight, so that their outcome is known.
+        """
         while not self._stopping:
-            if not await self._begin():
-                await self._pause()
+            if not await self._start_jobs():
+                await self._wait_for_work()
         if self._under_way:
             await asyncio.wait(self._under_way)
 
@@ -65,10 +73,10 @@ class Worker:
         self._stopping = True
         self.wake()
 
-    async def _begin(self) -> bool:
-        """Starts as many messages as there is room for. Returns whether there may be more."""
+    async def _start_jobs(self) -> bool:
+        """Starts as many messages as there is capacity for. Returns whether it has started any."""
         self._under_way = {task for task in self._under_way if not task.done()}
-        room = CONCURRENT - len(self._under_way)
+        room = MAX_CONCURRENT_SENDS - len(self._under_way)
         try:
             # Posts and edits are counted separately, so a claim can return more than `room` jobs.
             jobs = await self._claims.claim(self._connection, room) if room > 0 else ()
@@ -78,10 +86,10 @@ class Worker:
         self._under_way |= {asyncio.create_task(self._run_job(job)) for job in jobs}
         return bool(jobs)
 
-    async def _pause(self) -> None:
+    async def _wait_for_work(self) -> None:
         """Waits for a finished task, a wake-up or a short timeout."""
         woken = asyncio.create_task(self._woken.wait())
-        pause = min(self._claims.find_wait(self._connection) or LOOKS_EVERY, LOOKS_EVERY)
+        pause = min(self._claims.find_wait(self._connection) or POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS)
         await asyncio.wait({woken, *self._under_way}, timeout=pause, return_when=asyncio.FIRST_COMPLETED)
         woken.cancel()
         self._woken.clear()
@@ -96,8 +104,8 @@ class Worker:
 class Workers:
     """The workers of all connections, so that no tenant waits for another. Connections may be added."""
 
-    def __init__(self, claims: Claims, connections: Collection[Connection]) -> None:
-        self._claims = claims
+    def __init__(self, source: MessageSource, connections: Collection[Connection]) -> None:
+        self._claims = source
         self._connections = connections
         self._workers: dict[Connection, Worker] = {}
         self._running: list[asyncio.Task[None]] | None = None
@@ -108,6 +116,7 @@ class Workers:
         self.wake()
 
     def wake(self) -> None:
+        """Makes all workers look for messages now, and starts a worker for each new connection."""
         if self._running is None:
             return
         for connection in self._connections:
@@ -118,16 +127,16 @@ class Workers:
             worker.wake()
 
     async def round(self) -> None:
-        """Delivers everything that can go now on all connections, once."""
-        for failed in await asyncio.gather(
+        """Sends one batch of due messages on each connection, and waits until they are sent."""
+        for error in await asyncio.gather(
             *(Worker(self._claims, connection).round() for connection in self._connections),
             return_exceptions=True,
         ):
-            if failed:
-                log_failure(log, "delivering failed", failed)
+            if error:
+                log_failure(log, "delivering failed", error)
 
     async def stop(self) -> None:
-        """Stops all workers and waits for messages under way, so that their outcome is known."""
+        """Stops all workers, and waits for the messages in flight, so that their outcome is known."""
         running, self._running = self._running, None
         for worker in self._workers.values():
             worker.stop()

@@ -12,7 +12,7 @@ from tests.rigs import clocked
 
 
 def main() -> None:
-    sender.SHORTEST_CUT, sender.LONGEST_CUT = timedelta(seconds=1), timedelta(seconds=3)
+    sender.MIN_CONNECTION_PAUSE, sender.MAX_CONNECTION_PAUSE = timedelta(seconds=1), timedelta(seconds=3)
     clocked.main()
 
 

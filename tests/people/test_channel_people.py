@@ -76,7 +76,7 @@ class NewClub(Office):
 
 @pytest.fixture
 def club(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[NewClub]:
-    monkeypatch.setitem(rate_limits.ROSTERS, Platform.SLACK, Rate(burst=1e6, per_second=1e6))
+    monkeypatch.setitem(rate_limits.ROSTER_RATES, Platform.SLACK, Rate(burst=1e6, per_second=1e6))
     with NewClub(tmp_path) as office:
         yield office
 

@@ -15,7 +15,7 @@ from tests.store.scene import Database
 
 @pytest.fixture
 def looks_only_when_woken(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(workers, "LOOKS_EVERY", 3600)
+    monkeypatch.setattr(workers, "POLL_INTERVAL_SECONDS", 3600)
 
 
 @pytest.fixture

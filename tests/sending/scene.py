@@ -8,7 +8,7 @@ from bot.domain.people.people import Platform
 from bot.ports import Address, Messenger, Transaction
 from bot.requests import ConversationKey
 from bot.sending import OutgoingMessage, RetryingStore, Sender
-from bot.sending.rate_limits import Budgets
+from bot.sending.rate_limits import CallBudgets
 from bot.views import Card
 from tests.rigs.recorder import Recorder
 from tests.store.scene import START, Database
@@ -33,11 +33,11 @@ class Scene:
         outgoing = OutgoingMessage(
             Address(ConversationKey(*HERE, to, personal=False), "", "UTC"), Card("A title", (), "en"), "mark",
             attempts,
-            sent=lambda tx, reference: self.noted.append(reference),
-            again=again,
-            park=lambda tx, refused: self.noted.append(f"parked: {refused}"),
+            on_sent=lambda tx, reference: self.noted.append(reference),
+            on_retry=again,
+            on_refused=lambda tx, refused: self.noted.append(f"parked: {refused}"),
         )  # fmt: skip
-        self.sender.messengers, self.sender.budgets = {HERE: messenger or self.platform}, Budgets()
+        self.sender.messengers, self.sender.budgets = {HERE: messenger or self.platform}, CallBudgets()
         self.database._loop.run(self.sender.send(outgoing, self.claimed))
 
     def troubles(self) -> list[str]:

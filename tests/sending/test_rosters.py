@@ -84,7 +84,7 @@ def _list_outside(tx: Transaction) -> set[str]:
 
 @pytest.fixture
 def office(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Followed]:
-    monkeypatch.setitem(rate_limits.ROSTERS, Platform.SLACK, Rate(burst=1e6, per_second=1e6))
+    monkeypatch.setitem(rate_limits.ROSTER_RATES, Platform.SLACK, Rate(burst=1e6, per_second=1e6))
     with Followed(tmp_path) as followed:
         yield followed
 

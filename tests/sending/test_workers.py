@@ -13,7 +13,7 @@ from bot.domain.people.people import Platform
 from bot.ports import Overloaded
 from bot.ports.messenger import Connection
 from bot.sending import Workers, log_failure
-from bot.sending.workers import CONCURRENT, SendTask
+from bot.sending.workers import MAX_CONCURRENT_SENDS, SendTask
 from tests.rigs.waiting import comes
 
 pytestmark = pytest.mark.usefixtures("looks_only_when_woken")
@@ -92,27 +92,27 @@ def test_a_thousand_that_wait_are_claimed_a_few_at_a_time() -> None:
         await workers.stop()
 
         assert sorted(queue.done) == sorted(names)
-        assert queue.most == CONCURRENT
+        assert queue.most == MAX_CONCURRENT_SENDS
 
     asyncio.run(work())
 
 
 def test_when_all_hang_nothing_more_is_taken_and_stopping_waits_for_them() -> None:
     async def work() -> None:
-        queue = Queue(T1=["hangs"] * (CONCURRENT + 5))
+        queue = Queue(T1=["hangs"] * (MAX_CONCURRENT_SENDS + 5))
         workers = Workers(queue, (ONE,))
         await workers.start()
-        await comes(lambda: queue.under_way >= CONCURRENT)
+        await comes(lambda: queue.under_way >= MAX_CONCURRENT_SENDS)
         workers.wake()
         await asyncio.sleep(0.05)
-        assert (queue.under_way, len(queue.waiting["T1"])) == (CONCURRENT, 5)
+        assert (queue.under_way, len(queue.waiting["T1"])) == (MAX_CONCURRENT_SENDS, 5)
         stopping = asyncio.create_task(workers.stop())
         await asyncio.sleep(0.05)
         assert not stopping.done()
         queue.free.set()
         await stopping
 
-        assert len(queue.done) == CONCURRENT
+        assert len(queue.done) == MAX_CONCURRENT_SENDS
 
     asyncio.run(work())
 
@@ -126,13 +126,13 @@ def test_when_more_came_than_there_was_room_for_nothing_is_claimed_until_there_i
             return await super().claim(connection, room + 2)
 
     async def work() -> None:
-        queue = Generous(T1=["hangs"] * (CONCURRENT + 5))
+        queue = Generous(T1=["hangs"] * (MAX_CONCURRENT_SENDS + 5))
         workers = Workers(queue, (ONE,))
         await workers.start()
-        await comes(lambda: queue.under_way >= CONCURRENT + 2)
+        await comes(lambda: queue.under_way >= MAX_CONCURRENT_SENDS + 2)
         workers.wake()
         await asyncio.sleep(0.05)
-        assert (queue.under_way, rooms) == (CONCURRENT + 2, [CONCURRENT])
+        assert (queue.under_way, rooms) == (MAX_CONCURRENT_SENDS + 2, [MAX_CONCURRENT_SENDS])
         queue.free.set()
         await workers.stop()
 
@@ -157,10 +157,10 @@ def test_what_fails_is_logged_and_the_rest_goes_on(caplog: pytest.LogCaptureFixt
 
 def test_a_round_delivers_once_and_comes_back() -> None:
     async def work() -> None:
-        queue = Queue(T1=["a"] * (CONCURRENT + 2), T2=["x", "fails"])
+        queue = Queue(T1=["a"] * (MAX_CONCURRENT_SENDS + 2), T2=["x", "fails"])
         await Workers(queue, (ONE, OTHER)).round()
 
-        assert sorted(queue.done) == [*"a" * CONCURRENT, "x"]
+        assert sorted(queue.done) == [*"a" * MAX_CONCURRENT_SENDS, "x"]
 
     asyncio.run(work())
 

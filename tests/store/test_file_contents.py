@@ -51,7 +51,7 @@ class InterruptedStore:
 
 @pytest.fixture(autouse=True)
 def no_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(retrying_store, "PAUSES", (0,))
+    monkeypatch.setattr(retrying_store, "RETRY_DELAYS", (0,))
 
 
 @pytest.fixture

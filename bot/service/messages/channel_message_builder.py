@@ -74,8 +74,8 @@ def build_channel_message(
         join_key("slot", slot.id),
         slot.attempts,
         mark_sent,
-        again=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
-        park=handle_refusal,
+        on_retry=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
+        on_refused=handle_refusal,
         reference=slot.reference,
-        live=True,
+        is_live=True,
     )

@@ -48,17 +48,17 @@ class FreshInvitation:
         """
 
         def mark_sent(tx: Transaction, reference: str) -> None:
-            outgoing.sent(tx, reference)
+            outgoing.on_sent(tx, reference)
             tx.deliveries.add_settled(self.prompt, PromptState.SENT)
             for delivery in deliveries:
                 tx.deliveries.mark_as_invitation(delivery)
 
         def park(tx: Transaction, error: Undelivered) -> None:
-            outgoing.park(tx, error)
+            outgoing.on_refused(tx, error)
             if isinstance(error, Gone):
                 tx.deliveries.add_settled(self.prompt, PromptState.PARKED, str(error))
 
-        return replace(outgoing, sent=mark_sent, park=park)
+        return replace(outgoing, on_sent=mark_sent, on_refused=park)
 
 
 def build_fresh_invitation(

@@ -14,10 +14,10 @@ from bot.domain.people.people import Identity
 from bot.facts.addresses import build_account_address
 from bot.people.closed_accounts import note_account
 from bot.ports.messenger import AccountReader, Connection
-from bot.sending.buckets import Bucket
+from bot.sending.buckets import TokenBucket
 from bot.sending.rate_limits import find_roster_rate
 from bot.sending.retrying_store import RetryingStore, log_failure
-from bot.sending.sender import LONGEST_CALL
+from bot.sending.sender import CALL_TIMEOUT
 
 log = logging.getLogger("plenary.sending")
 
@@ -41,7 +41,7 @@ class AccountChecker:
     _task: asyncio.Task[None] | None = None
     _idle_at: datetime | None = None
     """When a search last found no account due."""
-    _buckets: dict[Connection, Bucket] = field(default_factory=dict)
+    _buckets: dict[Connection, TokenBucket] = field(default_factory=dict)
     """A token bucket for each connection's rate limit."""
 
     async def round(self) -> None:
@@ -99,10 +99,12 @@ class AccountChecker:
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, AccountReader):
             raise ports.Gone("no connection for this tenant")
-        bucket = self._buckets.setdefault(address.connection, Bucket(find_roster_rate(address.connection)))
+        bucket = self._buckets.setdefault(
+            address.connection, TokenBucket(find_roster_rate(address.connection))
+        )
         await asyncio.sleep(min(bucket.find_wait(self.monotonic()), 1 / bucket.rate.per_second))
         bucket.take(self.monotonic())
-        async with asyncio.timeout(LONGEST_CALL.total_seconds()):
+        async with asyncio.timeout(CALL_TIMEOUT.total_seconds()):
             return await reader.is_closed(address)
 
 
