@@ -89,12 +89,12 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
         )
         for update in updates
     )
-    return replace(intent, others=(*buttons, *intent.others))
+    return replace(intent, alternatives=(*buttons, *intent.alternatives))
 
 
 def note_other_uses(intent: Intent) -> Intent:
     """Tells the preview of an update that its words may also sign their writer up, or excuse them."""
-    uses = ATTENDING.intersection(button.command for button in intent.others)
+    uses = ATTENDING.intersection(button.command for button in intent.alternatives)
     if intent.command != "preview-update" or not (uses and intent.args.named):
         return intent
     return replace(intent, args=Args.from_names({**intent.args.named, OTHER_USES: ",".join(sorted(uses))}))

@@ -8,27 +8,29 @@ from bot.domain.typed_words import split_normalised
 from bot.meetings.course import find_led_item
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.wishes import find_wished
+from bot.reading.wishes import match_wishes
 from bot.requests import Args
 
 
 def read_new_date(line: Line) -> Intent | None:
     """A secretary gives a meeting another date without the keyword: “meeting 1 by 2 weeks”."""
     known = line.vocabulary
-    if line.is_unclear or not line.ctx.is_allowed(Action.ADMINISTER):
+    if line.is_question_or_remark or not line.ctx.is_allowed(Action.ADMINISTER):
         return None
     wishes = [pair for pair in known.command_patterns if pair[0] == "meeting"]
-    named = find_wished(line, wishes).get("meeting", [set()])[0]
-    moving = {at for at, word in enumerate(line.texts) if word in known.words("postponing")}
-    numbers = [number for number in line.numbers if number.places.start - 1 in named]
+    named = match_wishes(line, wishes).get("meeting", [set()])[0]
+    moving = {at for at, word in enumerate(line.folded_words) if word in known.words("postponing")}
+    numbers = [number for number in line.numbers if number.indexes.start - 1 in named]
     if not (named and (moving or numbers)):
         return None
-    taken = {*named, *moving, *(at for number in numbers for at in number.places)}
+    taken = {*named, *moving, *(at for number in numbers for at in number.indexes)}
     start = max(taken) + 1
     others = (
-        {line.plain[at] for at in range(start) if at not in taken} - known.words("small") - line.plenary_words
+        {line.plain_words[at] for at in range(start) if at not in taken}
+        - known.words("small")
+        - line.plenary_words
     )
-    when = line.between(at for at in range(start, len(line.words)) if line.plain[at])
+    when = line.text_between(at for at in range(start, len(line.words)) if line.plain_words[at])
     meeting = line.ctx.tx.meetings.current_or_next()
     number = numbers[0].value if numbers else str(meeting.id) if meeting else ""
     if not (number and others <= {None} and line.fitter.is_date(when, moves=True)):

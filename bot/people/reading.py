@@ -14,13 +14,13 @@ def read_invitation(line: Line) -> Intent | None:
     if attempt is None or attempt.command.name != "invite" or len(line.organisations) != 1:
         return None
     organisation = line.organisations[0]
-    named = organisation.places
+    named = organisation.indexes
     small = line.vocabulary.words("small")
-    verb = next(at for at, word in enumerate(line.plain) if word)
-    words = ((at, word) for at, word in enumerate(line.plain) if word)
-    in_name = [at for at, word in words if word not in small or line.before(at).endswith(".")]
+    verb = next(at for at, word in enumerate(line.plain_words) if word)
+    words = ((at, word) for at, word in enumerate(line.plain_words) if word)
+    in_name = [at for at, word in words if word not in small or line.text_before(at).endswith(".")]
     sides = ([at for at in in_name if verb < at < named.start], [at for at in in_name if at >= named.stop])
-    parts = [line.between(side) for side in sides if side]
+    parts = [line.text_between(side) for side in sides if side]
     if not parts or (len(parts) > 1 and all(" " in part or "@" not in part for part in parts)):
         return None  # “Ana from Harbour Aid, her address is …”
     values = {"organisation": organisation.value, "name": " ".join(parts)}

@@ -1,1 +1,1 @@
-"""The framework for typed lines: their words, the commands that they fit, and how certain that is."""
+"""Building blocks for parsing typed lines: their words, the commands that they fit, and how certainly."""

@@ -1,4 +1,12 @@
-"""Gives the words of a sentence that say when to the commands' reader. It reads all of them or none."""
+"""Turns the dates in a sentence into values that commands accept. It parses all of them or none.
+
+`date_words.py` finds the *runs*: adjacent words that may be a date. The command is not known yet, so a date
+is stored under each placeholder that it could fill. “until Friday” gives "date", "new date" and "until", for
+example.
+
+A *rhythm* is a recurrence, such as “every Tuesday”. Strings such as "ending" name word classes in
+`bot/locales/*.toml`.
+"""
 
 from __future__ import annotations
 
@@ -15,237 +23,310 @@ from bot.domain.instants import MAX_DURATION, parse_instant, to_local
 from bot.domain.refusal import Refusal
 from bot.domain.rhythm_grammar import find_rhythm_spans
 from bot.domain.typed_words import split_normalised
-from bot.reading.date_words import DateWords, Run
-from bot.reading.line import LONGEST_READ, Line
+from bot.reading.date_words import DateRun, DateWordFinder
+from bot.reading.line import MAX_PARSED_LENGTH, Line
 
-_DASH = re.compile(r"[-–]\s*$")
+_TRAILING_DASH = re.compile(r"[-–]\s*$")
 _NUMBER = re.compile(r"\d+[^\W\d]*")
-"""With its ending: “3rd”."""
+"""A number with its suffix: “3rd”."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Date:
     at: datetime
-    """by the writer's clock"""
+    """In the sender's time zone."""
     value: str
-    """as a command accepts it"""
-    words: str
-    """as they were typed"""
+    """The date as a command accepts it."""
+    typed_text: str
 
     @property
-    def is_length(self) -> bool:
+    def is_duration(self) -> bool:
         return self.value.startswith(("in ", "by "))
 
 
 class TypedDates:
-    """The dates of a line. `words` are its words, with "" for those that name something else.
+    """The dates of a line.
 
-    `event` is the place of its word for a call or a meeting, or -1.
+    `words` are the line's words, with "" for those that name something else. `event_index` is the index of
+    the word for a call or a meeting, or -1.
     """
 
-    def __init__(self, line: Line, words: Sequence[str], event: int) -> None:
+    def __init__(self, line: Line, words: Sequence[str], event_index: int) -> None:
         self._line = line
-        self._known = line.vocabulary
-        self._event = event
+        self._vocabulary = line.vocabulary
+        self._event_index = event_index
         self._now = to_local(line.ctx.now, line.ctx.member.zone)
         self.values: dict[str, str] = {}
-        """by placeholder, in words that a command accepts"""
+        """For each placeholder, the value as a command accepts it."""
         self.labels: dict[str, str] = {}
+        """For each placeholder, the text to show on a button."""
         self.day = ""
-        """the day or month that may say which call or meeting is meant: “2027-05-15” or “2027-05”"""
-        phrases = find_rhythm_spans(line.text[:LONGEST_READ], self._known)
-        located = (line.locate(phrase.start, phrase.stop) for phrase in phrases)
-        rhythms = [places for places in located if all(words[at] for at in places)]
-        self._rhythms = rhythms if event >= 0 else []
-        every = DateWords(line, words, [at for places in rhythms for at in places], event).list_runs()
-        runs = [*filter(self._is_date, every)]
-        self.is_unread = not self._read_runs(runs)
-        """whether the line says when, and that has not been read as one time"""
-        if self._rhythms and not self.is_unread:
-            self.values["repeat"] = " ".join(map(line.between, self._rhythms))
-        name = "hours" if "hours" in self.values else "date"
-        self.found = [("", places) for places in self._rhythms if len(places) > 1]
-        """the placeholder of the examples for some places; "" if the examples leave them out"""
-        self.found += [(name, run.places) for run in runs if run.is_firm or not run.is_vague]
+        """The day or month that may say which call or meeting is meant: “2027-05-15”, “2027-05” or ""."""
+        phrases = find_rhythm_spans(line.text[:MAX_PARSED_LENGTH], self._vocabulary)
+        rhythm_spans = (line.locate_words(phrase.start, phrase.stop) for phrase in phrases)
+        rhythms = [indexes for indexes in rhythm_spans if all(words[index] for index in indexes)]
+        self._rhythms = rhythms if event_index >= 0 else []
+        all_runs = DateWordFinder(
+            line, words, [index for indexes in rhythms for index in indexes], event_index
+        ).list_runs()
+        runs = [*filter(self._is_date, all_runs)]
+        self.has_unparsed_date = not self._read_runs(runs)
+        """Whether the line has date words that could not be parsed as one time or one range."""
+        if self._rhythms and not self.has_unparsed_date:
+            self.values["repeat"] = " ".join(map(line.text_between, self._rhythms))
+        placeholder = "hours" if "hours" in self.values else "date"
+        self.placeholder_spans = [("", indexes) for indexes in self._rhythms if len(indexes) > 1]
+        """The word indexes to replace for the classifier, each with its placeholder.
 
-    def _is_date(self, run: Run) -> bool:
-        words = self._quote(run.needed)
-        if words != self._line.between(run.needed):  # the rest next to a rhythm: “every Tuesday at 10”
-            return any(self._known.find_number("around", word) is None for word in split_normalised(words))
-        return run.is_firm or run.is_vague or bool(self._read(words))
+        The placeholder is "" for a rhythm, which the example sentences leave out.
+        """
+        self.placeholder_spans += [
+            (placeholder, run.indexes) for run in runs if run.has_day_or_hour or not run.has_vague_time
+        ]
 
-    def _quote(self, places: range) -> str:
-        """The words at these places, without those of a rhythm."""
-        text = self._line.between(places)
+    def _is_date(self, run: DateRun) -> bool:
+        text = self._extract_text(run.parsed_indexes)
+        if text != self._line.text_between(
+            run.parsed_indexes
+        ):  # the rest next to a rhythm: “every Tuesday at 10”
+            return any(
+                self._vocabulary.find_number("around", word) is None for word in split_normalised(text)
+            )
+        return run.has_day_or_hour or run.has_vague_time or bool(self._parse_date(text))
+
+    def _extract_text(self, indexes: range) -> str:
+        """Returns the typed text at these indexes, without the words of a rhythm."""
+        text = self._line.text_between(indexes)
         for rhythm in self._rhythms:
-            text = text.replace(self._line.between(rhythm), "", 1)
+            text = text.replace(self._line.text_between(rhythm), "", 1)
         return text.strip(" ,")
 
-    def _has_mark(self, places: range, *kinds: str) -> bool:
-        """Whether these places have a word of these classes, or follow one. “3 to 4pm” has no “to”."""
-        before = self._line.texts[: places.start][-1:]
-        around = (*before, *split_normalised(split_period(self._line.between(places)).start))
-        return not self._known.words(*kinds).isdisjoint(around)
+    def _has_marker(self, indexes: range, *kinds: str) -> bool:
+        """Whether a word of these classes is among the words at `indexes`, or just before them.
 
-    def _read(self, words: str) -> _Date | None:
-        """None if a word is left over, or if the date is past. If it can mean several, its command asks."""
+        The “to” within a period such as “3 to 4pm” does not count.
+        """
+        before = self._line.folded_words[: indexes.start][-1:]
+        around = (*before, *split_normalised(split_period(self._line.text_between(indexes)).start))
+        return not self._vocabulary.words(*kinds).isdisjoint(around)
+
+    def _parse_date(self, text: str) -> _Date | None:
+        """Parses one date. Returns None if a word is left over, or if the date is past.
+
+        If the text can mean several dates, it stays as typed, so that the command asks which is meant.
+        """
         ctx = self._line.ctx
-        own = ctx.member.zone
-        period = split_period(words, is_date=self._line.fitter.is_date)
-        meant, remark = find_dates_and_remark(
-            period.start, ctx.now, own, self._known, ctx.l10n.zones_of, None
+        zone = ctx.member.zone
+        period = split_period(text, is_date=self._line.fitter.is_date)
+        candidates, remark = find_dates_and_remark(
+            period.start, ctx.now, zone, self._vocabulary, ctx.l10n.zones_of, None
         )
-        if not meant or remark:
+        if not candidates or remark:
             return None
-        value = join_period(meant[0], period.length) if len(meant) == 1 else words
+        value = join_period(candidates[0], period.length) if len(candidates) == 1 else text
         with suppress(Refusal):
-            return _Date(to_local(parse_instant(meant[0], ctx.now, own), own), value, words)
+            return _Date(to_local(parse_instant(candidates[0], ctx.now, zone), zone), value, text)
         return None
 
-    def _put(self, name: str, read: _Date) -> None:
-        self.values[name] = read.value
-        self.labels[name] = self._write_end(read.at) if read.is_length else self._drop_preposition(read.words)
+    def _set_value(self, placeholder: str, parsed_date: _Date) -> None:
+        self.values[placeholder] = parsed_date.value
+        self.labels[placeholder] = (
+            self._format_end(parsed_date.at)
+            if parsed_date.is_duration
+            else self._drop_preposition(parsed_date.typed_text)
+        )
 
-    def _write_end(self, at: datetime) -> str:
+    def _format_end(self, at: datetime) -> str:
+        """Formats the end of a duration: as a time if it is today, otherwise as a day."""
         l10n = self._line.ctx.l10n
         zone = self._line.ctx.member.zone
         return l10n.hour(at, zone) if at.date() == self._now.date() else l10n.weekday(at.date())
 
-    def _drop_preposition(self, words: str) -> str:
-        first, _, rest = words.partition(" ")
-        return rest if self._known.words("small", "ending").intersection(split_normalised(first)) else words
+    def _drop_preposition(self, text: str) -> str:
+        first, _, rest = text.partition(" ")
+        return (
+            rest if self._vocabulary.words("small", "ending").intersection(split_normalised(first)) else text
+        )
 
-    def _read_runs(self, runs: Sequence[Run]) -> bool:
-        """Returns whether they are one time or one range, or there are none."""
-        if len(runs) > 2 or any(run.is_cut for run in runs):
+    def _read_runs(self, runs: Sequence[DateRun]) -> bool:
+        """Fills `values` from the runs. Returns whether they are one time or one range, or there are none."""
+        if len(runs) > 2 or any(run.may_be_incomplete for run in runs):
             return False
         if len(runs) == 2:
-            return self._read_pair(runs[0].needed, runs[1].needed)
-        return not runs or self._read_run(runs[0].needed)
+            return self._read_pair(runs[0].parsed_indexes, runs[1].parsed_indexes)
+        return not runs or self._read_run(runs[0].parsed_indexes)
 
-    def _read_run(self, places: range) -> bool:
-        words = self._quote(places)
+    def _read_run(self, indexes: range) -> bool:
+        """Fills `values` from the line's only run. Returns whether it was understood."""
+        text = self._extract_text(indexes)
         if self._rhythms:
-            return self._read_with_rhythm(places, words)
-        if hours := normalise_time_range(words, self._known):
+            return self._read_with_rhythm(indexes, text)
+        if hours := normalise_time_range(text, self._vocabulary):
             self.values["hours"] = self.labels["hours"] = hours
             return True
-        if read := self._read(words):
-            self._put_date(places, read)
+        if parsed_date := self._parse_date(text):
+            self._set_date_values(indexes, parsed_date)
             return True
-        if self._has_mark(places, "earlier") and self._line.fitter.is_date(words, moves=True):
-            self.values["new date"] = words
-        return self._read_month(places) or self._read_halves(places)
+        if self._has_marker(indexes, "earlier") and self._line.fitter.is_date(text, moves=True):
+            self.values["new date"] = text
+        return self._read_month(indexes) or self._read_run_as_pair(indexes)
 
-    def _put_date(self, places: range, read: _Date) -> None:
-        """The new date stays in words, because it may count from the date that it replaces."""
-        self._put("date", read)
-        if not (read.is_length and self._line.has("advancing")):  # a length alone means “later”
-            self.values["new date"] = read.words
-        if read.is_length or self._is_last_day(places):
-            self._put("until", read)
-        elif ISO_DATE.fullmatch(read.value) and not self._may_last_longer(places):
-            self._put("day", read)
-        if not read.value.startswith("by "):
-            self._put_day(places, f"{read.at:%F}")
+    def _set_date_values(self, indexes: range, parsed_date: _Date) -> None:
+        """Stores a single date under each placeholder that it could fill.
 
-    def _is_last_day(self, places: range) -> bool:
-        """“Until Friday”, “through Friday”, “for this week”."""
-        if self._has_mark(places, "ending", "deadline"):
+        The "new date" stays as typed, because it may count from the date that it replaces.
+        """
+        self._set_value("date", parsed_date)
+        if not (
+            parsed_date.is_duration and self._line.has_word_class("advancing")
+        ):  # a duration alone means “later”
+            self.values["new date"] = parsed_date.typed_text
+        if parsed_date.is_duration or self._is_last_day(indexes):
+            self._set_value("until", parsed_date)
+        elif ISO_DATE.fullmatch(parsed_date.value) and not self._may_last_longer(indexes):
+            self._set_value("day", parsed_date)
+        if not parsed_date.value.startswith("by "):
+            self._set_event_day(indexes, f"{parsed_date.at:%F}")
+
+    def _is_last_day(self, indexes: range) -> bool:
+        """Whether the date ends a period: “until Friday”, “through Friday”, “for this week”."""
+        if self._has_marker(indexes, "ending", "deadline"):
             return True
-        words = self._line.texts[places.start : places.stop]
-        if words[0] in self._known.words("range") - self._known.words("small"):
+        words = self._line.folded_words[indexes.start : indexes.stop]
+        if words[0] in self._vocabulary.words("range") - self._vocabulary.words("small"):
             return True
-        return self._has_mark(places, "lasting") and self._has_unit(places)
+        return self._has_marker(indexes, "lasting") and self._has_unit(indexes)
 
-    def _has_unit(self, places: range) -> bool:
+    def _has_unit(self, indexes: range) -> bool:
         """Whether the words name a week or a month, and not a day in it."""
-        words = self._line.texts[places.start : places.stop]
-        return any(len(word) > 3 and self._known.find_number("units", word) for word in words)
+        words = self._line.folded_words[indexes.start : indexes.stop]
+        return any(len(word) > 3 and self._vocabulary.find_number("units", word) for word in words)
 
-    def _may_last_longer(self, places: range) -> bool:
-        """“From Friday”, “next week” and “off to Rome on Friday” may, but “on Friday” is one day."""
-        starting = self._known.words("beginning") - self._known.words("rhythm small")
-        has_start = not starting.isdisjoint(self._line.texts)
-        return has_start or self._line.has("ending") or self._has_unit(places)
+    def _may_last_longer(self, indexes: range) -> bool:
+        """Whether the date may begin a longer period.
 
-    def _put_day(self, places: range, day: str) -> None:
-        """“To Friday” after the word for a call is its new day, but “to Friday’s call” names it."""
-        if places.start < self._event or not self._has_mark(places, "ending"):
+        “From Friday”, “next week” and “off to Rome on Friday” may, but “on Friday” is one day.
+        """
+        starting = self._vocabulary.words("beginning") - self._vocabulary.words("rhythm small")
+        has_start = not starting.isdisjoint(self._line.folded_words)
+        return has_start or self._line.has_word_class("ending") or self._has_unit(indexes)
+
+    def _set_event_day(self, indexes: range, day: str) -> None:
+        """Stores the day that identifies a call or a meeting, unless it is the day to move it to.
+
+        “To Friday” after the word for a call is its new day, but “to Friday’s call” names the call.
+        """
+        if indexes.start < self._event_index or not self._has_marker(indexes, "ending"):
             self.day = day
 
-    def _read_with_rhythm(self, places: range, words: str) -> bool:
-        """The words stay as they are, because an hour gets its day from the rhythm. A series has no end."""
-        own = self._read(words)
-        read = own or self._read(f"{self._now + timedelta(weeks=1):%F} {words}")
-        if not read or read.is_length or self._has_mark(places, "rhythm until"):
+    def _read_with_rhythm(self, indexes: range, text: str) -> bool:
+        """Stores the date or time next to a rhythm. Returns whether it was understood.
+
+        The text stays as typed, because a time gets its day from the rhythm. An end date is not accepted,
+        because a series has no end.
+        """
+        standalone_date = self._parse_date(text)
+        # A time alone is checked by putting a future day before it.
+        parsed_date = standalone_date or self._parse_date(f"{self._now + timedelta(weeks=1):%F} {text}")
+        if not parsed_date or parsed_date.is_duration or self._has_marker(indexes, "rhythm until"):
             return False
-        if own:
-            self._put_day(places, f"{own.at:%F}")
-        self.values["date"] = self.values["new date"] = words
-        self.labels["date"] = self._line.between(places)
+        if standalone_date:
+            self._set_event_day(indexes, f"{standalone_date.at:%F}")
+        self.values["date"] = self.values["new date"] = text
+        self.labels["date"] = self._line.text_between(indexes)
         return True
 
-    def _read_month(self, places: range) -> bool:
-        """A month alone can only say which call or meeting is meant: “the October meeting”."""
-        *others, last = self._line.texts[places.start : places.stop]
-        month = self._known.find_number("months", last)
-        if month and self._event >= 0 and self._known.words("small").issuperset(others):
-            self._put_day(places, f"{self._now.year + (month < self._now.month)}-{month:02}")
+    def _read_month(self, indexes: range) -> bool:
+        """Takes a bare month as naming a call or a meeting: “the October meeting”.
+
+        Returns whether `day` is set.
+        """
+        *others, last = self._line.folded_words[indexes.start : indexes.stop]
+        month = self._vocabulary.find_number("months", last)
+        if month and self._event_index >= 0 and self._vocabulary.words("small").issuperset(others):
+            # A month that has passed means next year.
+            self._set_event_day(indexes, f"{self._now.year + (month < self._now.month)}-{month:02}")
         return bool(self.day)
 
-    def _read_halves(self, places: range) -> bool:
-        """Reads a run as two dates, parted at a word or dash that can join them."""
+    def _read_run_as_pair(self, indexes: range) -> bool:
+        """Tries a run as two dates, split at a dash or a word such as “to”.
+
+        Returns whether they are a range.
+        """
         line = self._line
-        joints = self._known.words("range", "lasting")
-        if self._has_mark(places, "between"):
-            joints = self._known.words("and")
-        cuts = (at for at in places[1:] if line.texts[at] in joints or _DASH.search(line.before(at)))
-        return any(self._read_pair(range(places.start, at), range(at, places.stop)) for at in cuts)
+        joining_words = self._vocabulary.words("range", "lasting")
+        if self._has_marker(indexes, "between"):
+            joining_words = self._vocabulary.words("and")
+        split_indexes = (
+            index
+            for index in indexes[1:]
+            if line.folded_words[index] in joining_words or _TRAILING_DASH.search(line.text_before(index))
+        )
+        return any(
+            self._read_pair(range(indexes.start, index), range(index, indexes.stop))
+            for index in split_indexes
+        )
 
     def _read_pair(self, start: range, end: range) -> bool:
-        """The second date needs a word that says what it is. Returns whether the two are a range."""
-        both = self._read_both(self._quote(start), self._quote(end))
-        if both is None or self._has_mark(start, "ending", "deadline"):
+        """Fills `values` from two dates. Returns whether they are a range.
+
+        The second date needs a word that says what it is, such as “until”.
+        """
+        both = self._read_both(self._extract_text(start), self._extract_text(end))
+        if both is None or self._has_marker(start, "ending", "deadline"):
             return False
         first, last = both
         self.day = f"{first.at:%F}"
-        if self._has_mark(end, "deadline"):
+        if self._has_marker(end, "deadline"):
             self.values["deadline"] = last.value
-        if self._has_mark(end, "range") or last.value.startswith("by "):
-            self.values["new date"] = last.words
-        gap = self._line.texts[start.stop : end.start]  # “from 3 May, and I am back on 10 May”
-        words = self._known.words
+        if self._has_marker(end, "range") or last.value.startswith("by "):
+            self.values["new date"] = last.typed_text
+        gap = self._line.folded_words[start.stop : end.start]  # “from 3 May, and I am back on 10 May”
+        words = self._vocabulary.words
         is_joined = words("small").issuperset(gap[:-1]) and words("ending").issuperset(gap[-1:])
-        return is_joined and self._put_range(first, last)
+        return is_joined and self._set_range(first, last)
 
     def _read_both(self, start: str, end: str) -> tuple[_Date, _Date] | None:
-        """Two dates may share their month if they are in order: “from 3 to 10 May”, “du 3 mai au 10”."""
-        months = (
-            word for word in split_normalised(f"{start} {end}") if self._known.find_number("months", word)
-        )
-        with_month = rf"\g<0> {next(months, '')}"
-        first = self._read(start) or self._read(_NUMBER.sub(with_month, start, count=1))
-        last = self._read(end) or self._read(_NUMBER.sub(with_month, end, count=1))
-        if not (first and last) or first.is_length:
-            return None
-        return (first, last) if (first.words, last.words) == (start, end) or first.at < last.at else None
+        """Parses two dates, or returns None.
 
-    def _put_range(self, first: _Date, last: _Date) -> bool:
-        """A length counts from the first date. Returns False for hours that follow a day without an hour."""
+        They may share their month if they are in order: “from 3 to 10 May”, « du 3 mai au 10 ».
+        """
+        months = (
+            word
+            for word in split_normalised(f"{start} {end}")
+            if self._vocabulary.find_number("months", word)
+        )
+        # A replacement pattern that puts the month after a number.
+        with_month = rf"\g<0> {next(months, '')}"
+        first = self._parse_date(start) or self._parse_date(_NUMBER.sub(with_month, start, count=1))
+        last = self._parse_date(end) or self._parse_date(_NUMBER.sub(with_month, end, count=1))
+        if not (first and last) or first.is_duration:
+            return None
+        return (
+            (first, last)
+            if (first.typed_text, last.typed_text) == (start, end) or first.at < last.at
+            else None
+        )
+
+    def _set_range(self, first: _Date, last: _Date) -> bool:
+        """Stores two dates as "since" and "until", or as one period within a day.
+
+        A duration counts from the first date. Returns False if a duration in hours follows a day without a
+        time.
+        """
         length = last.at - self._now
-        if last.is_length and length < MAX_DURATION:  # “Friday 3pm for 90 minutes”
+        if last.is_duration and length < MAX_DURATION:  # “Friday 3pm for 90 minutes”
             period = join_period(first.value, length)
             if period == first.value:
                 return False
-            self._put("date", _Date(first.at, period, f"{first.words} {last.words}"))
+            self._set_value("date", _Date(first.at, period, f"{first.typed_text} {last.typed_text}"))
             self.values["new date"] = period
             return True
-        if last.is_length:
+        if last.is_duration:
             end = first.at + length
-            last = _Date(end, f"{end:%F}", self._write_end(end))
+            last = _Date(end, f"{end:%F}", self._format_end(end))
         elif last.at < first.at:  # `away` finds the Friday in “Monday to Friday” itself
-            last = replace(last, value=self._drop_preposition(last.words))
-        self._put("since", first)
-        self._put("until", last)
+            last = replace(last, value=self._drop_preposition(last.typed_text))
+        self._set_value("since", first)
+        self._set_value("until", last)
         return True

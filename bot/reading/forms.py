@@ -1,4 +1,7 @@
-"""Sends a doubtful line to its command's form, so that nothing is published by mistake."""
+"""Opens a command's form for a doubtful line, so that nothing is published by mistake.
+
+The usual doubt is an unknown flag: in “update --group training …”, `--group` would become part of the text.
+"""
 
 from __future__ import annotations
 
@@ -10,52 +13,68 @@ from bot.commands.command import Command, Takes
 from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
-from bot.reading.commands import has_marks
+from bot.reading.commands import is_text_delimited
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.wishes import read_text
+from bot.reading.wishes import read_introduced_text
 from bot.requests import Args
 
-FLAG = re.compile(r"(?:--|[–—])(?=[^\W\d_])")
-"""Phones turn two hyphens into a long dash."""
-_ANY_FLAG = re.compile(rf"(?<!\S)(?:{FLAG.pattern}|-[a-z](?!\S))")
+FLAG_PREFIX = re.compile(r"(?:--|[–—])(?=[^\W\d_])")
+"""The `--` before a flag's name, or the long dash into which phones turn two hyphens."""
+_ANY_FLAG = re.compile(rf"(?<!\S)(?:{FLAG_PREFIX.pattern}|-[a-z](?!\S))")
+"""The beginning of a long flag, or a short flag such as `-g`."""
 
 
 def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Intent:
-    """The form with these values, and the typed line above it if a button can carry both."""
-    filled = {name: value for name, value in values.items() if value}
-    if (
-        "options" in filled and len(typed) < MAX_BUTTON_ARGUMENT_LENGTH // 2
-    ):  # the line above the form shows the rest
-        filled["options"] = "\n".join(
-            takewhile(lambda one: not _ANY_FLAG.match(one), filled["options"].splitlines())
+    """Returns the intent that opens the command's form with these values.
+
+    The typed line is shown above the form, if a button can carry both.
+    """
+    filled_values = {name: value for name, value in values.items() if value}
+    # The options end at the first flag. The line above the form shows the rest.
+    if "options" in filled_values and len(typed) < MAX_BUTTON_ARGUMENT_LENGTH // 2:
+        filled_values["options"] = "\n".join(
+            takewhile(lambda option: not _ANY_FLAG.match(option), filled_values["options"].splitlines())
         )
-    has_room = len(typed) + sum(map(len, filled.values())) <= MAX_BUTTON_ARGUMENT_LENGTH
-    said = {SENTENCE_FIELD: typed} if has_room else {}
-    return Intent(command, Args.from_names({**filled, **said, OPEN_FORM_FIELD: "yes"}), is_certain=True)
+    has_room = len(typed) + sum(map(len, filled_values.values())) <= MAX_BUTTON_ARGUMENT_LENGTH
+    typed_line_field = {SENTENCE_FIELD: typed} if has_room else {}
+    return Intent(
+        command,
+        Args.from_names({**filled_values, **typed_line_field, OPEN_FORM_FIELD: "yes"}),
+        is_certain=True,
+    )
 
 
 def list_unknown_flags(command: Command, args: Args, keywords: Mapping[str, str]) -> list[int]:
-    """The places of the flags that the command does not have."""
-    own = {param.keyword for param in command.params}
-    flags = (at for at, word in enumerate(args.tokens) if _ANY_FLAG.match(word) and not args.is_quoted(at))
-    return [at for at in flags if keywords.get(fold_text(args.tokens[at])) not in own]
+    """Returns the indexes of the flags in `args` that the command does not have.
+
+    `keywords` maps typed words to the keywords of parameters.
+    """
+    command_keywords = {param.keyword for param in command.params}
+    flags = (
+        index for index, word in enumerate(args.tokens) if _ANY_FLAG.match(word) and not args.is_quoted(index)
+    )
+    return [index for index in flags if keywords.get(fold_text(args.tokens[index])) not in command_keywords]
 
 
 def read_unknown_flag(line: Line) -> Intent | None:
-    """The form for a line such as “update --group procurement …”, whose flag would become text."""
+    """Opens the form for a line such as “update --group procurement …”, whose flag would become text."""
     if line.ctx.request.is_edit or not _ANY_FLAG.search(line.text):
         return None
     keywords = line.fitter.registry.keywords
-    opened = read_text(line)  # “tell Training: …”
-    if opened and opened.is_certain:
-        flags = list_unknown_flags(line.ctx.commands[opened.command], Args.from_text(line.text), keywords)
-        return read_as_form(opened.command, opened.args.named, line.text) if flags else None
+    text_intent = read_introduced_text(line)  # “tell Training: …”
+    if text_intent and text_intent.is_certain:
+        flags = list_unknown_flags(
+            line.ctx.commands[text_intent.command], Args.from_text(line.text), keywords
+        )
+        return read_as_form(text_intent.command, text_intent.args.named, line.text) if flags else None
 
     attempt = line.attempt
     if attempt is None or attempt.command.answers_questions or attempt.command.is_for_ballot:
         return None
-    is_command = line.is_addressed or line.text[:1].islower() or (attempt.fits and has_marks(line, attempt))
+    is_command = (
+        line.is_addressed or line.text[:1].islower() or (attempt.fits and is_text_delimited(line, attempt))
+    )
     if not (is_command and attempt.command.params):
         return None
     if not list_unknown_flags(attempt.command, attempt.args, keywords):
@@ -68,17 +87,21 @@ def read_unknown_flag(line: Line) -> Intent | None:
     if any(param.name == "group" for param in attempt.invalid_params) and len(line.groups) == 1:
         values["group"] = line.groups[0].value
     return read_as_form(
-        attempt.command.name, values | read_choices(attempt.command, attempt.args, line), line.text
+        attempt.command.name, values | read_flag_values(attempt.command, attempt.args, line), line.text
     )
 
 
-def read_choices(command: Command, args: Args, line: Line) -> dict[str, str]:
-    """A flag with the name of a menu or a box sets it in the form: “--role observer”, “--secret”."""
-    flagged = {FLAG.sub("", flag): word for flag, word in pairwise((*args.tokens, "")) if FLAG.match(flag)}
+def read_flag_values(command: Command, args: Args, line: Line) -> dict[str, str]:
+    """Returns the form values from flags that name a menu or a checkbox: “--role observer”, “--secret”."""
+    word_after_flag = {
+        FLAG_PREFIX.sub("", flag): word
+        for flag, word in pairwise((*args.tokens, ""))
+        if FLAG_PREFIX.match(flag)
+    }
     choices = {}
-    for param in (param for param in command.params if param.name in flagged):
+    for param in (param for param in command.params if param.name in word_after_flag):
         if param.takes is Takes.FLAG and param.name != "yes":
             choices[param.name] = param.keyword
-        elif param.options and line.fitter.accepts(command, param, flagged[param.name]):
-            choices[param.name] = flagged[param.name]
+        elif param.options and line.fitter.accepts(command, param, word_after_flag[param.name]):
+            choices[param.name] = word_after_flag[param.name]
     return choices

@@ -1,4 +1,4 @@
-"""What Plenary makes of a typed line."""
+"""The result of parsing a typed line: the command to run, or a reply to give instead."""
 
 from __future__ import annotations
 
@@ -10,24 +10,29 @@ from bot.views import Button
 
 @dataclass(frozen=True, slots=True)
 class Intent:
-    """A command that words may mean. Unless it `is_certain`, it only proposes its change."""
+    """A command that the typed text may mean.
+
+    Unless it `is_certain`, its changes are rolled back, and the sender gets a proposal to confirm.
+    """
 
     command: str
     args: Args
     is_certain: bool = False
-    others: tuple[Button, ...] = ()
-    """what else the words may mean"""
+    alternatives: tuple[Button, ...] = ()
+    """Buttons for the other things that the text may mean."""
     ends_proposal: bool = False
-    """whether the words press a button of the proposal that the writer's last line has got"""
+    """Whether the text presses a button of the proposal for the sender's previous line."""
 
 
-Understood = Intent | Reply
+ParseResult = Intent | Reply
 """The command to run, or the question to ask instead."""
 
 
 def answer_proposal(button: Button) -> Intent:
+    """Returns the intent that presses this button of the pending proposal, without asking again."""
     return Intent(button.command, Args.from_button(*button.args), is_certain=True, ends_proposal=True)
 
 
 def read_as_press(button: Button, *, is_certain: bool = False) -> Intent:
+    """Returns the intent that has the button's command and arguments."""
     return Intent(button.command, Args.from_button(*button.args), is_certain)

@@ -32,7 +32,7 @@ def pair_words(line: Line) -> Mapping[str, str]:
 def locate_event(line: Line) -> int:
     """The place of the first word for a call or a meeting, or -1."""
     words = _list_call_words(line).union(pair_words(line))
-    return next((at for at, word in enumerate(line.texts) if word in words), -1)
+    return next((at for at, word in enumerate(line.folded_words) if word in words), -1)
 
 
 def _list_call_words(line: Line) -> set[str]:
@@ -43,7 +43,7 @@ def _list_call_words(line: Line) -> set[str]:
 def _names_next_call(line: Line) -> bool:
     """The list of calls also has the name “next call”."""
     names = (name for name in line.ctx.list_spellings("verb", "calls") if " " in name)
-    return any(name in " ".join(line.texts) for name in names)
+    return any(name in " ".join(line.folded_words) for name in names)
 
 
 class Events:
@@ -54,7 +54,7 @@ class Events:
         self._ctx = line.ctx
         self._dates = dates
         self._meeting = line.ctx.tx.meetings.current_or_next()
-        self._says_meeting = not pair_words(line).keys().isdisjoint(line.texts)
+        self._says_meeting = not pair_words(line).keys().isdisjoint(line.folded_words)
 
     @cached_property
     def _calls(self) -> tuple[list[Call], list[Call]]:
@@ -92,9 +92,9 @@ class Events:
         """What the line can mean. Its words decide first, and then its day."""
         line = self._line
         own_words = line.plenary_words - pair_words(line).keys() - line.vocabulary.words("small", "group")
-        if _list_call_words(line).intersection(line.texts):
+        if _list_call_words(line).intersection(line.folded_words):
             return "call"
-        if line.meetings or (self._says_meeting and own_words.intersection(line.texts)):
+        if line.meetings or (self._says_meeting and own_words.intersection(line.folded_words)):
             return "meeting"
         if self._dates.day and self._meeting_fits != bool(self._calls[1]):
             return "meeting" if self._meeting_fits else "call"
@@ -144,7 +144,7 @@ class Events:
 
     def _find_meant_call(self) -> Call | None:
         """The only call on the line's day, or the next one if the line does not say when."""
-        says_when = self._dates.day or self._dates.is_unread
+        says_when = self._dates.day or self._dates.has_unparsed_date
         return self.call if len(self._calls[1]) == 1 or not says_when else None
 
     def _list_call_values(self) -> dict[str, str]:

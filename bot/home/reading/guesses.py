@@ -30,7 +30,7 @@ from bot.home.cards.offers import (
 from bot.home.reading.sentence import Sentence
 from bot.reading.commands import begins_with_command
 from bot.reading.intents import Intent, read_as_press
-from bot.reading.line import LONGEST_READ, Line
+from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.reading.wishes import find_names
 from bot.requests import Args, Reply
 from bot.views import Button
@@ -61,7 +61,7 @@ _STATEMENT = 6
 
 def offer_without_opening(line: Line, group: str, told: str) -> tuple[Button, ...]:
     """The button that posts only the end of the line."""
-    opening = line.between(line.locate(0, line.text.rfind(told)))
+    opening = line.text_between(line.locate_words(0, line.text.rfind(told)))
     return offer_without(line.ctx, opening, convert_to_markdown(line.ctx, told), group)
 
 
@@ -79,12 +79,12 @@ class Guess:
         line = self._line
         whole = Sentence(line)
         plain, least = whole.ranked[0]
-        if line.before_reason and line.votes:
+        if line.before_reason and line.mentions_voting:
             wish = Sentence(line.before_reason)
             if wish.ranked[0][1] >= _SURE and wish.ranked[0][0] not in TEXTS:
                 return wish
-        at, told = line.split_text()
-        is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain[:at])
+        at, told = line.split_off_text()
+        is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain_words[:at])
         if is_opened and at <= _LONGEST_OPENING and len(told.split()) > 2:
             opening = Sentence(line, at)
             telling, chance = opening.ranked[0]
@@ -119,7 +119,7 @@ class Guess:
     @property
     def numbers_are_dates(self) -> bool:
         """Whether the line's numbers all say when, and so name no vote: “between 3 and 4pm”."""
-        return bool(self._line.numbers) and not self._line.votes and "number" not in self._values
+        return bool(self._line.numbers) and not self._line.mentions_voting and "number" not in self._values
 
     @property
     def means_call(self) -> bool:
@@ -149,7 +149,9 @@ class Guess:
         if not line.looks_like_command:
             return False
         # Unknown words can score highly by their letters alone: “leaderboard” is not about leads.
-        return not (self._find_first(TRUSTED) and any(map(line.vocabulary.is_ordinary_word, line.texts)))
+        return not (
+            self._find_first(TRUSTED) and any(map(line.vocabulary.is_ordinary_word, line.folded_words))
+        )
 
     @property
     def has_offer(self) -> bool:
@@ -168,8 +170,8 @@ class Guess:
         words = self._sentence.pattern.split()
         is_capital = "".join(self._line.text.split()[1:2]).istitle()
         # “contact Who can help me?”
-        begins_question = self._line.text[:1].islower() and self._line.is_unclear
-        is_named = is_capital and (begins_question or not self._line.has("personal"))
+        begins_question = self._line.text[:1].islower() and self._line.is_question_or_remark
+        is_named = is_capital and (begins_question or not self._line.has_word_class("personal"))
         is_formal = is_named or "{number}" in words or self._line.has_quotes
         is_weak = (self.certain if fits else self.sure) in ("", "other")
         if is_formal or is_weak or len(self._odd_words) > max(1, len(words) // 3):
@@ -201,7 +203,9 @@ class Guess:
     @cached_property
     def may_be_news(self) -> bool:
         line = self._line
-        is_long = len(line.words) >= _STATEMENT and not (line.has("personal") or line.is_unclear)
+        is_long = len(line.words) >= _STATEMENT and not (
+            line.has_word_class("personal") or line.is_question_or_remark
+        )
         is_news = "news" in self._chances or (is_long and not self.sure)
         return is_news and self.can_post and not line.text.endswith("?")
 
@@ -211,13 +215,15 @@ class Guess:
         known = line.vocabulary
         name = self._find_first(_LIKELY)
         param = {"join": "group", "language": "language"}.get(name)
-        before_kind = {at - 1 for at, word in enumerate(line.texts) if word in known.words("group")}
-        unknown = (at for at, word in enumerate(line.texts) if word.isalpha() and not known.is_known(word))
-        odd = [at for at in unknown if at in before_kind or not known.is_ordinary_word(line.texts[at])]
-        if not param or param in self._values or len(odd) != 1 or line.is_unclear:
+        before_kind = {at - 1 for at, word in enumerate(line.folded_words) if word in known.words("group")}
+        unknown = (
+            at for at, word in enumerate(line.folded_words) if word.isalpha() and not known.is_known(word)
+        )
+        odd = [at for at in unknown if at in before_kind or not known.is_ordinary_word(line.folded_words[at])]
+        if not param or param in self._values or len(odd) != 1 or line.is_question_or_remark:
             return None
-        group = find_group([line.between(odd)], self._ctx.tx.groups.all()).group
-        return None if group else Intent(name, Args.from_names({param: line.between(odd)}))
+        group = find_group([line.text_between(odd)], self._ctx.tx.groups.all()).group
+        return None if group else Intent(name, Args.from_names({param: line.text_between(odd)}))
 
     def read(self) -> Intent | None:
         """The best guess, if it only shows something or has all its values. Otherwise an update."""
@@ -225,22 +231,24 @@ class Guess:
         intention = self._find_asked() if is_question else self.sure
         best = self._choose_offers(intention) if intention in OFFERS or intention == self.certain else []
         others = self._list_others(best[:1])
-        is_statement = self.may_be_news and not (is_question or self._line.has("personal"))
-        if len(self._typed) > LONGEST_READ or best[:1] == [POST]:
+        is_statement = self.may_be_news and not (is_question or self._line.has_word_class("personal"))
+        if len(self._typed) > MAX_PARSED_LENGTH or best[:1] == [POST]:
             group = self._values.get("own") if "{told}" in self._sentence.pattern else None
-            shorter = offer_without_opening(self._line, group, self._line.split_text()[1]) if group else ()
-            return replace(self.read_as_news(), others=(*shorter, *others))
+            shorter = (
+                offer_without_opening(self._line, group, self._line.split_off_text()[1]) if group else ()
+            )
+            return replace(self.read_as_news(), alternatives=(*shorter, *others))
         if best and self._only_shows(best[0]) and (intention == self.certain or not is_statement):
-            return replace(self._read_as_shown(best[0]), others=others)
+            return replace(self._read_as_shown(best[0]), alternatives=others)
         if best and not is_question and self._can_propose(best[0]):
-            return replace(self._read_as_command(best[0]), others=others)
+            return replace(self._read_as_command(best[0]), alternatives=others)
         if is_question and (not best or intention == "find"):
             return self._read_question()
         return None if best else self._read_statement()
 
     def _find_asked(self) -> str:
         """The intention of a question. One about a vote is for Plenary, and one with a topic seldom is."""
-        if self._line.votes:
+        if self._line.mentions_voting:
             return self._find_first(_PLAUSIBLE)
         return self._find_first(_CERTAIN if self.has_topic else _LIKELY)
 
@@ -249,10 +257,10 @@ class Guess:
         secretariat = offer_secretariat(self._typed, self._ctx.l10n)
         if self.can_post and self._find_first(_LIKELY) not in SEARCHES:
             other = (secretariat,) if self.sure == "contact" else self._list_others(OFFERS["find"])
-            return replace(self.read_as_news(), others=(self._search, *other))
+            return replace(self.read_as_news(), alternatives=(self._search, *other))
         if self._ctx.is_allowed(Action.SEE):
             guesses = self._build_buttons(self._list_offers(_POSSIBLE))[:_MOST_OTHERS]
-            return Intent("find", Args.from_button(self._typed), others=(*guesses, secretariat))
+            return Intent("find", Args.from_button(self._typed), alternatives=(*guesses, secretariat))
         return None
 
     def _read_statement(self) -> Intent | None:
@@ -260,7 +268,7 @@ class Guess:
         likely = self._find_first(_LIKELY)
         is_for_plenary = likely == "contact" or (likely not in TEXTS and self._choose_offers(likely))
         if self.can_post and not is_for_plenary:
-            return replace(self.read_as_news(), others=self._list_others())
+            return replace(self.read_as_news(), alternatives=self._list_others())
         return None
 
     def _list_others(self, besides: Collection[Offer] = ()) -> tuple[Button, ...]:
@@ -393,9 +401,11 @@ class Guess:
         """The first that the reader may use and that the sentence has the values for, and its companions."""
         values = self._values
         line = self._line
-        needed = {"person"} if "somebody" in values and not line.has("personal") else set()  # “Ana is away”
-        needed |= {"organisation"} if len(line.organisations) > len(line.own) else set()
-        is_hedged = None in line.vocabulary.mask_phrases("hedging", line.texts)
+        needed = (
+            {"person"} if "somebody" in values and not line.has_word_class("personal") else set()
+        )  # “Ana is away”
+        needed |= {"organisation"} if len(line.organisations) > len(line.own_organisation_spans) else set()
+        is_hedged = None in line.vocabulary.mask_phrases("hedging", line.folded_words)
         is_quoting = line.has_quotes and intention not in TELLING
         may_end = intention == self.sure and not (is_hedged or is_quoting)
         if (intention in ENDING and not may_end) or (intention == "news" and not self.can_post):

@@ -23,7 +23,7 @@ from bot.domain.typed_words import split_normalised
 from bot.facts.meetings import find_current_meeting
 from bot.phrases import ButtonLabel
 from bot.reading import commands, wishes
-from bot.reading.intents import Intent, Understood, read_as_press
+from bot.reading.intents import Intent, ParseResult, read_as_press
 from bot.reading.line import Line
 from bot.requests import Args, Reply
 from bot.views import Button
@@ -39,7 +39,7 @@ _FILLED = {"{group}": (Takes.GROUP,), "{number}": (Takes.NUMBER, Takes.MEETING)}
 """The placeholders that people can fill, with the kinds of parameters that take their values."""
 
 
-def read_label(line: Line) -> Understood | None:
+def read_label(line: Line) -> ParseResult | None:
     """None for a certain command or a plain wish, which keep their meaning, and for a reply in a thread."""
     ctx = line.ctx
     labels = _find_labels(line)
@@ -53,10 +53,10 @@ def read_label(line: Line) -> Understood | None:
     if not allowed:
         return Intent(labels[0].command, Args())  # its refusal says who may do it
     asks = line.is_question and not all(ctx.commands[label.command].hidden for label in allowed)
-    if len(allowed) > 1 and (line.has("personal") or asks):
+    if len(allowed) > 1 and (line.has_word_class("personal") or asks):
         return None  # “I can’t come” is a sentence, and the guesses know which event is next
     ready = [label for label in allowed if not _find_missing(ctx, label)]
-    if not ready and line.has("personal") and find_current_meeting(ctx.tx):
+    if not ready and line.has_word_class("personal") and find_current_meeting(ctx.tx):
         return None  # “I am here” is also the button of a call
     if not ready:
         return _explain_missing(line, expect(_find_missing(ctx, _prefer_listed(ctx, allowed)[0])))
@@ -73,7 +73,11 @@ def _is_command(line: Line) -> bool:
     if exact is None:
         return False
     loose = (exact.values[param.name] for param in exact.given_params if param.takes in _ANY)
-    has_values = line.has_quotes or bool(line.own) or (len(line.words) == 1 and bool(exact.args.tokens))
+    has_values = (
+        line.has_quotes
+        or bool(line.own_organisation_spans)
+        or (len(line.words) == 1 and bool(exact.args.tokens))
+    )
     return has_values or all(line.ctx.is_word_for("choice", "me", words) for words in loose)
 
 
@@ -111,7 +115,7 @@ def _find_labels(line: Line) -> list[ButtonLabel]:
     if len(line.words) > _LONGEST:
         return []
     index = _index_labels(line.fitter.registry)
-    found = index.get(split_normalised(line.text)) or index.get(tuple(filter(None, line.plain)))
+    found = index.get(split_normalised(line.text)) or index.get(tuple(filter(None, line.plain_words)))
     first: dict[str, ButtonLabel] = {}
     for label in found or _fill_labels(line, index):
         first.setdefault(label.command, label)
@@ -121,7 +125,11 @@ def _find_labels(line: Line) -> list[ButtonLabel]:
 def _fill_labels(line: Line, index: Mapping[_Words, Sequence[ButtonLabel]]) -> Iterator[ButtonLabel]:
     for placeholder, names in (("{group}", line.groups), ("{number}", line.numbers)):
         for named in names:
-            words = (*line.texts[: named.places.start], placeholder, *line.texts[named.places.stop :])
+            words = (
+                *line.folded_words[: named.indexes.start],
+                placeholder,
+                *line.folded_words[named.indexes.stop :],
+            )
             for label in index.get(words, ()):
                 params = line.ctx.commands[label.command].params
                 if param := next((p for p in params if p.takes in _FILLED[placeholder]), None):
@@ -136,7 +144,7 @@ def _find_latest(ctx: Context, labels: Sequence[ButtonLabel]) -> Button | None:
     return buttons.pop() if len(buttons) == 1 else None
 
 
-def _choose(line: Line, labels: Sequence[ButtonLabel]) -> Understood:
+def _choose(line: Line, labels: Sequence[ButtonLabel]) -> ParseResult:
     """The only command, or a button for each."""
     ctx = line.ctx
     buttons = {button.label: button for button in (_build_button(ctx, label) for label in reversed(labels))}

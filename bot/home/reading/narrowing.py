@@ -30,8 +30,8 @@ def narrow_ranking(ranked: Ranking, line: Line, *, may_mean_meeting: bool) -> Ra
 
 
 def _begins_with_name(line: Line) -> bool:
-    if not line.words or line.has("personal", "us"):
+    if not line.words or line.has_word_class("personal", "us"):
         return False
-    if any(person.places.start == 0 for person in line.people):
+    if any(person.indexes.start == 0 for person in line.people):
         return True
-    return line.between([0]).istitle() and not line.vocabulary.is_ordinary_word(line.texts[0])
+    return line.text_between([0]).istitle() and not line.vocabulary.is_ordinary_word(line.folded_words[0])

@@ -32,7 +32,7 @@ class Sentence:
     def __init__(self, line: Line, told_from: int = 0, *, is_farther: bool = False) -> None:
         self.line = line
         self.is_farther = is_farther
-        self._words = [word or "" for word in line.vocabulary.mask_phrases("greeting", line.texts)]
+        self._words = [word or "" for word in line.vocabulary.mask_phrases("greeting", line.folded_words)]
         self.values: dict[str, str] = {}
         """by placeholder, what the sentence names or leaves no doubt about"""
         self.labels: dict[str, str] = {}
@@ -61,7 +61,7 @@ class Sentence:
         self._words[places[0] : places[-1] + 1] = [name and f"{{{name}}}", *[""] * (len(places) - 1)]
 
     def _is_free(self, at: int) -> bool:
-        return self._words[at] == self.line.texts[at]
+        return self._words[at] == self.line.folded_words[at]
 
     def _take(self, name: str, places: Sequence[int], value: str, label: str = "") -> None:
         """Replaces words with a placeholder, unless they are part of something else."""
@@ -75,20 +75,20 @@ class Sentence:
         line = self.line
         l10n = line.ctx.l10n
         for link in _LINK.finditer(line.text):
-            self._take("link", line.locate(*link.span()), link.group())
+            self._take("link", line.locate_words(*link.span()), link.group())
         for kind, every in (("person", line.people), ("organisation", line.organisations)):
             for named in every:
-                self._take(kind, named.places, named.value)
+                self._take(kind, named.indexes, named.value)
         titles = {group.slug: group.name_in(l10n.language) for group in line.ctx.tx.groups.all()}
-        for group in line.groups or Line(line.text, line.fitter, mended=True).groups:
-            self._take("group", group.places, group.value, titles[group.value])
+        for group in line.groups or Line(line.text, line.fitter, correct_spelling=True).groups:
+            self._take("group", group.indexes, group.value, titles[group.value])
         for named in line.meetings:  # its name may have a month, which is no date
-            self._mask("", named.places)
-            self._words[named.places.start] = fold_text(l10n.name("verb", "meeting"))
+            self._mask("", named.indexes)
+            self._words[named.indexes.start] = fold_text(l10n.name("verb", "meeting"))
         for named in line.languages:
-            if len(line.between(named.places)) > 2:  # “en” is also French
-                self._take("language", named.places, named.value, l10n.name("language", named.value))
-                self.is_ambiguous |= line.has("negating")
+            if len(line.text_between(named.indexes)) > 2:  # “en” is also French
+                self._take("language", named.indexes, named.value, l10n.name("language", named.value))
+                self.is_ambiguous |= line.has_word_class("negating")
         for role in line.roles[:1]:
             self.values["role"] = role.value
             self.labels["role"] = l10n.name("role", role.value)
@@ -96,12 +96,12 @@ class Sentence:
     def _take_vote(self) -> None:
         """The number after “vote” is no date, and “the kettle vote” asks for the same as “the vote”."""
         line = self.line
-        vote = find_likely_vote(line, may_be_only=False) if line.votes else None
+        vote = find_likely_vote(line, may_be_only=False) if line.mentions_voting else None
         if vote is None:
             return
-        nouns = [at for at, word in enumerate(line.texts) if word in line.vocabulary.words("vote")]
-        if line.vote and line.vote.places.start - 1 in nouns:
-            self._take("number", line.vote.places, line.vote.value)
+        nouns = [at for at, word in enumerate(line.folded_words) if word in line.vocabulary.words("vote")]
+        if line.vote_number and line.vote_number.indexes.start - 1 in nouns:
+            self._take("number", line.vote_number.indexes, line.vote_number.value)
         topic = {
             word for _, text in vote.rule.question for word in split_normalised(text)
         } - line.vocabulary.known_words
@@ -112,31 +112,31 @@ class Sentence:
     def _take_dates(self) -> TypedDates:
         free = [word if self._is_free(at) else "" for at, word in enumerate(self._words)]
         dates = TypedDates(self.line, free, locate_event(self.line))
-        for name, places in dates.found:
+        for name, places in dates.placeholder_spans:
             self._mask(name, places)
         self.values |= dates.values
         self.labels |= dates.labels
-        self.is_ambiguous |= dates.is_unread
+        self.is_ambiguous |= dates.has_unparsed_date
         return dates
 
     def _take_rest(self) -> None:
         """Takes places, numbers and words with a capital. A member's full name is noted without a mention."""
         line = self.line
         for zone in line.zones:
-            last = line.texts[zone.places[-1]]
+            last = line.folded_words[zone.indexes[-1]]
             if " " not in zone.value and len(last) > 3 and not line.vocabulary.is_known(last):
-                self._take("place", zone.places, zone.value, line.between(zone.places))
+                self._take("place", zone.indexes, zone.value, line.text_between(zone.indexes))
         for number in line.numbers:
-            self._take("number", number.places, number.value)
+            self._take("number", number.indexes, number.value)
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
-        free = [*filter(self._is_free, range(len(line.texts[:_LONGEST_SEARCHED])))]
-        pairs = (line.between([at, at + 1]) for at in free if at + 1 in free)
+        free = [*filter(self._is_free, range(len(line.folded_words[:_LONGEST_SEARCHED])))]
+        pairs = (line.text_between([at, at + 1]) for at in free if at + 1 in free)
         named = {pair for pair in pairs if pair.istitle() and line.ctx.tx.people.find_by_name(pair)}
         if len(named) == 1 and "person" not in self.values:
             self.values["colleague"] = named.pop()
-        for at, word in enumerate(line.texts):  # a long first word is more often a verb than a name
+        for at, word in enumerate(line.folded_words):  # a long first word is more often a verb than a name
             if (
-                line.between([at]).istitle()
+                line.text_between([at]).istitle()
                 and (at or len(word) < 7)
                 and not line.vocabulary.is_ordinary_word(word)
             ):
@@ -165,7 +165,9 @@ class Sentence:
     def _add_context(self) -> None:
         ctx = self.line.ctx
         values = self.values
-        if "group" not in values and None in self.line.vocabulary.mask_phrases("own group", self.line.texts):
+        if "group" not in values and None in self.line.vocabulary.mask_phrases(
+            "own group", self.line.folded_words
+        ):
             self._add_only_group()
         if "group" in values:
             own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_group_ids(ctx)}

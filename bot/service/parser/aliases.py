@@ -21,7 +21,7 @@ from bot.home.cards.aliases import explain_standup, explain_undo, list_own_ballo
 from bot.home.cards.impossible import explain_impossible
 from bot.home.grammar import NOUNS, Verb, list_usable
 from bot.reading.forms import read_as_form
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args
 from bot.service.parser.message import prepare_message
@@ -35,7 +35,7 @@ _MAX_ALIAS_WORDS = 6
 _MAX_GROUP_NAME_WORDS = 4
 
 
-def read_alias(line: Line) -> Understood | None:
+def read_alias(line: Line) -> ParseResult | None:
     """Parses a line that begins with an alias.
 
     Returns None for other lines, and if the words after the alias make the line a sentence.
@@ -88,11 +88,11 @@ def _read_members(rest: Args, line: Line) -> Intent | None:
     return Intent("show", Args.from_text(f"{rest.source} everything"), is_certain=True) if is_group else None
 
 
-def _read_undo_vote(_: Args, line: Line) -> Understood:
+def _read_undo_vote(_: Args, line: Line) -> ParseResult:
     return list_own_ballots(line.ctx) if line.ctx.is_allowed(Action.SEE) else Intent("votes", Args())
 
 
-def _read_next_meeting(_: Args, line: Line) -> Understood:
+def _read_next_meeting(_: Args, line: Line) -> ParseResult:
     return read_sentence(prepare_message("next meeting", line.ctx, line.fitter.registry))
 
 
@@ -100,7 +100,7 @@ def _read_new_webhook(rest: Args, _: Line) -> Intent:
     return Intent("webhook", rest)
 
 
-def _read_undo(_: Args, line: Line) -> Understood:
+def _read_undo(_: Args, line: Line) -> ParseResult:
     """Proposes to withdraw the sender's latest update or poll, or explains “undo” if none is recent."""
     ctx = line.ctx
     since = ctx.now - UNDO_WINDOW
@@ -114,7 +114,7 @@ def _read_undo(_: Args, line: Line) -> Understood:
     return Intent(command, Args.from_text(str(number)))
 
 
-def _read_standup(rest: Args, line: Line) -> Understood:
+def _read_standup(rest: Args, line: Line) -> ParseResult:
     """Turns “standup …” into an update request.
 
     A schedule such as “every Monday”, or “stop”, is proposed for confirmation. Any other words open the form,
@@ -131,7 +131,7 @@ def _read_standup(rest: Args, line: Line) -> Understood:
     return read_as_form(command.name, values, line.text if text else "")
 
 
-def _read_checkin(rest: Args, line: Line) -> Understood | None:
+def _read_checkin(rest: Args, line: Line) -> ParseResult | None:
     """Parses “checkin”, which can mean an update request or attendance.
 
     It is an update request if the sender may make one, and either gives a schedule or has no call or meeting
@@ -148,7 +148,7 @@ def _read_checkin(rest: Args, line: Line) -> Understood | None:
     return Intent("attend", rest) if is_answer else None
 
 
-def _read_new_group(rest: Args, line: Line) -> Understood | None:
+def _read_new_group(rest: Args, line: Line) -> ParseResult | None:
     """Opens the form for a new group. Returns None unless the words after “create” are a name.
 
     “create Gardening” names a group, but “create a reminder” and “create poll” do not.
@@ -177,7 +177,7 @@ def _read_token_or_webhook_action(step: str, rest: Args, _: Line) -> Intent:
     return Intent("tools", Args.from_text(f"{step} {number}") if number else Args())
 
 
-_ALIAS_PARSERS: Mapping[Alias, Callable[[Args, Line], Understood | None]] = {
+_ALIAS_PARSERS: Mapping[Alias, Callable[[Args, Line], ParseResult | None]] = {
     Alias.UNDO: _read_undo,
     Alias.MEMBERS: _read_members,
     Alias.STANDUP: _read_standup,

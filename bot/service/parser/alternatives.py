@@ -19,7 +19,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.votes import list_open_votes
 from bot.home.listed_commands import is_in_use
 from bot.phrases import Localizers
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.requests import PROPOSE_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
 from bot.views import Actions, Button, Form, Style
@@ -45,7 +45,7 @@ def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], localizers:
     return replace(reply, view=replace(card, body=body))
 
 
-def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood:
+def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResult:
     """Adds buttons to post the text as an update or to search for it, in case the guess is wrong."""
     ctx = message.ctx
     guess = message.guess
@@ -55,17 +55,17 @@ def offer_to_post_or_search(meaning: Understood, message: Message) -> Understood
         return add_alternatives(meaning, guess.offer_as_news(), ctx.localizers)
     command = ctx.commands.get(meaning.command)
     if command is None:
-        return replace(meaning, others=(*meaning.others, *guess.offer_as_news()))
+        return replace(meaning, alternatives=(*meaning.alternatives, *guess.offer_as_news()))
 
     answers_question = message.line.is_question and command.answers_questions and not command.searches
     if command.name in POSTING_COMMANDS or (answers_question and not guess.has_topic):
         return meaning
-    alternatives = meaning.others or guess.offer_instead_of(command)
+    alternatives = meaning.alternatives or guess.offer_instead_of(command)
     search_buttons = guess.offer_search() if command.reads and not command.searches else ()
-    return replace(meaning, others=(*alternatives, *guess.offer_as_news(), *search_buttons))
+    return replace(meaning, alternatives=(*alternatives, *guess.offer_as_news(), *search_buttons))
 
 
-def may_be_secret_ballot(meaning: Understood, ctx: Context) -> bool:
+def may_be_secret_ballot(meaning: ParseResult, ctx: Context) -> bool:
     """Whether `meaning` casts or offers a ballot while a secret vote is open.
 
     No button may then carry the typed text, because the buttons of the last reply are stored.
@@ -91,7 +91,7 @@ def offer_literal_command(preferred: Intent, message: Message, match: ParseAttem
     if not is_available or len(line) > MAX_BUTTON_ARGUMENT_LENGTH:
         return replace(preferred, is_certain=False)
     button = Button(_choose_button_label(match.command, ctx), PROPOSE_LINE_COMMAND, (line,))
-    return replace(preferred, is_certain=False, others=(button, *preferred.others))
+    return replace(preferred, is_certain=False, alternatives=(button, *preferred.alternatives))
 
 
 def _restore_formatting(message: Message, match: ParseAttempt) -> str:

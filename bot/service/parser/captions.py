@@ -88,6 +88,6 @@ def _read_as_output(ctx: Context, suggestion: Button, update_intent: Intent) -> 
         form_button = replace(
             suggestion, args=Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button()
         )
-        return replace(update_intent, others=(form_button,))
+        return replace(update_intent, alternatives=(form_button,))
     update_button = ctx.button("Post as update", update_intent.command, *update_intent.args.to_button())
-    return Intent("output", Args.from_names(values), others=(update_button,))
+    return Intent("output", Args.from_names(values), alternatives=(update_button,))

@@ -21,7 +21,7 @@ from bot.facts.questions import find_question
 from bot.groups.cards.replies import REPLY
 from bot.groups.commands.thread_remarks import SHARE
 from bot.ports import Transaction
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args, Reply, Request
 from bot.service.parser.typed_lines import read_line
@@ -46,11 +46,11 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
         if intent.command not in ("update", "preview-update"):
             intent = Intent("preview-update", Args.from_names({"text": typed}))
-        return replace(intent, is_certain=True, others=())
+        return replace(intent, is_certain=True, alternatives=())
     place = find_place(ctx)
     has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
     if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY)):
-        return replace(intent, is_certain=True, others=())
+        return replace(intent, is_certain=True, alternatives=())
     if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
         return _build_share_intent(typed)
     raise build_edit_refusal()
@@ -80,7 +80,7 @@ def is_under_update(tx: Transaction, request: Request) -> bool:
     return split_key(key)[0] == Key.UPDATE
 
 
-def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood | None:
+def read_overheard(typed: str, ctx: Context, registry: Registry) -> ParseResult | None:
     """Parses an overheard message as a ballot, a remark or an edit of one. Returns None for anything else."""
     place = find_place(ctx)
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
@@ -93,7 +93,7 @@ def read_overheard(typed: str, ctx: Context, registry: Registry) -> Understood |
             )
         return _build_share_intent(typed)
     line = Line(typed, Fitter(ctx, registry))
-    meaning = (None if line.is_unclear else read_reply(typed, ctx)) or _read_ballot(line)
+    meaning = (None if line.is_question_or_remark else read_reply(typed, ctx)) or _read_ballot(line)
     return meaning or (_build_share_intent(typed) if not _is_empty(typed, ctx) and _is_remark(line) else None)
 
 
@@ -108,10 +108,10 @@ def _build_share_intent(typed: str) -> Intent:
     return Intent(SHARE, Args.from_names({"text": typed}), is_certain=True)
 
 
-def _read_ballot(line: Line) -> Understood | None:
+def _read_ballot(line: Line) -> ParseResult | None:
     """Parses “vote 12 yes” anywhere, or “yes” under a vote from somebody who has not voted yet."""
     is_answer = not line.numbers and is_awaited(find_answered_vote(line.ctx), line.ctx)
-    if len(line.words) > _MAX_BALLOT_WORDS or not (is_answer or (line.votes and line.vote)):
+    if len(line.words) > _MAX_BALLOT_WORDS or not (is_answer or (line.mentions_voting and line.vote_number)):
         return None
     meaning = _try_to_read(line.text, line.ctx, line.fitter.registry)
     if isinstance(meaning, Reply):
@@ -131,10 +131,12 @@ def _is_remark(line: Line) -> bool:
     if vote is None or not accepts_comments(vote):
         return kind == Key.UPDATE
     reader = build_ballot_reader(ctx, vote.rule)
-    return not (len(line.words) <= _MAX_CHOICE_WORDS and reader.read(line.ballot, correct_typos=False).choice)
+    return not (
+        len(line.words) <= _MAX_CHOICE_WORDS and reader.read(line.ballot_text, correct_typos=False).choice
+    )
 
 
-def _try_to_read(typed: str, ctx: Context, registry: Registry) -> Understood | None:
+def _try_to_read(typed: str, ctx: Context, registry: Registry) -> ParseResult | None:
     with suppress(Refusal):
         return read_line(typed, ctx, registry)
     return None

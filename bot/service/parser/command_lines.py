@@ -18,7 +18,7 @@ from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
 from bot.meetings.reading import find_marked_note
 from bot.reading import commands, wishes
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args, Reply
 from bot.service.parser.alternatives import POSTING_COMMANDS, offer_literal_command
@@ -34,7 +34,7 @@ _MESSAGE_COMMANDS = ("announce", "contact", "item", "poll")
 """Commands whose texts are messages to people, which often sound like a request to Plenary."""
 
 
-def read_command_line(message: Message, match: ParseAttempt) -> Understood | None:
+def read_command_line(message: Message, match: ParseAttempt) -> ParseResult | None:
     """Returns the command, or a more likely meaning of the line.
 
     Returns None if the line should be parsed as a sentence, such as a question to the bot.
@@ -49,7 +49,7 @@ def read_command_line(message: Message, match: ParseAttempt) -> Understood | Non
     if text_intent := _read_introduced_text(message, match):
         return text_intent
 
-    literal = Intent(match.command.name, match.args, is_certain=commands.is_marked(line, match))
+    literal = Intent(match.command.name, match.args, is_certain=commands.is_text_marked(line, match))
     if other_meaning := _weigh_guess(message, match, literal):
         return other_meaning
     has_all_arguments = set(match.command.required_params) <= set(match.given_params)
@@ -76,16 +76,18 @@ def _fits_by_chance(line: Line, match: ParseAttempt) -> bool:
         return False
     if line.attempt is None or line.attempt.command is not match.command:
         return True  # “we need to elect …”
-    return commands.is_loose(line, match) and not match.command.is_offered(line.ctx.tx)
+    return commands.may_fit_by_chance(line, match) and not match.command.is_offered(line.ctx.tx)
 
 
 def _may_be_question_to_bot(line: Line, match: ParseAttempt) -> bool:
     """Whether the command's text may be a question: “update on training?” asks for updates, and
     posts none.
     """
-    if not line.is_unclear or match.command.reads or not match.free_texts:
+    if not line.is_question_or_remark or match.command.reads or not match.free_texts:
         return False
-    is_marked = line.has_quotes or line.is_separated(1) or (line.is_addressed and not match.is_only_text)
+    is_marked = (
+        line.has_quotes or line.has_separator_before(1) or (line.is_addressed and not match.is_only_text)
+    )
     if is_marked or match.command.takes_question or match.command.name == "ask for news":
         return False
     return match.args.tokens[0].islower()  # a number or a capital letter begins an argument
@@ -102,24 +104,24 @@ def _takes_precedence(message: Message, match: ParseAttempt) -> bool:
 
 def _propose_command(message: Message, match: ParseAttempt) -> Intent:
     """Returns the command as an intent that needs confirmation, with a button for the classifier's guess."""
-    return Intent(match.command.name, match.args, others=message.guess.offer_instead_of(match.command))
+    return Intent(match.command.name, match.args, alternatives=message.guess.offer_instead_of(match.command))
 
 
 def _read_introduced_text(message: Message, match: ParseAttempt) -> Intent | None:
     """Parses a text that follows a few opening words: “poll in Training: Where do we meet?”."""
     line = message.line
-    intent = None if line.has_quotes else wishes.read_text(line)
+    intent = None if line.has_quotes else wishes.read_introduced_text(line)
     if intent is None:
         return None
     is_same_command = intent.command == match.command.name
-    if is_same_command and commands.is_marked(line, match):
+    if is_same_command and commands.is_text_marked(line, match):
         return replace(intent, is_certain=True)
     if is_same_command or match.is_only_text:
         return keep_whole_text(intent, message.text, line)
     return None
 
 
-def _weigh_guess(message: Message, match: ParseAttempt, literal: Intent) -> Understood | None:
+def _weigh_guess(message: Message, match: ParseAttempt, literal: Intent) -> ParseResult | None:
     """Returns the meaning to use if the classifier gives a reason to doubt the command, otherwise None."""
     if _is_contradicted(message, match):
         return _read_as_other_request(message, match, literal)
@@ -137,7 +139,9 @@ def _is_contradicted(message: Message, match: ParseAttempt) -> bool:
     """Whether the command is unavailable or may fit by chance, and the classifier is certain of another."""
     guess = message.guess
     is_unavailable = not match.command.is_offered(message.ctx.tx)
-    is_doubtful = is_unavailable or (commands.is_loose(message.line, match) and guess.asks_for_command)
+    is_doubtful = is_unavailable or (
+        commands.may_fit_by_chance(message.line, match) and guess.asks_for_command
+    )
     return is_doubtful and guess.contradicts(match.command.name)
 
 
@@ -146,14 +150,14 @@ def _sounds_like_other_request(message: Message, match: ParseAttempt) -> bool:
     line = message.line
     guess = message.guess
     command = match.command
-    if not match.is_only_text or commands.has_marks(line, match) or line.is_separated(1):
+    if not match.is_only_text or commands.is_text_delimited(line, match) or line.has_separator_before(1):
         return False
     min_words = 3 if command.reads else 2  # “find pumps” is always a search
     could_be_request = min_words <= len(line.words) <= _MAX_REQUEST_WORDS and "\n" not in line.text
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
 
 
-def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> Understood:
+def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> ParseResult:
     """Parses the line as a sentence, and keeps the literal command as a button.
 
     If the guess is too weak to show, it proposes the literal command, or refuses if the sender cannot use
@@ -169,7 +173,7 @@ def _read_as_other_request(message: Message, match: ParseAttempt, literal: Inten
     if (
         sentence_meaning.command == literal.command and not sentence_meaning.args
     ):  # an empty form would lose the words
-        return replace(literal, is_certain=False, others=sentence_meaning.others)
+        return replace(literal, is_certain=False, alternatives=sentence_meaning.alternatives)
     return offer_literal_command(sentence_meaning, message, match)
 
 
@@ -177,11 +181,11 @@ def _is_statement(message: Message, match: ParseAttempt) -> bool:
     """Whether the command's name is only the first word of a sentence: “Name tags are printed”."""
     line = message.line
     takes_title = any(param.is_preposition for param in match.command.params)
-    is_heading = takes_title and line.is_separated(2)  # « Point Niger : … »
+    is_heading = takes_title and line.has_separator_before(2)  # « Point Niger : … »
     has_sentence_case = line.text[:1].isupper() and (match.args.tokens[0][:1].islower() or is_heading)
     if not has_sentence_case or len(line.words) < MIN_STATEMENT_WORDS or line.is_question:
         return False
-    sounds_like_command = line.has("personal") or message.guess.certain == match.command.name
+    sounds_like_command = line.has_word_class("personal") or message.guess.certain == match.command.name
     return (
         not sounds_like_command
         or message.guess.may_be_news
@@ -211,4 +215,4 @@ def _keep_first_word(message: Message, match: ParseAttempt, literal: Intent) -> 
     args = Args.from_names({match.given_params[0].name: message.text})
     may_be_command = literal.command in POSTING_COMMANDS and is_lower_case
     alternatives = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
-    return replace(literal, args=args, others=alternatives)
+    return replace(literal, args=args, alternatives=alternatives)

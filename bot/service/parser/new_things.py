@@ -107,10 +107,12 @@ def read_whole_update(pair: Pair, line: Line) -> Intent:
     whole_text_args = Args.from_names({"text": args.source})
     if pair.verb is Verb.NEW:
         text = Line(args.source, line.fitter)
-        return Intent("update", whole_text_args, others=offer_without_opening(text, "", pair.rest.source))
+        return Intent(
+            "update", whole_text_args, alternatives=offer_without_opening(text, "", pair.rest.source)
+        )
     route = NOUNS["update"].get(pair.verb)
     if route is None:
         return Intent("update", whole_text_args)
     command = line.ctx.commands[route.command]
     label = format_form_title(command, line.ctx.l10n)
-    return Intent("update", whole_text_args, others=(Button(label, command.name),))
+    return Intent("update", whole_text_args, alternatives=(Button(label, command.name),))

@@ -21,8 +21,8 @@ from bot.domain.typed_words import split_normalised
 from bot.home.cards.help import render_noun_help
 from bot.home.grammar import NOUNS, Route, Verb, list_things, list_usable
 from bot.reading import wishes
-from bot.reading.forms import FLAG
-from bot.reading.intents import Intent, Understood
+from bot.reading.forms import FLAG_PREFIX
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args, Reply, split_command
 from bot.service.parser.new_things import read_new_thing, read_whole_update
@@ -33,7 +33,7 @@ _MAX_QUOTE_LENGTH = 90
 _LEADING_MENTION = re.compile(r"^(?:[a-z]+ )?<?@")
 
 
-def read_noun_and_verb(line: Line) -> Understood | None:
+def read_noun_and_verb(line: Line) -> ParseResult | None:
     """Returns None if the line has no noun and verb, or is a sentence that merely begins with them."""
     pair = find_pair(line)
     if pair is None or line.ctx.request.is_edit:
@@ -70,7 +70,7 @@ def _is_already_command(pair: Pair, line: Line) -> bool:
     """
     if not pair.is_noun_first and pair.verb is Verb.NEW and pair.rest.follows_colon and pair.noun == "poll":
         return True
-    if not pair.is_noun_first and pair.noun != "poll" and wishes.read_text(line):
+    if not pair.is_noun_first and pair.noun != "poll" and wishes.read_introduced_text(line):
         return True
     attempt = line.attempt
     if attempt is None:
@@ -100,7 +100,7 @@ def _names_only_a_thing(pair: Pair, line: Line) -> bool:
     rest = pair.rest
     if rest.follows_colon or not rest.tokens:
         return True
-    if pair.verb is not Verb.NEW and FLAG.match(rest.source):
+    if pair.verb is not Verb.NEW and FLAG_PREFIX.match(rest.source):
         return True
     name_word_count = count_naming_words(rest, line)
     if (
@@ -112,7 +112,7 @@ def _names_only_a_thing(pair: Pair, line: Line) -> bool:
     return all(map(rest.is_quoted, range(name_word_count, len(rest.tokens))))
 
 
-def _follow_route(pair: Pair, line: Line) -> Understood | None:
+def _follow_route(pair: Pair, line: Line) -> ParseResult | None:
     """Returns the pair's command for the thing that the line names, or a picker if several things fit.
 
     Returns None if the words after the pair fit no command.
@@ -177,7 +177,7 @@ def _build_route_intent(route: Route, pair: Pair, text: str, line: Line) -> Inte
     return Intent(command.name, args, is_certain=only_shows or opens_form)
 
 
-def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
+def _offer_choice(route: Route, pair: Pair, line: Line) -> ParseResult | None:
     """Opens the command's picker. If it has none, shows the noun's list, which has the numbers."""
     command = line.ctx.commands[route.command]
     if not (command.required_params or route.things):
@@ -193,7 +193,7 @@ def _offer_choice(route: Route, pair: Pair, line: Line) -> Understood | None:
     return Intent(command.name, Args.from_names(flags) if flags else Args(line=line.text), command.reads)
 
 
-def _explain_unrecognised_words(pair: Pair, line: Line) -> Understood | None:
+def _explain_unrecognised_words(pair: Pair, line: Line) -> ParseResult | None:
     """Returns the noun's help, with a notice that the words after the pair were not recognised.
 
     A line that may be a sentence, or the question for a new poll or vote, is not refused like this.

@@ -16,7 +16,7 @@ from bot.domain.spelling import fold_text, read_number
 from bot.home.aliases import Alias
 from bot.home.grammar import NOUNS, Verb
 from bot.reading.commands import strip_courtesy
-from bot.reading.forms import FLAG
+from bot.reading.forms import FLAG_PREFIX
 from bot.reading.line import Line
 from bot.requests import Args, split_command
 
@@ -58,7 +58,7 @@ def _drop_fillers(rest: Args, line: Line) -> Args:
         return Args.from_text(rest.source[1:], rest.line)
     rest_line = Line(rest.source, line.fitter)
     fillers = line.vocabulary.words("small", "it") | line.ctx.list_spellings("choice", "last")
-    if fillers.issuperset(filter(None, rest_line.plain)):
+    if fillers.issuperset(filter(None, rest_line.plain_words)):
         return Args(line=rest.line)
     bare_text = strip_courtesy(rest_line).rstrip(" ?")
     return Args.from_text(bare_text, rest.line) if read_number(bare_text) else rest
@@ -68,7 +68,7 @@ def find_verb(word: str, registry: Registry) -> Verb | None:
     """Returns the verb that a word means, or None. It may be written as a flag: `--help`, `--list`."""
     if word == "?":
         return Verb.HELP
-    verb = index_translations("noun verb", tuple(Verb), registry).get(fold_text(FLAG.sub("", word)))
+    verb = index_translations("noun verb", tuple(Verb), registry).get(fold_text(FLAG_PREFIX.sub("", word)))
     return Verb(verb) if verb else None
 
 

@@ -22,8 +22,8 @@ from bot.home.reading.guesses import offer_without_opening
 from bot.meetings.reading import find_marked_note
 from bot.people.reading import read_invitation
 from bot.reading import commands, wishes
-from bot.reading.intents import Intent, Understood
-from bot.reading.line import LONGEST_READ, Line
+from bot.reading.intents import Intent, ParseResult
+from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.requests import Args, Reply, split_command
 from bot.service.parser.alternatives import (
     POSTING_COMMANDS,
@@ -41,7 +41,7 @@ from bot.votes.reading.replies import read_comment
 MIN_STATEMENT_WORDS = 4
 
 
-def read_sentence(message: Message, *, may_be_command: bool = True) -> Understood:
+def read_sentence(message: Message, *, may_be_command: bool = True) -> ParseResult:
     """Returns the most likely meaning of the line, or a reply that asks what the sender means.
 
     With `may_be_command`, it also tries the line as a command that has a mistake.
@@ -71,8 +71,8 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> Understoo
 
 
 def _put_conversation_first(
-    message: Message, conversation_intent: Intent, keyword_meaning: Understood | None
-) -> Understood:
+    message: Message, conversation_intent: Intent, keyword_meaning: ParseResult | None
+) -> ParseResult:
     """Proposes the line as a reply or a note, and offers the guesses next to it."""
     ctx = message.ctx
     if isinstance(keyword_meaning, Reply):  # it asks about a ballot
@@ -87,7 +87,7 @@ def _put_conversation_first(
     is_typed_as_command = message.text[:1].islower() and not ctx.last_question.awaits_text
     if is_typed_as_command and not ballot and (faulty := _read_faulty_command(message)):
         return faulty
-    return replace(conversation_intent, others=message.guess.offer_commands())
+    return replace(conversation_intent, alternatives=message.guess.offer_commands())
 
 
 def _weigh_request(message: Message, conversation_intent: Intent, request: Intent) -> Intent:
@@ -101,10 +101,10 @@ def _weigh_request(message: Message, conversation_intent: Intent, request: Inten
     if request.is_certain or command.casts_ballot:
         return request
     is_lookup = command.answers_questions and not ctx.last_question.awaits_text
-    is_marked = "text" in request.args.named and message.line.is_separated(1)
+    is_marked = "text" in request.args.named and message.line.has_separator_before(1)
     if is_lookup or is_marked or command.name in POSTING_COMMANDS:
-        return replace(request, others=(*offer_awaited_reply(message.text, ctx), *request.others))
-    return replace(conversation_intent, others=(build_intent_button(request, ctx),))
+        return replace(request, alternatives=(*offer_awaited_reply(message.text, ctx), *request.alternatives))
+    return replace(conversation_intent, alternatives=(build_intent_button(request, ctx),))
 
 
 def _read_near_command(message: Message) -> Intent | None:
@@ -114,24 +114,24 @@ def _read_near_command(message: Message) -> Intent | None:
     is_update = _looks_like_prose(line) and guess.may_be_news and not guess.asks_for_command
     if not is_update and (attempt := commands.read_wrong_value(line)):
         return _convert_attempt(line, attempt)
-    return wishes.read_question(line)
+    return wishes.read_question_without_group(line)
 
 
-def _read_by_keywords(message: Message) -> Understood | None:
+def _read_by_keywords(message: Message) -> ParseResult | None:
     """Parses a request in which every word is known. If that fails, it tries with corrected spelling."""
     line = message.line
-    if len(message.text) > LONGEST_READ:
+    if len(message.text) > MAX_PARSED_LENGTH:
         return _read_text_for_others(message.text, line)
     meaning = _apply_keyword_rules(message.text, line) or read_thanks(line)
     if meaning is None:
-        spell_checked = Line(line.text, line.fitter, mended=True)
+        spell_checked = Line(line.text, line.fitter, correct_spelling=True)
         meaning = _apply_keyword_rules(message.text, spell_checked)
     if isinstance(meaning, Intent) and _is_overruled(meaning, message):
         return None
     return meaning
 
 
-def _apply_keyword_rules(text: str, line: Line) -> Understood | None:
+def _apply_keyword_rules(text: str, line: Line) -> ParseResult | None:
     """Returns the first match. A text for others goes before a wish, because it may contain any keyword."""
     return (
         ballots.read_ballot(line)
@@ -142,7 +142,7 @@ def _apply_keyword_rules(text: str, line: Line) -> Understood | None:
 
 
 def _read_text_for_others(text: str, line: Line) -> Intent | None:
-    intent = wishes.read_text(line)
+    intent = wishes.read_introduced_text(line)
     return keep_whole_text(intent, text, line) if intent else None
 
 
@@ -155,12 +155,12 @@ def keep_whole_text(intent: Intent, text: str, line: Line) -> Intent:
         return intent
     whole_text_args = Args.from_names({**intent.args.named, "text": text})
     if intent.command in POSTING_COMMANDS:
-        _, after_opening = line.split_text()
+        _, after_opening = line.split_off_text()
         shorten_buttons = offer_without_opening(line, intent.args.named["group"], after_opening)
-        return replace(intent, args=whole_text_args, others=shorten_buttons)
-    if line.is_separated(1):  # in “decision: …”, the first word only names the command
+        return replace(intent, args=whole_text_args, alternatives=shorten_buttons)
+    if line.has_separator_before(1):  # in “decision: …”, the first word only names the command
         return intent
-    return replace(intent, args=whole_text_args, others=())
+    return replace(intent, args=whole_text_args, alternatives=())
 
 
 def _is_overruled(intent: Intent, message: Message) -> bool:
@@ -171,17 +171,17 @@ def _is_overruled(intent: Intent, message: Message) -> bool:
     if not is_in_use(message.ctx.tx, command):
         return True
     guess = message.guess
-    words = [word for word in message.line.plain if word]
+    words = [word for word in message.line.plain_words if word]
     if command.searches and len(words) > 3 and guess.sure != command.name:
         return True  # “I am looking for the report of Training” asks for the report, not for a search
     is_about_meeting = any(param.takes is Takes.MEETING for param in command.params)
     return is_about_meeting and guess.means_call and guess.contradicts(command.name)
 
 
-def _read_awaited_text(message: Message, keyword_meaning: Understood | None) -> Intent | None:
+def _read_awaited_text(message: Message, keyword_meaning: ParseResult | None) -> Intent | None:
     """Takes the line as the text that the bot has just asked for, unless it is clearly something else."""
     line = message.line
-    if keyword_meaning and (line.is_addressed or line.is_unclear):
+    if keyword_meaning and (line.is_addressed or line.is_question_or_remark):
         return None
     answer = read_text_answer(message.text, line)
     if answer is None or isinstance(keyword_meaning, Reply):
@@ -189,20 +189,20 @@ def _read_awaited_text(message: Message, keyword_meaning: Understood | None) -> 
     if keyword_meaning is None:
         if answer.command != "preview-update" and message.guess.asks_for_command:
             return None
-        return replace(answer, others=message.guess.offer_commands())
+        return replace(answer, alternatives=message.guess.offer_commands())
     does_the_same = keyword_meaning.command in ("update", answer.command)
     if does_the_same or message.ctx.commands[keyword_meaning.command].answers_questions:
         return None
     # After “Any news?”, “we are away until Friday” may be news or an absence.
-    return replace(answer, others=(build_form_button(keyword_meaning, message.ctx),))
+    return replace(answer, alternatives=(build_form_button(keyword_meaning, message.ctx),))
 
 
-def _read_faulty_command(message: Message) -> Understood | None:
+def _read_faulty_command(message: Message) -> ParseResult | None:
     """Parses a command with wrong or extra words. It is run so that its refusal can explain the mistake."""
     line = message.line
     guess = message.guess
-    faulty_attempt = None if _looks_like_prose(line) else commands.read_refusable(line)
-    if faulty_attempt and (line.has_odd_number or line.has_quotes):
+    faulty_attempt = None if _looks_like_prose(line) else commands.read_faulty_attempt(line)
+    if faulty_attempt and (line.has_non_decimal_number or line.has_quotes):
         return _convert_attempt(line, faulty_attempt)
     if one_wrong_word := commands.read_wrong_word(line):
         return _convert_attempt(line, one_wrong_word)
@@ -220,7 +220,7 @@ def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
 
     If the word in the group's position is no known group, a button offers to take it as part of the text.
     """
-    intent = Intent(attempt.command.name, attempt.args, commands.is_marked(line, attempt))
+    intent = Intent(attempt.command.name, attempt.args, commands.is_text_marked(line, attempt))
     has_unknown_group = any(param.precedes_text for param in attempt.invalid_params)
     if not has_unknown_group:
         return intent
@@ -230,7 +230,7 @@ def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
     args = Args.from_names({"text": text}).to_button()
     button_command = "preview-update" if intent.command in POSTING_COMMANDS else intent.command
     return replace(
-        intent, others=(line.ctx.button("Use my whole message as the text", button_command, *args),)
+        intent, alternatives=(line.ctx.button("Use my whole message as the text", button_command, *args),)
     )
 
 
@@ -239,18 +239,18 @@ def _looks_like_prose(line: Line) -> bool:
     return line.text[:1].isupper() and is_long and not (line.has_quotes or line.is_addressed)
 
 
-def _guess_ballot(message: Message) -> Understood | None:
+def _guess_ballot(message: Message) -> ParseResult | None:
     """Returns the ballot or the vote that the line seems to be about, or None."""
     guess = message.guess
     if guess.numbers_are_dates:
         return None
     ballot = ballots.guess_vote(message.line, guess.certain, may_be_news=guess.may_be_news)
     ends_with_number = message.text.rstrip()[-1:].isdecimal()  # “reopen 1” need not be about vote 1
-    is_doubtful = isinstance(ballot, Intent) and ends_with_number and not message.line.votes
+    is_doubtful = isinstance(ballot, Intent) and ends_with_number and not message.line.mentions_voting
     return None if is_doubtful and guess.is_withheld else ballot
 
 
-def _refuse_doubtful_command(message: Message) -> Understood | None:
+def _refuse_doubtful_command(message: Message) -> ParseResult | None:
     """Answers a line that looks like a command but is none. Returns None if the guess may be shown.
 
     After `/wg`, a wrong guess costs more trust than none.
@@ -269,11 +269,11 @@ def _refuse_doubtful_command(message: Message) -> Understood | None:
     return refuse_unknown_command(message)
 
 
-def _read_by_classifier(message: Message) -> Understood:
+def _read_by_classifier(message: Message) -> ParseResult:
     """Uses the classifier as the last resort. If no guess is good enough, it asks what the sender means."""
     line = message.line
     guess = message.guess
-    speaks_to_bot = line.is_unclear or line.has("personal")
+    speaks_to_bot = line.is_question_or_remark or line.has_word_class("personal")
     # A line that does not speak to the bot needs the higher probability.
     intention = guess.sure if speaks_to_bot else guess.certain
     return (
@@ -289,7 +289,9 @@ def _read_by_classifier(message: Message) -> Understood:
 def _read_unknown_command(message: Message) -> Intent | None:
     """Takes one or two unknown words as a mistyped command, whose refusal suggests similar ones."""
     line = message.line
-    has_known_word = line.attempt or line.people or any(map(line.vocabulary.is_ordinary_word, line.texts))
-    if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_unclear:
+    has_known_word = (
+        line.attempt or line.people or any(map(line.vocabulary.is_ordinary_word, line.folded_words))
+    )
+    if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_question_or_remark:
         return None
     return Intent(*split_command(message.text))

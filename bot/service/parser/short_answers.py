@@ -21,8 +21,8 @@ from bot.commands.context import Context
 from bot.domain.typed_words import split_normalised
 from bot.facts.questions import NEVER_MIND_BUTTON, Question, find_question
 from bot.prompts.kinds import list_open_questions
-from bot.reading.intents import Intent, Understood, answer_proposal, read_as_press
-from bot.reading.line import LONGEST_READ, Line
+from bot.reading.intents import Intent, ParseResult, answer_proposal, read_as_press
+from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.requests import Args, Reply
 from bot.service.parser.conversations import offer_awaited_reply, read_awaited_reply
 from bot.service.parser.last_questions import find_replied_card
@@ -42,53 +42,53 @@ _MAX_QUESTION_WORDS = 12
 """A longer text that ends with a question mark may still be an update."""
 
 
-def read_courtesy(line: Line) -> Understood | None:
+def read_courtesy(line: Line) -> ParseResult | None:
     """Parses a line that is only polite, or only acknowledges a message. “ok” accepts a proposal."""
     vocabulary = line.vocabulary
     ctx = line.ctx
-    words = [*filter(None, line.plain)]
+    words = [*filter(None, line.plain_words)]
     may_acknowledge = ctx.request.conversation.personal or not ctx.request.answers
-    is_polite = None in line.plain[:1] and _are_addressees(line, words)
+    is_polite = None in line.plain_words[:1] and _are_addressees(line, words)
     if words and not (is_polite or (may_acknowledge and vocabulary.is_phrase("acknowledging", words))):
         return None
-    if vocabulary.is_phrase("declining", line.texts) and ctx.last_question.no:
+    if vocabulary.is_phrase("declining", line.folded_words) and ctx.last_question.no:
         return answer_proposal(ctx.last_question.no)
     agrees = vocabulary.is_phrase("agreeing", words) and not line.text.endswith("?")
     if agrees and (ctx.last_question.proposed or ctx.last_question.no):
         return _read_yes_or_no(line, "yes")
     if not words and ctx.last_question.accepts_typed_yes and (yes_or_no := _find_yes_or_no(line)):  # 👍 or 👎
         return _read_yes_or_no(line, yes_or_no)
-    greets = None in vocabulary.mask_phrases("greeting", line.texts)
+    greets = None in vocabulary.mask_phrases("greeting", line.folded_words)
     if greets or not _WORD_OR_EMOJI.search(line.text):
         return Intent("home", Args())
-    return Intent("thanks", Args(), others=offer_awaited_reply(line.text, ctx))
+    return Intent("thanks", Args(), alternatives=offer_awaited_reply(line.text, ctx))
 
 
 def _are_addressees(line: Line, words: Sequence[str]) -> bool:
     """Whether the words after a greeting only say whom it is for: “good morning all”."""
     vocabulary = line.vocabulary
-    greets = None in vocabulary.mask_phrases("greeting", line.texts)
+    greets = None in vocabulary.mask_phrases("greeting", line.folded_words)
     return greets and vocabulary.words("everything").issuperset(words)
 
 
 def read_thanks(line: Line) -> Intent | None:
     """Parses a few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
-    first_word = "".join(line.texts[:1])
+    first_word = "".join(line.folded_words[:1])
     is_thanks = any(
         len(first_word) > 4 and word.startswith(first_word)
         for word in line.ctx.list_spellings("verb", "thanks")
     )
-    is_request = "?" in line.text or None in line.vocabulary.mask_phrases("request", line.texts)
-    is_short = sum(map(bool, line.plain)) <= _MAX_THANKS_WORDS and not (
-        line.groups or line.numbers or line.votes
+    is_request = "?" in line.text or None in line.vocabulary.mask_phrases("request", line.folded_words)
+    is_short = sum(map(bool, line.plain_words)) <= _MAX_THANKS_WORDS and not (
+        line.groups or line.numbers or line.mentions_voting
     )
     return Intent("thanks", Args()) if is_thanks and is_short and not is_request else None
 
 
-def read_short_answer(line: Line) -> Understood | None:
+def read_short_answer(line: Line) -> ParseResult | None:
     """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote."""
     ctx = line.ctx
-    words = tuple(filter(None, line.plain))
+    words = tuple(filter(None, line.plain_words))
     if line.text.endswith("?") or len(line.words) > len(words) + 4 or len(words) > _MAX_LABEL_WORDS:
         return None
     if not ctx.request.conversation.personal:
@@ -107,15 +107,17 @@ def read_short_answer(line: Line) -> Understood | None:
 
 def _find_yes_or_no(line: Line) -> str:
     """Returns "yes" or "no" if that is all the line says, otherwise ""."""
-    if line.votes or line.numbers:
+    if line.mentions_voting or line.numbers:
         return ""
-    if line.vocabulary.is_phrase("agreeing", [*filter(None, line.plain)]):
+    if line.vocabulary.is_phrase("agreeing", [*filter(None, line.plain_words)]):
         return "yes"
-    choice = build_motion_reader(line.ctx).read(line.answer, must_be_plain=True, correct_typos=False).choice
+    choice = (
+        build_motion_reader(line.ctx).read(line.answer_text, must_be_plain=True, correct_typos=False).choice
+    )
     return choice if choice in ("yes", "no") else ""
 
 
-def _read_yes_or_no(line: Line, yes_or_no: str) -> Understood | None:
+def _read_yes_or_no(line: Line, yes_or_no: str) -> ParseResult | None:
     """Applies a typed yes or no to the pending proposal.
 
     If a word is not enough, as for a ballot, an erasure or a form, it tells the sender to press the button.
@@ -138,7 +140,7 @@ def _read_yes_or_no(line: Line, yes_or_no: str) -> Understood | None:
     return _ask_which_question(line)
 
 
-def _ask_which_question(line: Line) -> Understood | None:
+def _ask_which_question(line: Line) -> ParseResult | None:
     """Shows the open questions that a yes or a no may answer, and answers none of them.
 
     Returns None if there are none.
@@ -232,7 +234,7 @@ def read_label_in_sentence(line: Line) -> Intent | None:
     questions = (find_question(Reply(card)) for card in _list_questions(ctx))
     proposable = {name for name, command in ctx.commands.items() if not command.casts_ballot}
     buttons = {b for question in questions for b in question.buttons if b.command in proposable}
-    for clause in (line.text, *_CLAUSE.findall(line.text[:LONGEST_READ])[:_MAX_CLAUSES]):
+    for clause in (line.text, *_CLAUSE.findall(line.text[:MAX_PARSED_LENGTH])[:_MAX_CLAUSES]):
         matching_buttons = [button for button in buttons if _names_button(clause, button, line)]
         if len(matching_buttons) == 1:
             is_marked = clause.endswith(":") or clause == line.text
@@ -269,7 +271,7 @@ def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
 
 def _list_named_buttons(line: Line, question: Question) -> list[Button]:
     """Returns the question's buttons that the line names by their label, or by the letter of a date."""
-    words = tuple(filter(None, line.plain))
+    words = tuple(filter(None, line.plain_words))
     spellings = {words, split_normalised(line.text)}
     buttons = [
         button

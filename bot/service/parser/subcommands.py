@@ -13,7 +13,7 @@ from bot.commands.command import Takes
 from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.domain.spelling import fold_text, read_number
 from bot.home.grammar import NOUNS, Verb
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args
 from bot.service.parser.alternatives import offer_literal_command
@@ -32,7 +32,7 @@ _MAX_INSTRUCTION_WORDS = 3
 """Counted after the command's name."""
 
 
-def read_subcommand(meaning: Understood, message: Message) -> Understood | None:
+def read_subcommand(meaning: ParseResult, message: Message) -> ParseResult | None:
     """Returns a refusal or a preview in place of `meaning`, or None if `meaning` is fine.
 
     This keeps `announce list` and `update pin 1` from being published.
@@ -91,7 +91,7 @@ def _begins_text(attempt: ParseAttempt) -> bool:
     return attempt.values[first.name].startswith(attempt.args.tokens[0])
 
 
-def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> Understood | None:
+def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> ParseResult | None:
     """Handles a text whose first word may be a subcommand. Returns None if `meaning` can stay."""
     line = message.line
     args = attempt.args
@@ -102,7 +102,7 @@ def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> Unde
         return None
     if _is_instruction(attempt, line):
         literal = offer_literal_command(meaning, message, attempt)
-        return refuse_unknown_command(message, *literal.others[:1])
+        return refuse_unknown_command(message, *literal.alternatives[:1])
     return replace(meaning, is_certain=False) if meaning.is_certain and _is_doubtful(attempt, line) else None
 
 
@@ -126,7 +126,9 @@ def _is_instruction(attempt: ParseAttempt, line: Line) -> bool:
     if word_count > _MAX_INSTRUCTION_WORDS or (word_count == 1 and attempt.command.name == "update"):
         return False
     if attempt.command.takes_question:
-        has_options = line.has_quotes or line.has("or") or any(mark in args.source for mark in ",;|")
+        has_options = (
+            line.has_quotes or line.has_word_class("or") or any(mark in args.source for mark in ",;|")
+        )
         return not has_options
     has_number = word_count > 1 and bool(read_number(args.tokens[1]))
     is_known = _find_any_verb(args.tokens[0], line) is not None or begins_with_bot_term(

@@ -21,7 +21,7 @@ from bot.people.account_codes import find_typed_code
 from bot.people.start_codes import START_LINE
 from bot.reading.commands import read_command
 from bot.reading.forms import read_unknown_flag
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import Args
 from bot.service.parser.aliases import read_alias
@@ -46,7 +46,7 @@ _CODE_PATTERNS = {
 """Codes that people paste alone, by the command that takes them."""
 
 
-def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
+def read_line(text: str, ctx: Context, registry: Registry) -> ParseResult:
     """Returns the command that a typed message means, or the reply to give instead."""
     if code := find_typed_code(ctx.tx, ctx.identity, text):  # any other parser might store it
         return Intent("link", Args.from_button(code), is_certain=True)
@@ -54,7 +54,7 @@ def read_line(text: str, ctx: Context, registry: Registry) -> Understood:
     return preview_doubtful_poll(_read_message(message), message.line)
 
 
-def _read_message(message: Message) -> Understood:
+def _read_message(message: Message) -> ParseResult:
     reply_intent = read_under_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
     if reply_intent is None and (slash_command := _read_slash_command(message)):
         return slash_command
@@ -68,7 +68,7 @@ def _read_message(message: Message) -> Understood:
     return offer_to_post_or_search(meaning, message)
 
 
-def _read_slash_command(message: Message) -> Understood | None:
+def _read_slash_command(message: Message) -> ParseResult | None:
     """Parses the grammar of docs/commands.md, where it goes beyond a command's own name and parameters."""
     line = message.line
     return (
@@ -81,7 +81,7 @@ def _read_slash_command(message: Message) -> Understood | None:
     )
 
 
-def _read_special_line(message: Message) -> Understood | None:
+def _read_special_line(message: Message) -> ParseResult | None:
     """Tries the parsers that take precedence over a command at the beginning of the line."""
     return (
         read_courtesy(message.line)  # “thanks”, “ok”
@@ -92,7 +92,7 @@ def _read_special_line(message: Message) -> Understood | None:
     )
 
 
-def _read_ordinary_line(message: Message) -> Understood:
+def _read_ordinary_line(message: Message) -> ParseResult:
     line = message.line
     match = read_command(line)  # None unless it begins with a command, and each word fits a parameter
     return (
@@ -105,16 +105,16 @@ def _read_ordinary_line(message: Message) -> Understood:
     )
 
 
-def _read_quotation(message: Message) -> Understood | None:
+def _read_quotation(message: Message) -> ParseResult | None:
     """Parses a line that begins with “>”. It quotes somebody, so it is never a command."""
     if not message.text.lstrip().startswith(">"):
         return None
     return read_text_answer(message.text, message.line) or message.guess.ask()
 
 
-def _read_reply_to_vote(message: Message) -> Understood | None:
+def _read_reply_to_vote(message: Message) -> ParseResult | None:
     replies_to_bot = bool(message.ctx.request.answers)
-    if not replies_to_bot or message.line.is_unclear:
+    if not replies_to_bot or message.line.is_question_or_remark:
         return None
     return read_reply(message.text, message.ctx)
 
@@ -136,7 +136,7 @@ def _read_name_alone(message: Message, match: ParseAttempt | None) -> Intent | N
     return Intent(match.command.name, match.args, is_certain=True)
 
 
-def _read_answer(message: Message, match: ParseAttempt | None) -> Understood | None:
+def _read_answer(message: Message, match: ParseAttempt | None) -> ParseResult | None:
     is_complete_command = match is not None and (bool(match.args.tokens) or not match.command.params)
     return None if is_complete_command else read_short_answer(message.line)
 

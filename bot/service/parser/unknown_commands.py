@@ -16,7 +16,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.home.aliases import DESTINATIONS, Alias
 from bot.home.cards.unknown_commands import refuse_command, suggest_command
 from bot.home.listed_commands import is_in_use, is_listed
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
 from bot.requests import PROPOSE_LINE_COMMAND, TYPED_LINE_COMMAND, Args, Reply
 from bot.service.parser.message import Message
@@ -116,7 +116,7 @@ def _quote_command(words: Args, line: Line) -> str:
     return words.tokens[0]
 
 
-def refuse_forbidden_guess(meaning: Understood, message: Message) -> Reply | None:
+def refuse_forbidden_guess(meaning: ParseResult, message: Message) -> Reply | None:
     """Refuses the line as unknown if its command was only guessed, and the sender may not use that command.
 
     This replaces “Only the secretariat can do that”. Somebody who is not confirmed yet still gets the

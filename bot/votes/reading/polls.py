@@ -11,10 +11,10 @@ from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import MAX_OPTIONS_LENGTH
 from bot.reading.commands import read_command
-from bot.reading.forms import FLAG, list_unknown_flags, read_as_form
-from bot.reading.intents import Intent, Understood
+from bot.reading.forms import FLAG_PREFIX, list_unknown_flags, read_as_form
+from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
-from bot.reading.wishes import read_text
+from bot.reading.wishes import read_introduced_text
 from bot.requests import Args
 from bot.votes.poll_wording import is_unmistakable, split_question
 
@@ -25,7 +25,7 @@ _SET_OFF = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
 _AROUND_SETTING = "()[]{}*_,;.:!?¿"
 
 
-def preview_doubtful_poll(meaning: Understood, line: Line) -> Understood:
+def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
     """Turns a new poll into a proposal, unless its line can mean nothing else."""
     if not isinstance(meaning, Intent) or meaning.command not in ("poll", "askgroup"):
         return meaning
@@ -56,9 +56,9 @@ def read_poll_line(line: Line) -> Intent | None:
     is_poll = attempt is not None and attempt.command.name == "poll"
     if attempt and attempt.fits and not is_poll:
         return None
-    opened = None if is_poll and line.has_quotes else read_text(line)
+    opened = None if is_poll and line.has_quotes else read_introduced_text(line)
     if opened and opened.command == "poll":
-        _, text = line.split_text()
+        _, text = line.split_off_text()
         return read_poll(Args.from_text(f"{opened.args.named.get('group', '')} {text}".strip()), line)
     return read_poll(attempt.args, line) if attempt and is_poll else None
 
@@ -102,7 +102,7 @@ def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
     places = set()
     for at, word in enumerate(args.tokens):
         is_declared_flag = word.startswith("--") and fold_text(word) in line.fitter.registry.keywords
-        bare, _, number = FLAG.sub("", word).strip(_AROUND_SETTING).replace(":", "=").partition("=")
+        bare, _, number = FLAG_PREFIX.sub("", word).strip(_AROUND_SETTING).replace(":", "=").partition("=")
         name = None if args.is_quoted(at) or is_declared_flag else _name_setting(bare, line.ctx)
         if name is None:
             continue

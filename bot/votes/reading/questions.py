@@ -7,10 +7,10 @@ import re
 from bot.commands.command import Takes
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.typed_words import split_normalised
-from bot.reading.forms import list_unknown_flags, read_as_form, read_choices
+from bot.reading.forms import list_unknown_flags, read_as_form, read_flag_values
 from bot.reading.intents import Intent
 from bot.reading.line import Line
-from bot.reading.wishes import find_wished, read_text
+from bot.reading.wishes import match_wishes, read_introduced_text
 from bot.requests import Args, split_command
 from bot.views import NO_OPINION
 from bot.votes.choices import build_motion_reader
@@ -37,7 +37,7 @@ def read_motion(args: Args, line: Line) -> Intent:
     values = _read_values(args.raw_text(range(count, len(args.tokens))), line)
     group = " ".join(args.tokens[:count]) or values.get("group") or _find_everybody(line)
     if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
-        choices = read_choices(line.ctx.commands["motion"], args, line)
+        choices = read_flag_values(line.ctx.commands["motion"], args, line)
         return read_as_form("motion", {**values, "group": group, **choices}, line.text)
     return Intent(
         "motion", Args.from_names({**values, "group": group, OPEN_FORM_FIELD: "yes"}), line.is_addressed
@@ -45,7 +45,7 @@ def read_motion(args: Args, line: Line) -> Intent:
 
 
 def _read_values(text: str, line: Line) -> dict[str, str]:
-    wish = read_text(line)
+    wish = read_introduced_text(line)
     if wish and "secret" in wish.args.named:
         return dict(wish.args.named)
     # Some group has to come first, because the name of another may begin the question.
@@ -76,9 +76,12 @@ def _asks_plenary(args: Args, line: Line) -> bool:
     """Whether it only asks how a vote is going: “vote 12 still open?”."""
     words = split_normalised(args.source)
     own = line.vocabulary.words("asking", "small", "it", "vote", "deadline", "acknowledging")
-    wished = find_wished(line, line.vocabulary.command_patterns)
+    wished = match_wishes(line, line.vocabulary.command_patterns)
     asking = {
-        line.texts[at] for name in ("vote", "votes", "result") for one in wished.get(name, ()) for at in one
+        line.folded_words[at]
+        for name in ("vote", "votes", "result")
+        for one in wished.get(name, ())
+        for at in one
     }
     return all(word.isdecimal() or word in own or word in asking for word in words)
 

@@ -13,7 +13,7 @@ from bot.domain.text_limits import MAX_PHRASE_LENGTH
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
-from bot.reading.intents import Intent, Understood
+from bot.reading.intents import Intent, ParseResult
 from bot.requests import Args
 from bot.views import Button
 from bot.votes.cards.proposals import propose_ballots
@@ -39,7 +39,7 @@ def is_awaited(vote: Vote | None, ctx: Context) -> bool:
     return bool(vote and acting and find_silent_unit(ctx.tx, vote, acting[0].id))
 
 
-def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str = "") -> Understood:
+def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str = "") -> ParseResult:
     """Proposes the choices. Somebody who cannot vote there gets the command's explanation instead."""
     own = [
         (v, choice)
@@ -55,7 +55,7 @@ def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str
     )
 
 
-def read_reply(typed: str, ctx: Context) -> Understood | None:
+def read_reply(typed: str, ctx: Context) -> ParseResult | None:
     """The answer to the vote or poll that the words reply to, if they are one choice and nothing else."""
     (kind, number), words = find_answered(ctx), _THUMBS.get(typed.strip(), typed.strip())
     if kind == "poll":
