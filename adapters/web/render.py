@@ -24,7 +24,7 @@ from adapters.text.prose_html import Look, write_html
 from adapters.text.times import format_near
 from adapters.web.live_parts import name_parts
 from bot import views
-from bot.files.cards import offer_upload
+from bot.files.cards import upload_button
 from bot.home.commands.files import ADD_FILE
 from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_look
@@ -297,7 +297,7 @@ class Renderer:
         if self.keys is None or ADD_FILE in self.unused or button in self.refused:
             return ""
         self.offered.add(button)
-        link = offer_upload(subject, self._reader.l10n)
+        link = upload_button(subject, self._reader.l10n)
         return self._call("link_button", label=link.label, url=self._find_address(link), style=style)
 
     def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:

@@ -1,6 +1,8 @@
-"""Takes the files of a request to their subject, also through forms and questions.
+"""Attaches the files of a request to their subject, and carries their ids through forms and buttons.
 
-A chat message's files are stored as waiting rows before its command runs. From then on only their ids travel.
+A subject is the key of what a file is attached to, such as "update:12". The files of a chat message are
+stored as rows without content before its command runs, and from then on only their ids are passed along. A
+file is “offered” if it comes with the request in either way.
 """
 
 from __future__ import annotations
@@ -17,17 +19,17 @@ from bot.ports import Transaction
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.views import Form
 
-MOST_CARRIED = 4 * MAX_ATTACHED_FILES
-"""Ids that a button or form can carry, including those of files that are not kept."""
-HEAD_START = timedelta(seconds=30)
+MAX_CARRIED_FILE_IDS = 4 * MAX_ATTACHED_FILES
+"""How many file ids a button or form can carry, including those of files that are not stored."""
+BACKGROUND_DOWNLOAD_DELAY = timedelta(seconds=30)
 """The background job leaves a new download to its request for this long."""
 
 
 def list_offered_files(ctx: Context) -> list[StoredFile]:
-    """The files that came with the request's message, and the sender's own that its button or form names."""
-    carried = parse_file_ids(ctx.request.args.by_name.get(FILE_IDS_FIELD, ""))[:MOST_CARRIED]
-    own = [file for file in ctx.tx.files.list_by_ids(carried) if file.member_id == ctx.member.id]
-    return sorted({*own, *ctx.tx.files.list_by_ids(ctx.request.file_ids)}, key=lambda file: file.id)
+    """Returns the files of the request's message, and the sender's own that its button or form names."""
+    carried_ids = parse_file_ids(ctx.request.args.by_name.get(FILE_IDS_FIELD, ""))[:MAX_CARRIED_FILE_IDS]
+    own_files = [file for file in ctx.tx.files.list_by_ids(carried_ids) if file.member_id == ctx.member.id]
+    return sorted({*own_files, *ctx.tx.files.list_by_ids(ctx.request.file_ids)}, key=lambda file: file.id)
 
 
 def list_offered_ids(ctx: Context) -> tuple[int, ...]:
@@ -39,57 +41,59 @@ def list_attached_ids(tx: Transaction, subject: str) -> tuple[int, ...]:
 
 
 def count_files(tx: Transaction, subject: str) -> int:
-    """How many files of a subject count towards its limit."""
+    """Returns how many files of a subject count towards its limit: those that are stored or pending."""
     return sum(file.is_kept_or_waiting for file in tx.files.list_attached(subject))
 
 
-def attach_offered_files(ctx: Context, subject: str, most: int = MAX_ATTACHED_FILES) -> None:
-    attach_files(ctx.tx, subject, list_offered_ids(ctx), most)
+def attach_offered_files(ctx: Context, subject: str, max_files: int = MAX_ATTACHED_FILES) -> None:
+    attach_files(ctx.tx, subject, list_offered_ids(ctx), max_files)
 
 
 def attach_files(
-    tx: Transaction, subject: str, file_ids: Iterable[int], most: int = MAX_ATTACHED_FILES
+    tx: Transaction, subject: str, file_ids: Iterable[int], max_files: int = MAX_ATTACHED_FILES
 ) -> None:
-    """Attaches files, and allows their download. Those above the limit stay links."""
+    """Attaches files to a subject, and queues their download. Those above the limit stay links."""
     for file_id in file_ids:
         file = tx.files.lock(file_id)
         if file is None or subject in tx.files.list_subjects(file_id):
             continue
-        if file.is_kept_or_waiting and count_files(tx, subject) >= most:
+        if file.is_kept_or_waiting and count_files(tx, subject) >= max_files:
             _refuse_extra_file(tx, file)
         tx.files.attach(subject, file_id)
-        allow_download(tx, file_id)
+        queue_download(tx, file_id)
 
 
 def _refuse_extra_file(tx: Transaction, file: StoredFile) -> None:
-    if tx.files.list_subjects(file.id):  # its content must stay for those
+    """Marks a file above the limit as not stored. If another subject has it too, the request is refused."""
+    if tx.files.list_subjects(file.id):  # its content must stay for those subjects
         raise Refusal("{name} could not be added because there are too many files.", name=file.name)
     tx.files.refuse(file.id, FileProblem.TOO_MANY)
 
 
-def allow_download(tx: Transaction, file_id: int) -> None:
-    tx.file_downloads.schedule(file_id, tx.now + HEAD_START)
+def queue_download(tx: Transaction, file_id: int) -> None:
+    tx.file_downloads.schedule(file_id, tx.now + BACKGROUND_DOWNLOAD_DELAY)
 
 
-def write_file_ids(file_ids: Iterable[int]) -> dict[str, str]:
-    """The value with which a button or a form carries these files; nothing without files."""
+def build_file_id_args(file_ids: Iterable[int]) -> dict[str, str]:
+    """Returns the argument with which a button or a form carries these files; empty if there are none."""
     ids = format_file_ids(file_ids)
     return {FILE_IDS_FIELD: ids} if ids else {}
 
 
 def carry_files(ctx: Context, reply: Reply) -> Reply:
-    """Notes in a reply which files it is about. A form sends them on."""
-    offered = list_offered_ids(ctx) if ctx.command.takes_files else ()
-    file_ids = tuple(dict.fromkeys((*reply.file_ids, *offered)))
+    """Returns the reply with the ids of the request's files. If it is a form, that will submit them too."""
+    offered_ids = list_offered_ids(ctx) if ctx.command.takes_files else ()
+    file_ids = tuple(dict.fromkeys((*reply.file_ids, *offered_ids)))
     if not file_ids:
         return reply
     reply = replace(reply, file_ids=file_ids)
     form = reply.view
     if not (isinstance(form, Form) and ctx.commands[form.command].takes_files):
         return reply
-    carried = write_file_ids(file_ids)
-    form = replace(form, args=tuple((dict(form.args) | carried).items()))
-    opener = Args.from_names({**ctx.raw_values, **carried, OPEN_FORM_FIELD: "yes"}).to_button()
+    file_args = build_file_id_args(file_ids)
+    form = replace(form, args=tuple((dict(form.args) | file_args).items()))
+    # After a chat message, the form is offered through a button, which must carry the files as well.
+    button_args = Args.from_names({**ctx.raw_values, **file_args, OPEN_FORM_FIELD: "yes"}).to_button()
     return replace(
-        reply, view=form, opens=(ctx.command.name, *opener) if ctx.request.written else reply.opens
+        reply, view=form, opens=(ctx.command.name, *button_args) if ctx.request.written else reply.opens
     )

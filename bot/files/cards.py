@@ -1,4 +1,8 @@
-"""Files below a text, and the note that tells their sender which of them are kept."""
+"""Renders the files below a text, and the note that tells their sender which of them were saved.
+
+A file is “kept” if its content is stored, and “waiting” until it has been downloaded. One that is not kept
+has a `problem`, and may still be shown as a link to the chat platform.
+"""
 
 from __future__ import annotations
 
@@ -21,9 +25,9 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Link, Picture, Spans, Style, Text, join_sentences
 
-CLIP = "📎 "
+FILE_LINE_PREFIX = "📎 "
 
-_REASONS = {
+_PROBLEM_MESSAGES = {
     FileProblem.TOO_LARGE: gettext_noop("{name} was not saved because it is larger than {limit}."),
     FileProblem.TOO_MANY: gettext_noop(
         "{name} was not saved because you can attach no more than {most} files (only one for an output)."
@@ -53,8 +57,8 @@ _REASONS = {
 }
 
 
-def write_size(size: int, l10n: Localizer) -> str:
-    """“84 KB”, “1.2 MB” or “20 MB”."""
+def format_file_size(size: int, l10n: Localizer) -> str:
+    """Formats a number of bytes as “84 KB”, “1.2 MB” or “20 MB”."""
     kilobytes = round(size / KILOBYTE)
     if kilobytes < 1000:
         return l10n.words("{number} KB", number=max(kilobytes, 1))
@@ -62,32 +66,34 @@ def write_size(size: int, l10n: Localizer) -> str:
     return l10n.words("{number} MB", number=megabytes.replace(".", l10n.name("number", ".")))
 
 
-def name_file(file: StoredFile, l10n: Localizer) -> str:
-    """A platform may give a file no name."""
+def format_file_name(file: StoredFile, l10n: Localizer) -> str:
+    """Returns the file's name, or “an attachment” if the platform gave it none."""
     return file.name or l10n.words("an attachment")
 
 
 def render_files(files: Iterable[StoredFile], l10n: Localizer, url: str) -> list[Text]:
-    """One line for each file that the reader can open, or that the secretariat has removed."""
+    """Returns a line for each file that the reader can open, or that the secretariat has removed."""
     lines = (_render_file(file, l10n, url) for file in files)
     return [line for line in lines if line]
 
 
 def render_file_links(files: Iterable[StoredFile], l10n: Localizer, url: str) -> list[Text]:
-    """The same lines for a list or a short message, in which a picture is only a link."""
+    """Like `render_files`, but a picture is only a link. It is for lists and short messages."""
     return [replace(line, picture=None) for line in render_files(files, l10n, url)]
 
 
 def _render_file(file: StoredFile, l10n: Localizer, url: str) -> Text | None:
-    name = name_file(file, l10n)
+    name = format_file_name(file, l10n)
     match file.state:
         case FileState.KEPT | FileState.WAITING:
-            size = [f" · {write_size(file.size, l10n)}"] if file.size else []
+            size = [f" · {format_file_size(file.size, l10n)}"] if file.size else []
             link = Link(name, f"{url}{file.path}")
             picture = Picture(f"{url}{file.picture_path}", link) if file.is_picture else None
-            return Text((CLIP, link, *size), l10n.language, picture=picture)
+            return Text((FILE_LINE_PREFIX, link, *size), l10n.language, picture=picture)
         case FileState.NOT_KEPT if file.link:
-            return l10n.paragraph(CLIP, Link(name, file.link), f" · {urlsplit(file.link).hostname}")
+            return l10n.paragraph(
+                FILE_LINE_PREFIX, Link(name, file.link), f" · {urlsplit(file.link).hostname}"
+            )
         case FileState.REMOVED if file.removal_reason:
             reason = file.removal_reason
             return l10n.text(
@@ -97,20 +103,25 @@ def _render_file(file: StoredFile, l10n: Localizer, url: str) -> Text | None:
             return None
 
 
-def render_outcome(files: Sequence[StoredFile], l10n: Localizer, *, is_posted: bool = True) -> list[Text]:
-    """“Kept: tents.jpg. Not kept: drone.mp4, because …”. Nothing if there are no files."""
+def render_file_receipt(
+    files: Sequence[StoredFile], l10n: Localizer, *, is_posted: bool = True
+) -> list[Text]:
+    """Returns the note for the sender: “File saved: tents.jpg. drone.mp4 was not saved because …”.
+
+    The list is empty if there is nothing to say. Before the text is posted, accepted files are only named.
+    """
     accepted = _describe_posted(files, l10n) if is_posted else _describe_unposted(files, l10n)
-    note = join_sentences(*accepted, say_not_kept(files, l10n))
+    note = join_sentences(*accepted, describe_unsaved_files(files, l10n))
     return [l10n.paragraph(*note, style=Style.MUTED)] if note else []
 
 
 def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:
     if kept := [file for file in files if file.is_kept]:
         yield l10n.count(
-            "File saved: {names}.", "Files saved: {names}.", len(kept), names=join_names(kept, l10n)
+            "File saved: {names}.", "Files saved: {names}.", len(kept), names=join_file_names(kept, l10n)
         )
     if waiting := [file for file in files if file.is_waiting]:
-        names = join_names(waiting, l10n)
+        names = join_file_names(waiting, l10n)
         yield l10n.say(
             "Still downloading: {names}. You will receive a message if the download fails.", names=names
         )
@@ -118,34 +129,41 @@ def _describe_posted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[S
 
 def _describe_unposted(files: Sequence[StoredFile], l10n: Localizer) -> Iterator[Spans]:
     if accepted := [file for file in files if file.is_kept_or_waiting]:
-        yield (CLIP, join_names(accepted, l10n))
+        yield (FILE_LINE_PREFIX, join_file_names(accepted, l10n))
 
 
-def join_names(files: Iterable[StoredFile], l10n: Localizer) -> str:
-    return ", ".join(name_file(file, l10n) for file in files)
+def join_file_names(files: Iterable[StoredFile], l10n: Localizer) -> str:
+    return ", ".join(format_file_name(file, l10n) for file in files)
 
 
-def say_problem(name: str, problem: FileProblem, l10n: Localizer) -> Spans:
+def describe_file_problem(name: str, problem: FileProblem, l10n: Localizer) -> Spans:
     return l10n.say(
-        _REASONS[problem], name=name, limit=write_size(MAX_FILE_BYTES, l10n), most=MAX_ATTACHED_FILES
+        _PROBLEM_MESSAGES[problem],
+        name=name,
+        limit=format_file_size(MAX_FILE_BYTES, l10n),
+        most=MAX_ATTACHED_FILES,
     )
 
 
-def say_not_kept(files: Sequence[StoredFile], l10n: Localizer) -> Spans:
-    """The reason for each file that is not kept. Those of which readers still get a link come last."""
+def describe_unsaved_files(files: Sequence[StoredFile], l10n: Localizer) -> Spans:
+    """Explains why each file was not saved. Those that readers still get as a link come last."""
     links_last = sorted(files, key=lambda file: bool(file.link))
-    reasons = [say_problem(name_file(file, l10n), file.problem, l10n) for file in links_last if file.problem]
-    links = sum(bool(file.problem and file.link) for file in files)
-    stay = l10n.count(
+    reasons = [
+        describe_file_problem(format_file_name(file, l10n), file.problem, l10n)
+        for file in links_last
+        if file.problem
+    ]
+    link_count = sum(bool(file.problem and file.link) for file in files)
+    link_note = l10n.count(
         "The file is shared as a link instead. Other people may need permission to open it.",
         "The files are shared as links instead. Other people may need permission to open them.",
-        links,
+        link_count,
     )
-    return join_sentences(*reasons, stay if links else ())
+    return join_sentences(*reasons, link_note if link_count else ())
 
 
-def name_place(tx: Transaction, subject: str, l10n: Localizer) -> str:
-    """A sentence that says what a file is attached to."""
+def describe_attachment_subject(tx: Transaction, subject: str, l10n: Localizer) -> str:
+    """Returns a sentence that says what a file is attached to. `subject` is a key such as "update:12"."""
     kind, number = split_key(subject)
     match kind:
         case Key.OUTPUT:
@@ -163,6 +181,6 @@ def name_place(tx: Transaction, subject: str, l10n: Localizer) -> str:
             return l10n.words("Attached to the briefing.")
 
 
-def offer_upload(subject: str, l10n: Localizer) -> Button:
-    """The button that opens the page on which a file is added to a subject such as "update:12"."""
+def upload_button(subject: str, l10n: Localizer) -> Button:
+    """Returns the button that opens the page for adding a file to a subject such as "update:12"."""
     return l10n.button("Add a file", "web", f"files/add/{subject.replace(':', '-')}")

@@ -1,4 +1,4 @@
-"""How a chat shows the lines of files: one picture per message, and Slack's own link where it works."""
+"""Adapts the lines that show files to a chat: one picture per message, and Slack's own link if it works."""
 
 from __future__ import annotations
 
@@ -6,26 +6,26 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from bot.domain.files import StoredFile
-from bot.files.cards import CLIP
+from bot.files.cards import FILE_LINE_PREFIX
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Text
 
 
 def find_file_link(element: Element) -> Link | None:
-    """The link of a file's line; None for any other element."""
+    """Returns the link in a line that shows a file, or None for any other element."""
     match element:
-        case Text(spans=(str() as start, Link() as link, *_)) if start == CLIP:
+        case Text(spans=(str() as start, Link() as link, *_)) if start == FILE_LINE_PREFIX:
             return link
         case _:
             return None
 
 
 def keep_first_picture(body: tuple[Element, ...]) -> tuple[Element, ...]:
-    """The body in which every picture but the first is only a line."""
-    pictures = [(at, part) for at, part in enumerate(body) if isinstance(part, Text) and part.picture]
-    lines = {at: replace(part, picture=None) for at, part in pictures[1:]}
-    return tuple(lines.get(at, part) for at, part in enumerate(body)) if lines else body
+    """Returns the body with every picture but the first reduced to its line of text."""
+    pictures = [(index, part) for index, part in enumerate(body) if isinstance(part, Text) and part.picture]
+    lines = {index: replace(part, picture=None) for index, part in pictures[1:]}
+    return tuple(lines.get(index, part) for index, part in enumerate(body)) if lines else body
 
 
 def add_slack_links(tx: Transaction, card: Card, conversation_id: int, l10n: Localizer, url: str) -> Card:
@@ -47,6 +47,7 @@ def add_slack_links(tx: Transaction, card: Card, conversation_id: int, l10n: Loc
 
 
 def _find_file(tx: Transaction, part: Element, url: str) -> StoredFile | None:
+    """Returns the stored file that a line links to, or None. `url` is the base URL of Plenary's website."""
     link = find_file_link(part)
     number = link.url.removeprefix(f"{url}/files/") if link else ""
     return tx.files.get(int(number)) if number.isdecimal() else None

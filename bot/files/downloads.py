@@ -1,7 +1,7 @@
 """Downloads members' files from Slack and Teams into the store.
 
-A request starts the downloads of its files and waits for them. The queue is in the database, so `round`
-finishes what a failed attempt or a killed process has left.
+A request starts the downloads of its files with `fetch`, and waits for them. The queue is in the database, so
+`round`, which the scheduler calls, finishes what a failed attempt or a killed process has left.
 """
 
 from __future__ import annotations
@@ -21,16 +21,16 @@ from bot.sending import RetryingStore, log_failure
 
 log = logging.getLogger("plenary.files")
 
-EVERY = 5.0
-"""Seconds between two rounds."""
-WAIT_SECONDS = 20.0
+ROUND_INTERVAL_SECONDS = 5.0
+REQUEST_WAIT_SECONDS = 20.0
 """How long a request waits for its files. After that, its reply says that they are still downloading."""
-DOWNLOAD_SECONDS = 150.0
-LEASE = timedelta(seconds=DOWNLOAD_SECONDS + 30)
-RETRY = timedelta(seconds=10)
+DOWNLOAD_TIMEOUT_SECONDS = 150.0
+LEASE_DURATION = timedelta(seconds=DOWNLOAD_TIMEOUT_SECONDS + 30)
+"""How long a download is reserved for one attempt. After that, any process can try again."""
+FIRST_RETRY_DELAY = timedelta(seconds=10)
 """The pause after the first failed attempt. It doubles each time."""
-MOST_ATTEMPTS = 4
-AT_ONCE = 6
+MAX_ATTEMPTS = 4
+MAX_PARALLEL_DOWNLOADS = 6
 
 
 class FileDownloader:
@@ -40,20 +40,23 @@ class FileDownloader:
         self._store = RetryingStore(store)
         self._storage = storage
         self._find_messenger = find_messenger
-        self._slots = asyncio.Semaphore(AT_ONCE)
+        self._slots = asyncio.Semaphore(MAX_PARALLEL_DOWNLOADS)
         self._running: dict[int, asyncio.Task[None]] = {}
         self._awaited: set[int] = set()
-        """the files whose sender still waits for a reply, and learns the outcome from it"""
+        """The files whose sender still waits for a reply, and learns the outcome from it."""
 
     async def fetch(self, file_ids: Iterable[int]) -> None:
-        """Downloads the files, if that is allowed. It continues in the background after `WAIT_SECONDS`."""
-        awaited = set(file_ids)
-        self._awaited |= awaited
+        """Downloads those of the files that are queued, and waits for them.
+
+        After `REQUEST_WAIT_SECONDS` it returns, and the downloads continue in the background.
+        """
+        awaited_ids = set(file_ids)
+        self._awaited |= awaited_ids
         try:
-            if tasks := [self._start(file_id) for file_id in sorted(awaited)]:
-                await asyncio.wait(tasks, timeout=WAIT_SECONDS)
+            if tasks := [self._start(file_id) for file_id in sorted(awaited_ids)]:
+                await asyncio.wait(tasks, timeout=REQUEST_WAIT_SECONDS)
         finally:
-            self._awaited -= awaited
+            self._awaited -= awaited_ids
 
     async def round(self) -> None:
         """Starts the downloads that are due."""
@@ -61,10 +64,11 @@ class FileDownloader:
             self._start(file_id)
 
     async def finish(self) -> None:
+        """Waits for the running downloads."""
         await asyncio.gather(*self._running.values())
 
     async def stop(self) -> None:
-        """The next process continues when the leases have expired."""
+        """Cancels the running downloads. The next process continues when their leases have expired."""
         for task in self._running.values():
             task.cancel()
         await asyncio.gather(*self._running.values(), return_exceptions=True)
@@ -77,7 +81,9 @@ class FileDownloader:
     async def _run(self, file_id: int) -> None:
         try:
             async with self._slots:
-                if due := await self._store.run(lambda tx: tx.file_downloads.lease(file_id, tx.now + LEASE)):
+                if due := await self._store.run(
+                    lambda tx: tx.file_downloads.lease(file_id, tx.now + LEASE_DURATION)
+                ):
                     await self._attempt(due)
         except Exception as error:  # noqa: BLE001 - it is tried again when its lease has expired
             log_failure(log, "download failed", error, file=str(file_id))
@@ -95,19 +101,21 @@ class FileDownloader:
 
     async def _download(self, due: DueDownload) -> None:
         messenger = self._find_messenger(due.connection)
-        if due.attempts > MOST_ATTEMPTS or not isinstance(messenger, FileSource):
+        if due.attempts > MAX_ATTEMPTS or not isinstance(messenger, FileSource):
             raise FileNotKept(FileProblem.DOWNLOAD_FAILED)
-        async with asyncio.timeout(DOWNLOAD_SECONDS):
+        async with asyncio.timeout(DOWNLOAD_TIMEOUT_SECONDS):
             await self._storage.save(due.file, messenger.download(due.connection, due.source))
 
     async def _retry_later(self, due: DueDownload) -> None:
-        if due.attempts >= MOST_ATTEMPTS:
+        if due.attempts >= MAX_ATTEMPTS:
             await self._give_up(due, FileProblem.DOWNLOAD_FAILED)
             return
-        pause = RETRY * 2 ** (due.attempts - 1)
+        pause = FIRST_RETRY_DELAY * 2 ** (due.attempts - 1)
         await self._store.run(lambda tx: tx.file_downloads.retry(due.file.id, tx.now + pause))
 
     async def _give_up(self, due: DueDownload, problem: FileProblem) -> None:
+        """Marks the file as not stored, and tells its sender unless their reply will say so."""
+
         def refuse(tx: Transaction) -> None:
             file = tx.files.lock(due.file.id)
             if file is None or not file.is_waiting:

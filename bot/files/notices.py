@@ -3,7 +3,12 @@
 from __future__ import annotations
 
 from bot.domain.files import FileProblem
-from bot.files.cards import name_file, name_place, offer_upload, say_not_kept
+from bot.files.cards import (
+    describe_attachment_subject,
+    describe_unsaved_files,
+    format_file_name,
+    upload_button,
+)
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
@@ -11,7 +16,7 @@ from bot.views import Card
 
 
 class FileNotStored(Notification):
-    """Tells the sender that a file is not kept, if that was not known when they got their receipt."""
+    """Tells the sender that a file was not saved, if that was not known when they got their receipt."""
 
     name = "file-not-kept"
     topic = gettext_noop("File")
@@ -24,9 +29,9 @@ class FileNotStored(Notification):
         if file is None or file.problem is None or not subjects:
             return None
         l10n = ctx.l10n
-        title = l10n.words("{name} could not be saved", name=name_file(file, l10n))
-        again = None if file.problem is FileProblem.VOTE_OPENED else offer_upload(subjects[0], l10n)
-        return l10n.card(title, l10n.paragraph(*say_not_kept([file], l10n)), again)
+        title = l10n.words("{name} could not be saved", name=format_file_name(file, l10n))
+        retry_button = None if file.problem is FileProblem.VOTE_OPENED else upload_button(subjects[0], l10n)
+        return l10n.card(title, l10n.paragraph(*describe_unsaved_files([file], l10n)), retry_button)
 
 
 class FileRemoved(Notification):
@@ -46,7 +51,7 @@ class FileRemoved(Notification):
         return l10n.card(
             l10n.words("The secretariat has removed one of your files"),
             *(
-                l10n.paragraph(name_place(ctx.tx, subject, l10n))
+                l10n.paragraph(describe_attachment_subject(ctx.tx, subject, l10n))
                 for subject in ctx.tx.files.list_subjects(file.id)
             ),
             l10n.text("Reason: {reason}", reason=file.removal_reason),

@@ -1,4 +1,4 @@
-"""Removes one file, and notes that in the record."""
+"""Removes one file, and logs the removal."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from bot.domain.keys import Key
 
 
 def remove_file(ctx: Context, file: StoredFile, reason: str = "") -> None:
-    """Readers see a secretary's `reason` in the file's place. Its author needs none."""
+    """Removes a file. Readers see a secretary's `reason` in its place, and the file's author needs none."""
     ctx.tx.files.remove(file.id, reason)
-    quoted = {"reason": ctx.quote_for_log(reason)} if reason else {}
-    ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256, **quoted)
+    log_details = {"reason": ctx.quote_for_log(reason)} if reason else {}
+    ctx.log("file-removed", Key.FILE.of(file.id), sha256=file.sha256, **log_details)

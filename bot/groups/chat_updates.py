@@ -11,7 +11,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.people.people import Member
 from bot.facts.groups import list_postable_groups
 from bot.facts.update_buttons import write_update_button
-from bot.files.cards import render_outcome
+from bot.files.cards import render_file_receipt
 from bot.groups.cards.updates import name_update_topic, render_content, render_preview
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
@@ -72,7 +72,7 @@ class UpdateSuggested(Notification):
         is_copy = l10n.text(
             "A copy will be posted. Editing the original message will not change the copy.", Style.MUTED
         )
-        files = render_outcome(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
+        files = render_file_receipt(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
         return render_preview(draft, groups, l10n, *files, note, is_copy, decline)
 
     def render_expired(self, ctx: RenderContext) -> Card:

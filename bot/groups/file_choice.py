@@ -9,8 +9,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text, read_number
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.endorsements import EndorsementSubject
-from bot.files.attaching import attach_files, list_offered_files, list_offered_ids, write_file_ids
-from bot.files.cards import name_file, say_problem
+from bot.files.attaching import attach_files, build_file_id_args, list_offered_files, list_offered_ids
+from bot.files.cards import describe_file_problem, format_file_name
 from bot.requests import Args, Reply
 from bot.views import Button, Spans, Style, Text, join_sentences
 
@@ -62,16 +62,16 @@ def _offer_file(ctx: Context, file: StoredFile, title: str, link: str) -> Button
         "link": link,
         CHOSEN_FILE: str(file.id),
         QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
-        **write_file_ids(list_offered_ids(ctx)),
+        **build_file_id_args(list_offered_ids(ctx)),
     }
-    return Button(name_file(file, ctx.l10n), ctx.command.name, Args.from_names(values).to_button())
+    return Button(format_file_name(file, ctx.l10n), ctx.command.name, Args.from_names(values).to_button())
 
 
 def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]:
     """Attaches the one usable file, and returns the note about the others. Without one, all stay links."""
     offered = list_offered_files(ctx)
     attached = _list_usable(ctx) or offered
-    attach_files(ctx.tx, str(subject), (file.id for file in attached), most=1)
+    attach_files(ctx.tx, str(subject), (file.id for file in attached), max_files=1)
     others = [file for file in offered if file not in attached and not ctx.tx.files.list_subjects(file.id)]
     for file in others:
         ctx.tx.files.delete(file.id)
@@ -80,7 +80,7 @@ def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]
 
 
 def _say_not_kept(ctx: Context, file: StoredFile) -> Spans:
-    name = name_file(file, ctx.l10n)
+    name = format_file_name(file, ctx.l10n)
     if file.problem:
-        return say_problem(name, file.problem, ctx.l10n)
+        return describe_file_problem(name, file.problem, ctx.l10n)
     return ctx.l10n.say("{name} was not saved because a version can only have one file.", name=name)

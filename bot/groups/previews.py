@@ -12,7 +12,7 @@ from bot.domain.groups.updates import UpdateContent, UpdateDraft, check_objectiv
 from bot.domain.policy import Action
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH, check_text
 from bot.facts.groups import find_objectives
-from bot.files.attaching import list_offered_ids, write_file_ids
+from bot.files.attaching import build_file_id_args, list_offered_ids
 from bot.groups.cards import updates as cards
 from bot.groups.cards.second_accounts import explain_next_step
 from bot.groups.destinations import (
@@ -94,7 +94,7 @@ def offer_without(ctx: Context, opening: str, rest: str, group: str) -> tuple[Bu
     if not 0 < len(rest) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
     args = Args.from_names(
-        {"group": group, "text": rest, **write_file_ids(list_offered_ids(ctx))}
+        {"group": group, "text": rest, **build_file_id_args(list_offered_ids(ctx))}
     ).to_button()
     return (ctx.button("Post without “{word}”", "update", *args, word=opening),)
 

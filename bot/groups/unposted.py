@@ -15,7 +15,7 @@ from bot.facts.groups import list_postable_groups
 from bot.facts.meetings import find_meeting_at
 from bot.facts.reports import has_not_posted_since, list_groups_awaiting_update
 from bot.facts.update_buttons import write_update_button
-from bot.files.cards import render_outcome
+from bot.files.cards import render_file_receipt
 from bot.groups.cards import updates as cards
 from bot.groups.cards.news_requests import NewsReminder, NewsRequested
 from bot.groups.cards.news_schedules import ScheduledNewsRequest
@@ -125,7 +125,7 @@ class UpdateUnposted(Notification):
         note = l10n.text("This update has not been posted yet.", Style.MUTED)
         if not groups:
             return None
-        files = render_outcome(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
+        files = render_file_receipt(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
         return cards.render_preview(draft, groups, l10n, *files, note, decline, is_joining=not own)
 
     def render_expired(self, ctx: RenderContext) -> Card:

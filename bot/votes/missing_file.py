@@ -9,7 +9,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.endorsements import find_subject_file, find_version_file
-from bot.files.cards import offer_upload
+from bot.files.cards import upload_button
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Style
@@ -46,7 +46,7 @@ def offer_subject_file(
     may_add = is_allowed(actor, Action.RUN_GROUP, Target(group_id=output.group_id))
     if not may_add or find_upload_obstacle(tx, actor, output, subject.version):
         return ()
-    return (offer_upload(str(subject), l10n),)
+    return (upload_button(str(subject), l10n),)
 
 
 def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version: int) -> Refusal | None:

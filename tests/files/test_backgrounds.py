@@ -11,7 +11,7 @@ from bot.commands.access import MemberActor
 from bot.domain.backgrounds import Background, Paper
 from bot.domain.files import MAX_ATTACHED_FILES, FileProblem, StoredFile
 from bot.facts.agenda import list_agenda_items, read_background
-from bot.files.downloads import LEASE
+from bot.files.downloads import LEASE_DURATION
 from bot.home.file_rights import may_read_file
 from bot.ports import Transaction, Uncertain
 from bot.views import Form, Line
@@ -203,7 +203,7 @@ def test_a_file_that_has_not_arrived_when_its_vote_opens_stays_a_link(club: File
     assert draft_with_file(club).is_waiting
 
     club.does("Jo", "open 1")
-    club.now += LEASE
+    club.now += LEASE_DURATION
     club.run_downloads()
     club.settle()
 

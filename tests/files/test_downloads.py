@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.files import FileProblem
 from bot.files import downloads
-from bot.files.downloads import LEASE, MOST_ATTEMPTS
+from bot.files.downloads import LEASE_DURATION, MAX_ATTEMPTS
 from bot.ports import Uncertain
 from bot.ports.files import ByteStream, FileNotKept
 from tests.crowd.screens import read_view
@@ -21,7 +21,7 @@ LINE = "update woodwork: The lathe is repaired."
 
 
 def run_later(club: FileClub) -> None:
-    club.now += LEASE + timedelta(seconds=1)
+    club.now += LEASE_DURATION + timedelta(seconds=1)
     club.run_downloads()
     club.settle()
 
@@ -59,13 +59,13 @@ def test_the_sender_gets_a_message_if_every_attempt_fails(club: FileClub, failur
     club.host.download_failures = [failure] * 99
 
     club.sends("Kim", LINE, PLAN)
-    for _ in range(MOST_ATTEMPTS + 2):
+    for _ in range(MAX_ATTEMPTS + 2):
         run_later(club)
 
     (message,) = club.find_sent("plan.pdf could not be saved")
     assert message.user == "Kim"
     assert [button.page for button in message.buttons] == ["files/add/update-1"]
-    assert len(club.host.downloaded) == MOST_ATTEMPTS
+    assert len(club.host.downloaded) == MAX_ATTEMPTS
     assert "files.example" in club.read_all(), "the channel shows the link"
 
 
@@ -78,7 +78,7 @@ def test_a_receipt_does_not_wait_for_a_slow_download_and_its_failure_is_reported
         await has_answered.wait()
         yield b"<html></html>"
 
-    monkeypatch.setattr(downloads, "WAIT_SECONDS", 0.01)
+    monkeypatch.setattr(downloads, "REQUEST_WAIT_SECONDS", 0.01)
     monkeypatch.setattr(club.host, "download", download_slowly)
 
     receipt = club.sends("Kim", LINE, PLAN)

@@ -10,7 +10,7 @@ from types import MappingProxyType
 
 from adapters.text.times import format_moment
 from bot.domain.community import Logo
-from bot.files.cards import CLIP
+from bot.files.cards import FILE_LINE_PREFIX
 from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Strong, Style, Text, plain
 
 # Characters that XML forbids or that no page can show.
@@ -76,7 +76,7 @@ class Document:
                 return format_moment(at, self.zone, self.language)
             case Link(text="", url=url):
                 return make_printable(url)
-            case str() if span == CLIP:  # most servers have no font with emoji
+            case str() if span == FILE_LINE_PREFIX:  # most servers have no font with emoji
                 return ""
             case _:
                 return make_printable(plain((span,)))

@@ -21,7 +21,14 @@ from adapters.web.visits import HERE, Visit
 from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.domain.keys import Key
 from bot.files.attaching import count_files
-from bot.files.cards import join_names, name_file, render_file_links, render_outcome, say_not_kept, write_size
+from bot.files.cards import (
+    describe_unsaved_files,
+    format_file_name,
+    format_file_size,
+    join_file_names,
+    render_file_links,
+    render_file_receipt,
+)
 from bot.home.commands.files import ADD_FILE
 from bot.phrases import Localizer, gettext_noop
 from bot.requests import Args, Reply
@@ -66,13 +73,13 @@ async def _render(
     l10n = visit.l10n
     attached = await site.store.read(lambda tx: tx.files.list_attached(subject.key))
     rows = [
-        {"file": file, "lines": render_file_links([file], l10n, HERE), "name": name_file(file, l10n)}
+        {"file": file, "lines": render_file_links([file], l10n, HERE), "name": format_file_name(file, l10n)}
         for file in attached
         if file.is_listed
     ]
     return await site.page(
         visit, "add_file.html", status=status, subject=subject, obstacle=obstacle, rows=rows,
-        largest=MAX_FILE_BYTES, limit=write_size(MAX_FILE_BYTES, l10n), head=HEAD, most=_say_most(subject, l10n),
+        largest=MAX_FILE_BYTES, limit=format_file_size(MAX_FILE_BYTES, l10n), head=HEAD, most=_say_most(subject, l10n),
     )  # fmt: skip
 
 
@@ -103,7 +110,7 @@ async def _check_space(site: Site, size: int, l10n: Localizer) -> Obstacle | Non
 async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localizer) -> Obstacle | None:
     if size <= _count_allowed_bytes(subject):
         return await _check_space(site, size, l10n)
-    limit = l10n.text("Each file can be up to {limit}.", limit=write_size(MAX_FILE_BYTES, l10n))
+    limit = l10n.text("Each file can be up to {limit}.", limit=format_file_size(MAX_FILE_BYTES, l10n))
     card = l10n.card(l10n.words("This upload is too large"), limit, _say_most(subject, l10n))
     return Obstacle(card, 413, keeps_form=True)
 
@@ -170,15 +177,15 @@ def _write_answer(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Rep
     files = upload.files
     repeated = [_say_repeated(name, known, l10n) for name, known in upload.repeated]
     if refusal and isinstance(refusal.view, Card):
-        not_kept = l10n.text("Not saved: {names}.", names=join_names(files, l10n))
+        not_kept = l10n.text("Not saved: {names}.", names=join_file_names(files, l10n))
         return replace(refusal, view=refusal.view.add_notes(not_kept, *repeated))
     kept = [file for file in files if file.is_kept]
-    reasons = [l10n.paragraph(*say_not_kept([file], l10n)) for file in files if not file.is_kept]
+    reasons = [l10n.paragraph(*describe_unsaved_files([file], l10n)) for file in files if not file.is_kept]
     if not kept:
         body = [*reasons, *repeated] or [l10n.text("Choose a file first.")]
         return Reply(l10n.card(l10n.words("No file was added"), *body), refused=not repeated)
     title = l10n.count_words("{count} file added", "{count} files added", len(kept))
-    return Reply(l10n.card(title, *render_outcome(kept, l10n), *reasons, *repeated))
+    return Reply(l10n.card(title, *render_file_receipt(kept, l10n), *reasons, *repeated))
 
 
 def _say_repeated(name: str, known: str, l10n: Localizer) -> Text:

@@ -16,7 +16,7 @@ from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import HERE, Visit
 from bot.domain.files import FileState, StoredFile
 from bot.facts.endorsements import is_endorsed_file
-from bot.files.cards import name_file, render_files, say_not_kept
+from bot.files.cards import describe_unsaved_files, format_file_name, render_files
 from bot.home.file_rights import is_posted, may_read_file
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -96,7 +96,7 @@ def _find_first_subject(tx: Transaction, file: StoredFile, visit: Visit) -> File
 
 
 def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
-    name = name_file(file, l10n)
+    name = format_file_name(file, l10n)
     lines = render_files([file], l10n, HERE)
     match file.state:
         case FileState.KEPT:
@@ -105,7 +105,7 @@ def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
         case FileState.WAITING:
             return l10n.card(name, l10n.text("This file is not ready yet. Reload this page in a minute."))
         case FileState.NOT_KEPT:
-            return l10n.card(name, l10n.paragraph(*say_not_kept([file], l10n)), *lines)
+            return l10n.card(name, l10n.paragraph(*describe_unsaved_files([file], l10n)), *lines)
         case FileState.REMOVED:
             fingerprint = l10n.paragraph("SHA-256 ", Code(file.sha256), style=Style.MUTED)
             title = l10n.words("This file has been removed")

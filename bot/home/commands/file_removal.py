@@ -18,7 +18,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import VoteState
-from bot.files.cards import name_file, name_place
+from bot.files.cards import describe_attachment_subject, format_file_name
 from bot.files.notices import FileRemoved
 from bot.files.removal import remove_file
 from bot.requests import Reply
@@ -35,7 +35,7 @@ def _list_removable(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _describe_file(ctx: Context, file: StoredFile) -> str:
-    return f"{name_file(file, ctx.l10n)} · {ctx.tx.people.member(file.member_id).name}"
+    return f"{format_file_name(file, ctx.l10n)} · {ctx.tx.people.member(file.member_id).name}"
 
 
 def _find_removable(ctx: Context) -> StoredFile:
@@ -52,7 +52,7 @@ def _warn_of_removal(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
     subjects = ctx.tx.files.list_subjects(file.id)
     return (
         ctx.l10n.paragraph(_describe_file(ctx, file)),
-        *(ctx.l10n.paragraph(name_place(ctx.tx, subject, ctx.l10n)) for subject in subjects),
+        *(ctx.l10n.paragraph(describe_attachment_subject(ctx.tx, subject, ctx.l10n)) for subject in subjects),
         *(warning for subject in subjects for warning in _warn_of_votes(ctx, subject)),
         ctx.muted(
             "The file and its name will be deleted. Only its hash (a digital fingerprint) will be kept. "
@@ -138,7 +138,7 @@ def delete_file(ctx: Context) -> Reply:
     file = _find_deletable(ctx)
     ctx.confirm(
         ctx.l10n.words("Remove this file?"),
-        ctx.l10n.paragraph(name_file(file, ctx.l10n)),
+        ctx.l10n.paragraph(format_file_name(file, ctx.l10n)),
         ctx.muted("You cannot undo this."),
         yes=ctx.l10n.words("Remove file"),
         erases=True,

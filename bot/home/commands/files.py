@@ -18,8 +18,8 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.questions import NEVER_MIND_BUTTON
-from bot.files.attaching import attach_offered_files, list_offered_files, list_offered_ids, write_file_ids
-from bot.files.cards import join_names, render_files
+from bot.files.attaching import attach_offered_files, build_file_id_args, list_offered_files, list_offered_ids
+from bot.files.cards import join_file_names, render_files
 from bot.groups.cards.updates import name_update
 from bot.groups.commands.new_update import show_posted
 from bot.groups.commands.outputs import find_version_for_file, offer_publishing
@@ -79,7 +79,7 @@ def add_file(ctx: Context) -> Reply:
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
     kind, number = split_key(subject)
-    attach_offered_files(ctx, subject, most=1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES)
+    attach_offered_files(ctx, subject, max_files=1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES)
     return (
         show_posted(ctx, expect(ctx.tx.updates.get(int(number)))) if kind == Key.UPDATE else ctx.show(title)
     )
@@ -99,14 +99,14 @@ def offer_files(ctx: Context) -> Reply:
     files = list_offered_files(ctx)
     if not files:
         raise Refusal("Only confirmed members can share files.")
-    title = ctx.l10n.words("Where do you want to share {names}?", names=join_names(files, ctx.l10n))
+    title = ctx.l10n.words("Where do you want to share {names}?", names=join_file_names(files, ctx.l10n))
     card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_offer_places(ctx))
-    text = TextAnswer("preview-update", "text", tuple(write_file_ids(list_offered_ids(ctx)).items()))
+    text = TextAnswer("preview-update", "text", tuple(build_file_id_args(list_offered_ids(ctx)).items()))
     return Reply(replace(card, asks=Asks(NEVER_MIND_BUTTON, text)), is_question=True)
 
 
 def _offer_places(ctx: Context) -> Iterator[Button]:
-    carried = write_file_ids(list_offered_ids(ctx))
+    carried = build_file_id_args(list_offered_ids(ctx))
     args = Args.from_names(carried).to_button()
     yield ctx.button("Write an update", "update", *args, form=True)
     for latest in ctx.tx.updates.list_by_author(ctx.member.id, 1):

@@ -24,7 +24,7 @@ from bot.facts.agenda import can_edit_agenda, can_edit_background, list_agenda_i
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.files.attaching import attach_offered_files, list_offered_files
-from bot.files.cards import name_file, offer_upload
+from bot.files.cards import format_file_name, upload_button
 from bot.meetings.commands.agenda_items import refuse_closed
 from bot.meetings.commands.item_proposals import add_item
 from bot.meetings.item_choice import find_item
@@ -81,7 +81,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _link_upload(ctx: Context, about: BackgroundSubject, subject_id: int) -> list[Text]:
     """A link, because a form has no input for files, and a button would close it."""
-    upload = offer_upload(about.build_key(subject_id), ctx.l10n)
+    upload = upload_button(about.build_key(subject_id), ctx.l10n)
     return [ctx.l10n.paragraph(Link(upload.label, f"{ctx.url}/{upload.page}"))] if ctx.stores_files else []
 
 
@@ -89,7 +89,9 @@ def _offer_removal(
     ctx: Context, about: BackgroundSubject, subject_id: int, values: Mapping[str, str]
 ) -> list[Several]:
     files = ctx.tx.backgrounds.get(about, subject_id).files
-    options = tuple((str(file.id), name_file(file, ctx.l10n)) for file in files if file.removed_at is None)
+    options = tuple(
+        (str(file.id), format_file_name(file, ctx.l10n)) for file in files if file.removed_at is None
+    )
     chosen = tuple(map(str, parse_file_ids(values.get(REMOVE, ""))))
     label = ctx.l10n.words("Files to remove")
     return [Several(REMOVE, label, options, chosen, optional=True)] if options else []
@@ -258,7 +260,7 @@ def _save(
         _warn_of_links(ctx, saved),
         note,
         _offer_way_back(ctx, about, subject_id),
-        offer_upload(about.build_key(subject_id), ctx.l10n) if ctx.stores_files else None,
+        upload_button(about.build_key(subject_id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),
     )
 
@@ -355,7 +357,7 @@ def paper(ctx: Context) -> Reply:
     )
     if linked.url or files:
         return _save(ctx, about, subject_id, title, replace(stored, papers=papers), note)
-    upload = replace(offer_upload(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
+    upload = replace(upload_button(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
     return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(title), note, upload)
 
 

@@ -18,7 +18,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.agenda import can_edit_agenda, list_agenda_items
-from bot.files.cards import offer_upload
+from bot.files.cards import upload_button
 from bot.meetings.cards import agenda as cards
 from bot.meetings.commands.agenda_items import AT, refuse_closed
 from bot.meetings.item_series import REPEAT, start_series
@@ -107,7 +107,7 @@ def item(ctx: Context) -> Reply:
         cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
         *_say_who_accepts(ctx, proposed),
         ctx.button("Add background", "background", "item", str(proposed.id), form=True),
-        offer_upload(Key.ITEM.of(proposed.id), ctx.l10n) if ctx.stores_files else None,
+        upload_button(Key.ITEM.of(proposed.id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 

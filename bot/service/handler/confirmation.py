@@ -41,7 +41,7 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
-from bot.files.attaching import list_offered_ids, write_file_ids
+from bot.files.attaching import build_file_id_args, list_offered_ids
 from bot.notifications.notification import MessageEdit
 from bot.notifications.reach import render_reach
 from bot.prompts.previews import name_readers, preview_messages, select_arriving
@@ -197,7 +197,7 @@ def _serialise_values(ctx: Context) -> dict[str, str]:
     """
     sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in CONFIRMATION_FIELDS}
     values = {name: _serialise_value(value) for name, value in ctx.values.items()}
-    return {**sent, **values, **write_file_ids(list_offered_ids(ctx)), **ctx.pinned_values}
+    return {**sent, **values, **build_file_id_args(list_offered_ids(ctx)), **ctx.pinned_values}
 
 
 def _serialise_value(value: ArgumentValue) -> str:

@@ -22,8 +22,8 @@ from bot.domain.files import (
 from bot.domain.people.people import Member
 from bot.domain.policy import Action
 from bot.facts.people import find_account
-from bot.files.attaching import allow_download, write_file_ids
-from bot.files.cards import join_names, render_outcome
+from bot.files.attaching import build_file_id_args, queue_download
+from bot.files.cards import join_file_names, render_file_receipt
 from bot.groups.output_files import offer_replacement
 from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
@@ -128,7 +128,7 @@ def add_files_to_alternative(service: Service, request: Request, alternative: Bu
     command = service.registry.commands.get(alternative.command)
     if not (request.file_ids and values and command and command.takes_files):
         return alternative
-    args = Args.from_names({**values, **write_file_ids(request.file_ids)})
+    args = Args.from_names({**values, **build_file_id_args(request.file_ids)})
     return replace(alternative, args=args.to_button())
 
 
@@ -165,7 +165,7 @@ def _allow_early_downloads(ctx: Context) -> None:
     """
     for file in ctx.tx.files.list_by_ids(_list_expiring_file_ids(ctx.request)):
         if file.member_id == ctx.member.id:
-            allow_download(ctx.tx, file.id)
+            queue_download(ctx.tx, file.id)
 
 
 def _add_file_notes(ctx: Context, reply: Reply) -> Reply:
@@ -197,10 +197,10 @@ def _add_upload_button(ctx: Context, card: Card, file_ids: Sequence[int]) -> Car
 def _render_file_notes(ctx: Context, reply: Reply) -> list[Text]:
     files = ctx.tx.files.list_by_ids(reply.file_ids)
     if _is_unfinished(reply):
-        return render_outcome(files, ctx.l10n, is_posted=False)
+        return render_file_receipt(files, ctx.l10n, is_posted=False)
     posted = [file for file in files if ctx.tx.files.list_subjects(file.id)]
-    notes = render_outcome(posted, ctx.l10n)
+    notes = render_file_receipt(posted, ctx.l10n)
     if unposted := [file for file in files if file not in posted and file.member_id == ctx.member.id]:
-        names = join_names(unposted, ctx.l10n)
+        names = join_file_names(unposted, ctx.l10n)
         notes.append(ctx.muted("Your message was not posted, so {names} could not be saved.", names=names))
     return notes

@@ -14,7 +14,7 @@ from bot.domain.files import parse_file_ids
 from bot.domain.policy import Action
 from bot.domain.spelling import read_number
 from bot.facts.questions import Question
-from bot.files.attaching import write_file_ids
+from bot.files.attaching import build_file_id_args
 from bot.groups.commands.outputs import offer_publishing
 from bot.home.commands.files import OFFER_FILES
 from bot.reading.intents import Intent
@@ -49,7 +49,7 @@ def read_files_alone(ctx: Context) -> Intent:
     values = {"text": draft.text, "objective": str(draft.content.objective or "")}
     if ctx.last_question.proposed:
         values["group"] = ctx.last_question.proposed.args[1]
-    return Intent("update", Args.from_names(values | write_file_ids(draft.content.file_ids)))
+    return Intent("update", Args.from_names(values | build_file_id_args(draft.content.file_ids)))
 
 
 def read_as_caption(ctx: Context, line: str, meaning: Intent | Reply) -> Intent | Reply:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.domain.backgrounds import Background, BackgroundSubject, Paper
 from bot.domain.votes.votes import Vote, VoteState
-from bot.files.cards import join_names, render_file_links, render_files
+from bot.files.cards import join_file_names, render_file_links, render_files
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Link, Text
@@ -52,4 +52,6 @@ def warn_of_lost_files(tx: Transaction, draft: Vote, l10n: Localizer) -> list[Te
     """Names the files that go with a discarded draft. The vote that it repeats keeps its own."""
     files = tx.backgrounds.get(BackgroundSubject.VOTE, draft.id).files
     lost = [file for file in files if file.is_kept_or_waiting and len(tx.files.list_subjects(file.id)) == 1]
-    return [l10n.text("These files will be deleted: {names}", names=join_names(lost, l10n))] if lost else []
+    return (
+        [l10n.text("These files will be deleted: {names}", names=join_file_names(lost, l10n))] if lost else []
+    )

@@ -10,7 +10,7 @@ from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import Vote
 from bot.facts.endorsements import find_endorsement, find_subject_file
 from bot.facts.vote_files import find_voted_file, list_vote_files
-from bot.files.cards import name_file, render_file_links
+from bot.files.cards import format_file_name, render_file_links
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Code, Element, Style, Text
@@ -68,7 +68,7 @@ def _render_hash(file: StoredFile, l10n: Localizer) -> Text:
     digest = Code(file.sha256)
     if not file.is_kept:
         return l10n.text("SHA-256 of the removed file: {hash}", Style.MUTED, hash=digest)
-    return l10n.text("SHA-256 of {name}: {hash}", Style.MUTED, name=name_file(file, l10n), hash=digest)
+    return l10n.text("SHA-256 of {name}: {hash}", Style.MUTED, name=format_file_name(file, l10n), hash=digest)
 
 
 def hide_members_files(
