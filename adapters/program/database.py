@@ -12,7 +12,7 @@ from adapters.formats import community
 from adapters.program import highwater
 from adapters.program.settings import Settings
 from bot.ports import Store, Transaction
-from bot.votes.restoring import Restored
+from bot.votes.restoring import RestoreSummary
 from store import open_store
 
 T = TypeVar("T")
@@ -70,7 +70,7 @@ async def read_from_store(settings: Settings, work: Callable[[Transaction], T]) 
         await store.close()
 
 
-def describe_restored(restored: Restored, what: str) -> str:
+def describe_restored(restored: RestoreSummary, what: str) -> str:
     epoch = restored.epoch
     lines = [f"{what} {epoch.backed_up_at:%Y-%m-%d %H:%M} UTC; epoch {epoch.number} begins."]
     if restored.suspended:

@@ -30,7 +30,7 @@ from bot.people.signing_in import make_code
 from bot.ports import Transaction
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
 from bot.service.diagnosis.problems import Diagnosis
-from bot.votes.restoring import Restored, begin_epoch
+from bot.votes.restoring import RestoreSummary, begin_epoch
 from store import BackupRefused, DatabaseIsOlder, DatabaseUnusable, back_up
 from store.engine.copying import ProgressCallback
 
@@ -199,7 +199,7 @@ async def _load_list(settings: Settings, text: str, options: ListOptions) -> tup
         return preview if options.is_dry_run else await store.run(load)
 
 
-async def _begin_epoch(settings: Settings) -> Restored:
+async def _begin_epoch(settings: Settings) -> RestoreSummary:
     async with open_checked_store(settings, Clock(), restoring=True) as store:
         restored = await store.run(begin_epoch)
         await highwater.erase_again(store, settings.keys_folder)

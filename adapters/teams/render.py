@@ -47,7 +47,7 @@ from bot.views import (
     View,
     plain,
 )
-from bot.votes.cards.ballot_forms import LOOK, name_look
+from bot.votes.cards.ballot_forms import PREVIEW_FIELD, name_preview_button
 
 CONTENT_TYPE = "application/vnd.microsoft.card.adaptive"
 LARGEST_CARD = 28 * 1024  # bytes of JSON
@@ -143,8 +143,8 @@ class _CardRenderer:
 
     def _render_form(self, form: Form) -> list[Block]:
         inputs = render_inputs(form, self._writer, self._l10n)
-        if look := name_look(form, self._l10n):
-            form = replace(form, submit=look, args=(*form.args, (LOOK, "1")))
+        if look := name_preview_button(form, self._l10n):
+            form = replace(form, submit=look, args=(*form.args, (PREVIEW_FIELD, "1")))
         return [*inputs, buttons.render_submit(form, self._l10n, dialog=self._dialog)]
 
     def _render_elements(self, elements: Sequence[Element]) -> list[Block]:

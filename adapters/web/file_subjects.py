@@ -14,8 +14,8 @@ from bot.groups.cards.updates import name_update
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards.questions import say_question
-from bot.votes.lookup import may_see
+from bot.votes.cards.questions import describe_question
+from bot.votes.lookup import may_see_vote
 
 _KEY = re.compile(r"([a-z]+):([0-9]{1,9})(?::([0-9]{1,9}))?")
 
@@ -76,10 +76,10 @@ def _find_item(tx: Transaction, number: int, visit: Visit) -> FileSubject | None
 
 def _find_vote(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
     vote = tx.votes.get(number)
-    if vote is None or was_discarded_unseen(tx, vote) or not may_see(tx, visit.find_asker(tx), vote):
+    if vote is None or was_discarded_unseen(tx, vote) or not may_see_vote(tx, visit.find_asker(tx), vote):
         return None
     page = f"/drafts/{number}" if vote.state is VoteState.DRAFT else f"/votes/{number}"
-    return FileSubject(Key.VOTE.of(number), plain(say_question(vote.rule, visit.l10n)), page)
+    return FileSubject(Key.VOTE.of(number), plain(describe_question(vote.rule, visit.l10n)), page)
 
 
 def _find_meeting(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:

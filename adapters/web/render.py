@@ -27,7 +27,7 @@ from bot import views
 from bot.files.cards import upload_button
 from bot.home.commands.files import ADD_FILE
 from bot.phrases import Localizer
-from bot.votes.cards.ballot_forms import name_look
+from bot.votes.cards.ballot_forms import name_preview_button
 
 MOST_RANKS = 7
 """Number of ranks that fit next to each other. With more options, each gets a list."""
@@ -370,7 +370,7 @@ class Renderer:
             level=level,
             root=self._root,
             fill=self.fill(),
-            look=name_look(form, self._reader.l10n),
+            look=name_preview_button(form, self._reader.l10n),
             words=self._reader.l10n.words,
         )
 

@@ -42,7 +42,7 @@ from bot.ports.timers import TimerKind
 from bot.ports.votes import Seals
 from bot.views import Spans, plain
 from bot.votes.opening import open_vote, schedule_vote
-from bot.votes.options import yes_no_options
+from bot.votes.options import build_yes_no_options
 
 
 def close_nominations(tx: Transaction, election_id: int, localizers: Localizers, seals: Seals) -> None:
@@ -156,7 +156,7 @@ def _build_confirmation(
         )
 
     question = say_in_each(tx.community.languages, localizers, ask)
-    options = yes_no_options(tx.community.languages, localizers)
+    options = build_yes_no_options(tx.community.languages, localizers)
     return replace(draft_rule(_read_profile(tx, election), question, options, 1), kind=Kind.MOTION)
 
 

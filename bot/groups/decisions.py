@@ -13,7 +13,7 @@ from bot.domain.spelling import fold_text
 from bot.domain.text_limits import check_length
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote
-from bot.votes.lookup import offer_vote
+from bot.votes.lookup import add_vote_button
 
 LONGEST = 3000
 """Maximum length of a report, a reason or a decision's name, in code points."""
@@ -77,4 +77,4 @@ def _refuse_undecided(ctx: Context, group: Group, vote: Vote) -> None:
         )
     else:
         return
-    raise offer_vote(ctx, refusal, vote)
+    raise add_vote_button(ctx, refusal, vote)

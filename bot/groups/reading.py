@@ -24,7 +24,7 @@ from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.requests import Args
 from bot.views import Button
-from bot.votes.remarks import find_discussed
+from bot.votes.remarks import find_discussed_subject
 
 _FIRST_WORDS = 24
 """Characters of an update on a button."""
@@ -44,7 +44,7 @@ def read_schedule_line(line: Line) -> Intent | None:
 
 def read_under_update(typed: str, ctx: Context) -> Intent | None:
     """A reply, if somebody mentions Plenary in the thread of an update and writes no command."""
-    kind, number = split_key(find_discussed(ctx))
+    kind, number = split_key(find_discussed_subject(ctx))
     return Intent(REPLY, Args.from_button(number, typed), is_certain=True) if kind == Key.UPDATE else None
 
 

@@ -33,7 +33,7 @@ def add_reply(ctx: Context, update: Update, text: str) -> Remark:
     if place and (existing := tx.remarks.find_by_message(place)):
         return remarks.reword_remark(tx, existing, text)
     earlier = tx.remarks.of_update(update.id)
-    if place is None and (repeated := remarks.find_repeated(ctx, earlier, RemarkKind.COMMENT, text)):
+    if place is None and (repeated := remarks.find_repeated_remark(ctx, earlier, RemarkKind.COMMENT, text)):
         return repeated
     reply = expect(tx.remarks.add_reply(update.id, ctx.member.id, ctx.member.organisation_id, text, place))
     _show_note(tx, update)

@@ -8,7 +8,7 @@ from bot.domain.policy import Action, Actor, is_allowed
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.ports import Transaction
-from bot.votes.lookup import may_see
+from bot.votes.lookup import may_see_vote
 
 
 def may_read_file(tx: Transaction, actor: Actor, file: StoredFile) -> bool:
@@ -33,7 +33,7 @@ def is_posted(tx: Transaction, file: StoredFile) -> bool:
 
 def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
     draft = _find_draft(tx, subject)
-    return _is_for_all_members(tx, subject) or (draft is not None and may_see(tx, actor, draft))
+    return _is_for_all_members(tx, subject) or (draft is not None and may_see_vote(tx, actor, draft))
 
 
 def _is_for_all_members(tx: Transaction, subject: str) -> bool:

@@ -17,7 +17,7 @@ from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES
 from bot.facts.agenda import list_agenda_items
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer, gettext_noop
-from bot.votes.choosers import choose_vote
+from bot.votes.vote_parameter import build_vote_param
 
 
 class Verb(StrEnum):
@@ -60,8 +60,8 @@ def _list_last_meeting(ctx: Context) -> list[tuple[str, str]]:
     return [(str(meeting.id), ctx.l10n.title(meeting))] if meeting else []
 
 
-_OPEN_VOTES = choose_vote(*LIVE_STATES).options
-_CLOSED_VOTES = choose_vote(*COUNTED_STATES).options
+_OPEN_VOTES = build_vote_param(*LIVE_STATES).options
+_CLOSED_VOTES = build_vote_param(*COUNTED_STATES).options
 _NEW_CALL = Route("call", gettext_noop("{group} Friday 15:00"))
 
 NOUNS: Mapping[str, Mapping[Verb, Route]] = {

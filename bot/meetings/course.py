@@ -20,9 +20,9 @@ from bot.meetings.cards.course import build_next_buttons, build_question_buttons
 from bot.minutes.cards.item_names import name_item
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Strong, Text
-from bot.votes.cards.questions import say_question
-from bot.votes.cards.winners import say_seat
-from bot.votes.lookup import may_open, may_see
+from bot.votes.cards.questions import describe_question
+from bot.votes.cards.winners import describe_seat_outcome
+from bot.votes.lookup import may_open_vote, may_see_vote
 
 
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
@@ -51,7 +51,7 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
 def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Text]:
     for winner in list_unopposed_winners(ctx.tx, meeting):
         if expect(ctx.tx.elections.get(winner.election_id)).item_id == item.id:
-            yield ctx.l10n.paragraph(*say_seat(ctx.tx, winner, ctx.l10n))
+            yield ctx.l10n.paragraph(*describe_seat_outcome(ctx.tx, winner, ctx.l10n))
 
 
 def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
@@ -60,12 +60,12 @@ def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
     if item is None:
         return
     for vote in list_unused_motions(ctx.tx, item):
-        if may_see(ctx.tx, ctx.actor, vote) and may_open(ctx.actor, vote):
+        if may_see_vote(ctx.tx, ctx.actor, vote) and may_open_vote(ctx.actor, vote):
             reason = ctx.l10n.words("Replaced by decision {number}.", number=decision.reference)
             yield ctx.l10n.text(
                 "No one has taken part in vote {number}: {question}",
                 number=vote.id,
-                question=say_question(vote.rule, ctx.l10n),
+                question=describe_question(vote.rule, ctx.l10n),
             )
             yield ctx.button("Cancel vote {number}", "void", str(vote.id), reason, number=vote.id)
 

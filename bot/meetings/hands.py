@@ -25,7 +25,7 @@ from bot.meetings.cards.decisions import render_room
 from bot.minutes.cards.decisions import say_headcount, say_needed
 from bot.ports import Transaction
 from bot.views import Element, Form, Style, join_sentences
-from bot.votes.two_thirds import TWO_THIRDS, raise_threshold
+from bot.votes.two_thirds import TWO_THIRDS_PARAM, apply_two_thirds
 
 _TICKED = "yes"
 _LONGEST_NUMBER = 6
@@ -41,7 +41,7 @@ _NUMBERS = (
     Param("abstentions", Takes.WORD, "Abstentions", optional=True),
 )
 _BOX = replace(
-    TWO_THIRDS,
+    TWO_THIRDS_PARAM,
     keyword="",
     is_rare=False,
     options=lambda ctx: [(_TICKED, ctx.l10n.words("Two-thirds majority required"))],
@@ -130,7 +130,7 @@ def count_hands(
     `remedy` says what to do if there are more hands than voters present.
     """
     _check_total(ctx, meeting, hands, headcount, remedy)
-    rule = raise_threshold(ctx, _find_rule(ctx.tx))
+    rule = apply_two_thirds(ctx, _find_rule(ctx.tx))
     eligible = max(_count_roll(ctx.tx, meeting, rule.roll, headcount), hands.total)
     present = headcount.present if headcount else hands.total
     result = determine_motion_result(

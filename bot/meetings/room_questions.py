@@ -35,10 +35,10 @@ from bot.facts.votes import list_plenary_units
 from bot.phrases import Localizer
 from bot.requests import Args, Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
-from bot.votes.new_votes import find_usual_profile, list_profiles
-from bot.votes.opening import list_units
+from bot.votes.new_votes import find_usual_profile, list_group_profiles
+from bot.votes.opening import list_eligible_units
 from bot.votes.reach import render_draft_reach
-from bot.votes.two_thirds import TWO_THIRDS
+from bot.votes.two_thirds import TWO_THIRDS_PARAM
 
 MOST_NAMED = 40
 _CARRIED = "ask-"
@@ -68,7 +68,7 @@ def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
         if gathering.missing:
             needed = _render_needed(ctx, question.meeting, gathering)
             return _offer_ways_on(ctx, question, _name_shortage(gathering, l10n), needed)
-    units = list_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
+    units = list_eligible_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
     if not units:
         return _offer_ways_on(ctx, question, l10n.words("No one is marked as present"))
     names = l10n.join_some([unit.name for unit in units[:MOST_NAMED]], len(units))
@@ -134,7 +134,7 @@ def _quote_question(question: RoomQuestion, l10n: Localizer) -> Iterator[Text]:
         yield l10n.paragraph(" · ".join(options.splitlines()))
     if is_secret(question.profile):
         yield l10n.text("This is a secret vote.")
-    if question.values.get(TWO_THIRDS.name):
+    if question.values.get(TWO_THIRDS_PARAM.name):
         yield l10n.text("A two-thirds majority is required.")
 
 
@@ -161,7 +161,7 @@ def _offer_roll_call(ctx: Context, question: RoomQuestion, style: Style) -> Butt
 
 def _offer_all_members(ctx: Context, question: RoomQuestion) -> Button | None:
     plenary = ctx.tx.groups.plenary
-    possible = [one for one in list_profiles(ctx.tx, plenary) if one.roll is Roll.EVERYBODY]
+    possible = [one for one in list_group_profiles(ctx.tx, plenary) if one.roll is Roll.EVERYBODY]
     room = question.profile
     profile = find_usual_profile(possible, options=takes_options(room), secret=is_secret(room))
     if profile is None:

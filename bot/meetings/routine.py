@@ -25,10 +25,10 @@ from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.ports.timers import TimerKind
 from bot.ports.votes import Seals
+from bot.votes.automatic_opening import open_as_planned
 from bot.votes.closing import remind_to_certify
-from bot.votes.finality import make_final
+from bot.votes.finality import certify_result
 from bot.votes.officers import list_certifiers
-from bot.votes.routine import open_as_planned
 
 _KINDS: dict[Routine, type[Notification]] = {
     Routine.FINAL: FinalResultsNotice,
@@ -153,7 +153,7 @@ def _make_final(due: DueTimer) -> None:
     vote = lock_vote(due.tx, due.subject_id)
     if _is_due(due.tx, Routine.FINAL, due.subject_id):
         due.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
-        make_final(due.tx, vote, due.seals, due.after_vote, None)
+        certify_result(due.tx, vote, due.seals, due.after_vote, None)
 
 
 def _draft(due: DueTimer) -> None:

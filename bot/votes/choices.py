@@ -1,4 +1,10 @@
-"""Reads the choice on a ballot from a button, a form or typed words."""
+"""Reads the choice on a ballot from a button, a form or typed text.
+
+A choice is a string of option keys, such as "yes", or a ranking such as "a>c". Buttons and forms name the
+options exactly. Typed text can be a sentence, which a `BallotReader` interprets. If the text is unclear, the
+refusal has buttons for the possible choices. These carry `format_stamped_number`: the vote's number with a
+code that distinguishes it from an earlier vote with the same number.
+"""
 
 from __future__ import annotations
 
@@ -16,107 +22,116 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import Vote
 from bot.requests import INVALID_RANK_PREFIX
-from bot.votes.cards.ballots import build_ballot_buttons, name_choice, name_option, name_with_letter
+from bot.votes.cards.ballots import build_ballot_buttons, name_choice, name_option, name_option_with_letter
 from bot.votes.options import match_option
 
-LONGEST_ECHO = 80
-"""Maximum length of an unknown choice in a refusal, in code points. No option is longer."""
+MAX_QUOTED_CHOICE_LENGTH = 80
+"""How much of an unknown choice a refusal quotes, in code points. No option is longer."""
 
 
-def read_choice(ctx: Context, vote: Vote, words: str) -> str:
-    """Buttons and forms send numbers, letters or names. Typed words can be sentences."""
+def read_choice(ctx: Context, vote: Vote, text: str) -> str:
+    """Returns the choice that the text names. Refuses a text that is unclear or names no option."""
+    # Nothing was typed, so the text comes from a button or a form.
     if not ctx.request.args.line:
-        return _read_exactly(ctx, vote, words)
-    if words.rstrip(' "”»').endswith("?"):
-        _refuse_question(ctx, vote, words)
-    refusal, exact = None, ""
+        return _read_exactly(ctx, vote, text)
+    if text.rstrip(' "”»').endswith("?"):
+        _refuse_question(ctx, vote, text)
+    # Read typed text twice: as exact option names, and as a sentence.
+    refusal, exact_choice = None, ""
     try:
-        exact = _read_exactly(ctx, vote, words)
-    except Refusal as refused:
-        orders = vote.rule.kind.ballot_form is not BallotForm.ONE
-        if orders and {">", "="} & {*words}:  # a ranking must be exact
+        exact_choice = _read_exactly(ctx, vote, text)
+    except Refusal as error:
+        takes_several_options = vote.rule.kind.ballot_form is not BallotForm.ONE
+        if takes_several_options and {">", "="} & {*text}:  # a ranking must be exact
             raise
-        refusal = refused
-    choice = build_ballot_reader(ctx, vote.rule).read(_drop_own_name(ctx, words))
-    other = (
-        vote.rule.kind.ballot_form is BallotForm.ONE and exact and choice.choice and exact != choice.choice
+        refusal = error
+    reading = build_ballot_reader(ctx, vote.rule).read(_drop_own_organisation(ctx, text))
+    readings_disagree = (
+        vote.rule.kind.ballot_form is BallotForm.ONE
+        and exact_choice
+        and reading.choice
+        and exact_choice != reading.choice
     )
-    if choice.is_ambiguous or other:
-        raise _ask_which_option(
-            ctx, vote, words, choice.mentioned_keys if choice.is_ambiguous else (choice.choice, exact)
+    if reading.is_ambiguous or readings_disagree:
+        raise _build_ambiguity_refusal(
+            ctx,
+            vote,
+            text,
+            reading.mentioned_keys if reading.is_ambiguous else (reading.choice, exact_choice),
         )
-    if refusal and not choice.choice:
+    if refusal and not reading.choice:
         raise refusal
-    return exact or choice.choice
+    return exact_choice or reading.choice
 
 
-def _refuse_question(ctx: Context, vote: Vote, words: str) -> None:
-    """Asks about “yes?”, unless an option is written like that."""
-    asking = [name for option in vote.rule.options for _, name in option.names if name.endswith("?")]
-    if any(fold_text(words) == fold_text(name) for name in asking):
+def _refuse_question(ctx: Context, vote: Vote, text: str) -> None:
+    """Refuses a text such as “yes?” and asks for the choice, unless it is the name of an option."""
+    question_names = [name for option in vote.rule.options for _, name in option.names if name.endswith("?")]
+    if any(fold_text(text) == fold_text(name) for name in question_names):
         return
     raise _offer_options(ctx, vote, Refusal("Is this how you want to vote?"))
 
 
-def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely: str = "") -> Refusal:
-    """Adds the buttons of the vote, and first that of the `likely` choice."""
+def _offer_options(ctx: Context, vote: Vote, refusal: Refusal, likely_choice: str = "") -> Refusal:
+    """Adds the vote's ballot buttons to the refusal. The button for `likely_choice` comes first."""
     refusal.remedy = _suggest_options(ctx, vote)
-    first = name_choice(vote.rule, likely, ctx.l10n) if likely else ""
-    if first:
-        refusal.offer(phrase("{name}", name=first), "vote", format_stamped_number(vote), likely)
+    likely_label = name_choice(vote.rule, likely_choice, ctx.l10n) if likely_choice else ""
+    if likely_label:
+        refusal.offer(phrase("{name}", name=likely_label), "vote", format_stamped_number(vote), likely_choice)
     for button in build_ballot_buttons(ctx.tx, vote, ctx.l10n).buttons:
-        if button.label != first:
+        if button.label != likely_label:
             refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
     return refusal
 
 
-def guess_choice(ctx: Context, rule: Rule, words: str) -> str:
-    """The choice that is probably meant among other words. It may be offered, but never cast."""
-    return build_ballot_reader(ctx, rule).guess(words)
+def guess_choice(ctx: Context, rule: Rule, text: str) -> str:
+    """Returns the choice that a longer text probably means. It may be offered, but never cast."""
+    return build_ballot_reader(ctx, rule).guess(text)
 
 
-def _drop_own_name(ctx: Context, words: str) -> str:
-    """Removes the member's own organisation: “yes for Blue Ridge Relief”."""
-    own = ctx.own_organisation().name if ctx.member.organisation_id is not None else ""
-    return re.sub(rf"(?<!\w){re.escape(own)}(?!\w)", " ", words, flags=re.IGNORECASE) if own else words
+def _drop_own_organisation(ctx: Context, text: str) -> str:
+    """Removes the name of the sender's organisation from a text such as “yes for Blue Ridge Relief”."""
+    name = ctx.own_organisation().name if ctx.member.organisation_id is not None else ""
+    return re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", " ", text, flags=re.IGNORECASE) if name else text
 
 
-def _ask_which_option(ctx: Context, vote: Vote, words: str, possible: Iterable[str]) -> Refusal:
+def _build_ambiguity_refusal(ctx: Context, vote: Vote, text: str, possible_choices: Iterable[str]) -> Refusal:
     refusal = Refusal(
-        "“{choice}” matches more than one option.", choice=words, remedy="Which one do you mean?"
+        "“{choice}” matches more than one option.", choice=text, remedy="Which one do you mean?"
     )
-    for choice in possible:
+    for choice in possible_choices:
         label = name_choice(vote.rule, choice, ctx.l10n)
         refusal.offer(phrase("{name}", name=label), "vote", format_stamped_number(vote), choice)
     return refusal
 
 
-def _read_exactly(ctx: Context, vote: Vote, words: str) -> str:
-    """Reads a choice that consists only of numbers, letters or names with the marks between them."""
+def _read_exactly(ctx: Context, vote: Vote, text: str) -> str:
+    """Parses a choice that has only the options' numbers, letters or names, and separators such as ">"."""
 
-    def find_meant(word: str) -> str:
-        _refuse_odd_place(ctx, vote, word)
+    def require_key(word: str) -> str:
+        _refuse_invalid_rank(ctx, vote, word)
         key = _find_option(ctx, vote.rule, word)
         if key is not None:
             return key
-        echo = ctx.l10n.excerpt(word, LONGEST_ECHO)
-        refusal = Refusal("“{choice}” is not one of the options.", choice=echo)
+        excerpt = ctx.l10n.excerpt(word, MAX_QUOTED_CHOICE_LENGTH)
+        refusal = Refusal("“{choice}” is not one of the options.", choice=excerpt)
         raise _offer_options(
-            ctx, vote, refusal, guess_choice(ctx, vote.rule, words) if ctx.request.args.line else ""
+            ctx, vote, refusal, guess_choice(ctx, vote.rule, text) if ctx.request.args.line else ""
         )
 
-    return choices.parse_choice(vote.rule.kind.ballot_form, words, find_meant)
+    return choices.parse_choice(vote.rule.kind.ballot_form, text, require_key)
 
 
 def build_ballot_reader(ctx: Context, rule: Rule) -> BallotReader:
+    """Returns a reader for typed ballots in a vote with this rule."""
     names = {option.key: [name for _, name in option.names] for option in rule.options}
-    spoken = (ABSTAIN, *(names if rule.kind is Kind.MOTION else ()))
+    keys_with_synonyms = (ABSTAIN, *(names if rule.kind is Kind.MOTION else ()))
     question = [text for _, text in rule.question]
-    return _build_reader(ctx, rule.kind.ballot_form, names, spoken, question)
+    return _build_reader(ctx, rule.kind.ballot_form, names, keys_with_synonyms, question)
 
 
 def build_motion_reader(ctx: Context) -> BallotReader:
-    """Reads typed answers to any question with yes or no."""
+    """Returns a reader for typed answers to any yes-or-no question."""
     return _build_reader(ctx, BallotForm.ONE, {}, MOTION_CHOICES, ())
 
 
@@ -124,15 +139,22 @@ def _build_reader(
     ctx: Context,
     form: BallotForm,
     names: dict[str, list[str]],
-    spoken: Iterable[str],
+    keys_with_synonyms: Iterable[str],
     question: Iterable[str],
 ) -> BallotReader:
+    """Returns a reader that knows the options' `names`, and synonyms in all the community's languages.
+
+    `keys_with_synonyms` are those of yes, no and abstain that the ballot allows.
+    """
     localizers = [ctx.localizers(code) for code in ctx.tx.community.languages]
-    synonyms = {key: [word for l10n in localizers for word in l10n.names("choice", key)] for key in spoken}
+    synonyms = {
+        key: [word for l10n in localizers for word in l10n.names("choice", key)] for key in keys_with_synonyms
+    }
     return BallotReader(form, names, ctx.l10n.vocabulary, synonyms, question)
 
 
-def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
+def _refuse_invalid_rank(ctx: Context, vote: Vote, word: str) -> None:
+    """Refuses an option that the ranking form has marked with a prefix, because its rank is not a number."""
     key = _find_option(ctx, vote.rule, word[1:]) if word.startswith(INVALID_RANK_PREFIX) else None
     if key is not None:
         raise Refusal(
@@ -148,15 +170,15 @@ def _refuse_odd_place(ctx: Context, vote: Vote, word: str) -> None:
 def _suggest_options(ctx: Context, vote: Vote) -> Phrase:
     if vote.rule.kind.ballot_form is BallotForm.ONE:
         return phrase("Choose one:")
-    names = (name_with_letter(vote.rule, option.key, ctx.language) for option in vote.rule.options)
+    names = (name_option_with_letter(vote.rule, option.key, ctx.language) for option in vote.rule.options)
     return phrase("The options are: {options}.", options=", ".join(names))
 
 
 def _find_option(ctx: Context, rule: Rule, word: str) -> str | None:
-    """The option with this number, letter, name in any language, or synonym."""
+    """Returns the key of the option with this number, letter, name in any language or synonym, or None."""
     if fold_text(word) == ABSTAIN:
         return ABSTAIN
     if key := match_option(word, rule.options):
         return key
-    spoken = (*(o.key for o in rule.options if rule.kind is Kind.MOTION), ABSTAIN)
-    return next((key for key in spoken if ctx.is_word_for("choice", key, word)), None)
+    keys_with_synonyms = (*(o.key for o in rule.options if rule.kind is Kind.MOTION), ABSTAIN)
+    return next((key for key in keys_with_synonyms if ctx.is_word_for("choice", key, word)), None)

@@ -1,4 +1,8 @@
-"""Reads the options of a poll as dates."""
+"""Reads the options of a poll as dates, in the sender's time zone.
+
+An option can have several readings, each a text such as "2027-05-14" or "2027-05-14 10:00". A colon in a
+reading therefore means that it has a time of day.
+"""
 
 from __future__ import annotations
 
@@ -14,52 +18,72 @@ from bot.domain.text_limits import MAX_OPTIONS_LENGTH
 from bot.domain.votes.drafts import MAX_VOTE_OPTIONS
 
 _NUMBERED_DAY = re.compile(r"(?!\d\. ).*\d")
+"""Matches an option that contains a digit, and does not begin like an item of a list: “1. ”."""
 
 
 def _read_options(ctx: Context, options: Sequence[str]) -> dict[str, tuple[str, ...]]:
-    """What each option can mean, or nothing if they are no dates. It leaves out one like “none of these”."""
-    different = dict.fromkeys(options)
-    if len(different) > MAX_VOTE_OPTIONS or sum(map(len, different)) > MAX_OPTIONS_LENGTH:
-        return {}  # no poll or vote takes them, and reading dates is slow
-    readings = {one: find_dates(one, ctx.now, ctx.member.zone, ctx.l10n.vocabulary) for one in different}
-    dates = {option: _skip_today(ctx, meant) for option, meant in readings.items() if meant}
+    """Maps each option to its possible readings. The result is empty if the options are not dates.
+
+    One option such as “none of these” is allowed next to several dates, and is left out of the result.
+    """
+    distinct_options = dict.fromkeys(options)
+    if len(distinct_options) > MAX_VOTE_OPTIONS or sum(map(len, distinct_options)) > MAX_OPTIONS_LENGTH:
+        return {}  # no poll or vote accepts that much, and parsing dates is slow
+    readings = {
+        text: find_dates(text, ctx.now, ctx.member.zone, ctx.l10n.vocabulary) for text in distinct_options
+    }
+    dates = {option: _skip_today(ctx, candidates) for option, candidates in readings.items() if candidates}
     others = [option for option in readings if option not in dates]
-    is_way_out = len(others) == 1 and len(dates) > 1 and not any(map(str.isdecimal, others[0]))
-    return dates if is_way_out or not others else {}
+    has_opt_out = len(others) == 1 and len(dates) > 1 and not any(map(str.isdecimal, others[0]))
+    return dates if has_opt_out or not others else {}
 
 
-def _skip_today(ctx: Context, meant: tuple[str, ...]) -> tuple[str, ...]:
-    """On a Tuesday, “Tuesday 10:00” is next week, because people need time to answer."""
+def _skip_today(ctx: Context, readings: tuple[str, ...]) -> tuple[str, ...]:
+    """Drops today from the readings of a weekday.
+
+    On a Tuesday, “Tuesday 10:00” means next week, because people need time to answer.
+    """
     today = to_local(ctx.now, ctx.member.zone).date()
-    later = max(meant)
+    later = max(readings)
     is_same_weekday = later.startswith(str(today + timedelta(weeks=1)))
-    return (later,) if is_same_weekday and {*meant} == {later, f"{today}{later[10:]}"} else meant
+    # `later[10:]` is the time of day, after the ten characters of the date.
+    return (later,) if is_same_weekday and {*readings} == {later, f"{today}{later[10:]}"} else readings
 
 
-def write_instants(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
-    """The options with instants for their dates, if each date has an hour; otherwise nothing."""
+def convert_to_iso_times(ctx: Context, options: Sequence[str]) -> tuple[str, ...]:
+    """Returns the options with each date replaced by its ISO time in UTC.
+
+    The result is empty unless every date has exactly one reading, with a time of day.
+    """
     dates = _read_options(ctx, options)
-    if not dates or any(len(meant) != 1 or ":" not in meant[0] for meant in dates.values()):
+    if not dates or any(len(readings) != 1 or ":" not in readings[0] for readings in dates.values()):
         return ()
-    instants = {option: parse_instant(meant[0], ctx.now, ctx.member.zone) for option, meant in dates.items()}
-    return tuple(instants[one].astimezone(UTC).isoformat() if one in instants else one for one in options)
+    instants = {
+        option: parse_instant(readings[0], ctx.now, ctx.member.zone) for option, readings in dates.items()
+    }
+    return tuple(instants[text].astimezone(UTC).isoformat() if text in instants else text for text in options)
 
 
-def are_days(ctx: Context, options: Sequence[str]) -> bool:
+def options_are_days(ctx: Context, options: Sequence[str]) -> bool:
     """Whether the options name days, even if only as “Tuesday, Wednesday”."""
     dates = _read_options(ctx, options)
-    return bool(dates) and all(meant[0][:1].isdecimal() for meant in dates.values())
+    return bool(dates) and all(readings[0][:1].isdecimal() for readings in dates.values())
 
 
-def are_dates(ctx: Context, options: Sequence[str]) -> bool:
-    """Whether these days have a number or an hour. “1. Mai, 2. Mai” may also be a numbered list."""
+def options_are_dates(ctx: Context, options: Sequence[str]) -> bool:
+    """Whether the options are days that each have a number or a time of day.
+
+    “1. Mai, 2. Mai” does not count, because it may also be a numbered list.
+    """
     dates = _read_options(ctx, options).items()
-    is_exact = all(":" in meant[0] or _NUMBERED_DAY.match(option) for option, meant in dates)
-    return is_exact and are_days(ctx, options)
+    is_exact = all(":" in readings[0] or _NUMBERED_DAY.match(option) for option, readings in dates)
+    return is_exact and options_are_days(ctx, options)
 
 
-def list_starts(ctx: Context, options: Sequence[str]) -> list[datetime]:
-    """Every instant at which one of these dates may begin."""
-    dates = _read_options(ctx, options).values() if are_dates(ctx, options) else ()
-    starts = (one if ":" in one else f"{one[:10]} 00:00" for meant in dates for one in meant)
+def list_start_times(ctx: Context, options: Sequence[str]) -> list[datetime]:
+    """Returns every time at which one of the options may begin, or nothing if they are not dates."""
+    dates = _read_options(ctx, options).values() if options_are_dates(ctx, options) else ()
+    starts = (
+        reading if ":" in reading else f"{reading[:10]} 00:00" for readings in dates for reading in readings
+    )
     return [parse_instant(start, BEGINNING_OF_TIME, ctx.member.zone) for start in starts]

@@ -15,7 +15,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.domain.votes.drafts import is_secret
 from bot.domain.votes.rule import Rule
 from bot.requests import Args
-from bot.votes.new_votes import list_askable_groups
+from bot.votes.new_votes import list_pollable_groups
 
 
 def build_too_soon_refusal(
@@ -35,7 +35,8 @@ def build_too_soon_refusal(
         time=profile.shortest,
         remedy=remedy,
     )
-    if values := _carry_to_poll(ctx, group, profile, rule):
+    if values := _build_poll_values(ctx, group, profile, rule):
+        # With the `OPEN_FORM_FIELD` argument, the button opens the poll's form, filled in with these values.
         refusal.offer(
             "Ask as a poll", "askgroup", *Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button()
         )
@@ -43,16 +44,19 @@ def build_too_soon_refusal(
 
 
 def _round_up(at: datetime) -> datetime:
-    """The next whole minute, because people read and type no seconds."""
-    whole = at.replace(second=0, microsecond=0)
-    return whole if whole == at else whole + timedelta(minutes=1)
+    """Rounds up to a whole minute, because people neither read nor type seconds."""
+    whole_minute = at.replace(second=0, microsecond=0)
+    return whole_minute if whole_minute == at else whole_minute + timedelta(minutes=1)
 
 
-def _carry_to_poll(ctx: Context, group: Group, profile: Profile, rule: Rule) -> dict[str, str]:
-    """The values for the form of a poll; empty if the reader cannot ask it, or if no button can hold them."""
-    if group not in list_askable_groups(ctx.tx, ctx.actor):
+def _build_poll_values(ctx: Context, group: Group, profile: Profile, rule: Rule) -> dict[str, str]:
+    """Returns the vote's question and settings as values for the poll form.
+
+    The result is empty if the sender cannot ask this group, or if the values are too long for a button.
+    """
+    if group not in list_pollable_groups(ctx.tx, ctx.actor):
         return {}
-    options = (choose_name(one.names, ctx.language) for one in rule.options if one.key != ABSTAIN)
+    options = (choose_name(option.names, ctx.language) for option in rule.options if option.key != ABSTAIN)
     values = {
         "group": group.slug,
         "question": choose_name(rule.question, ctx.language),
@@ -63,4 +67,4 @@ def _carry_to_poll(ctx: Context, group: Group, profile: Profile, rule: Rule) -> 
     }
     if sum(map(len, values.values())) > MAX_BUTTON_ARGUMENT_LENGTH:
         return {}
-    return {name: words for name, words in values.items() if words}
+    return {name: text for name, text in values.items() if text}

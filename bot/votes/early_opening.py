@@ -1,4 +1,8 @@
-"""The warning before somebody opens a vote ahead of its agenda item."""
+"""Warns a member who is about to open a vote before its agenda item.
+
+The roll, the list of those who may vote, is fixed when a vote opens. Opening early can therefore exclude
+members who arrive or sign up later.
+"""
 
 from __future__ import annotations
 
@@ -15,27 +19,28 @@ from bot.votes.opening import build_roll, read_profile
 
 
 def warn_of_early_opening(ctx: Context, draft: Vote) -> None:
-    """Asks first if somebody who comes in time for the vote's item could no longer vote."""
+    """Asks for confirmation if a member who arrives in time for the vote's item could no longer vote."""
     l10n = ctx.l10n
     profile = read_profile(ctx.tx, draft)
     if not (is_before_item(ctx.tx, draft) and _leaves_out_members(ctx.tx, draft, profile)):
         return
     if profile.roll is Roll.PRESENT:
-        loss = l10n.text("Members who arrive after the vote opens will not be able to vote.", Style.NOTICE)
+        warning = l10n.text("Members who arrive after the vote opens will not be able to vote.", Style.NOTICE)
     else:
-        loss = l10n.text(
+        warning = l10n.text(
             "People who sign up for the meeting after the vote opens will not be able to vote.", Style.NOTICE
         )
     ctx.confirm(
         l10n.words("Open vote {number} before its agenda item?", number=draft.id),
         quote_question(draft, l10n),
-        loss,
+        warning,
         yes=l10n.words("Open voting"),
     )
 
 
 def _leaves_out_members(tx: Transaction, draft: Vote, profile: Profile) -> bool:
+    """Whether a plenary vote that opened now would have fewer voters than a vote of all members."""
     if profile.body is not Body.PLENARY:
         return False
-    everybody = build_roll(tx, draft, replace(profile, roll=Roll.EVERYBODY))
-    return len(build_roll(tx, draft, profile)) < len(everybody)
+    full_roll = build_roll(tx, draft, replace(profile, roll=Roll.EVERYBODY))
+    return len(build_roll(tx, draft, profile)) < len(full_roll)

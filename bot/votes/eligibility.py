@@ -1,4 +1,8 @@
-"""Authorises a voter, and says why somebody cannot vote."""
+"""Checks that the sender may cast a ballot, and explains why if they may not.
+
+A vote's roll is the list of its units: the organisations, seats or people that have one vote each. It is
+fixed when the vote opens. An organisation votes through its delegate or its alternate.
+"""
 
 from __future__ import annotations
 
@@ -15,25 +19,26 @@ from bot.facts.votes import find_voting_unit
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.requests import Reply
-from bot.votes.lookup import refuse_other_vote
+from bot.votes.lookup import refuse_outdated_stamp
 
 
 def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
-    """Authorises a voter and returns the facts for casting; None if there is no such vote."""
+    """Authorises the sender as a voter, and returns the facts for casting. None if there is no such vote."""
     facts = ctx.tx.casting.read_facts(vote_id, ctx.member.id, ctx.identity.id)
     if facts is None:
         return None
-    refuse_other_vote(ctx, facts.vote)
+    refuse_outdated_stamp(ctx, facts.vote)
     if ctx.is_allowed(Action.SEE):
-        refuse_call(facts.vote)
+        refuse_consensus_call(facts.vote)
     try:
         ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if facts.unit else frozenset()))
-    except NotAllowed as refused:
-        raise (build_not_voter_refusal(ctx, facts.vote) if ctx.actor.admitted else refused) from None
+    except NotAllowed as refusal:
+        raise (build_not_voter_refusal(ctx, facts.vote) if ctx.actor.admitted else refusal) from None
     return facts
 
 
-def refuse_call(vote: Vote) -> None:
+def refuse_consensus_call(vote: Vote) -> None:
+    """Refuses a ballot in a consensus call, in which people can only object."""
     if vote.rule.kind is Kind.CONSENSUS:
         raise Refusal(
             "You do not need to vote on consensus call {number}. It will be agreed unless someone objects.",
@@ -43,7 +48,11 @@ def refuse_call(vote: Vote) -> None:
 
 
 def ask_for_organisation(ctx: Context) -> Reply:
-    """Asks people without an organisation to choose one before they vote."""
+    """Asks a sender without an organisation to choose one before they vote.
+
+    It refuses instead if their choice still has to be confirmed, or if the community is a club of people.
+    """
+    # Mark the permission as checked, although `authorise` is not called.
     ctx.checked_actions.add(Action.CAST)
     if find_claim(ctx.tx, ctx.member):
         raise Refusal(
@@ -66,6 +75,7 @@ def ask_for_organisation(ctx: Context) -> Reply:
 
 
 def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
+    """Returns the most specific explanation of why the sender cannot vote in this vote."""
     if ctx.member.has_only_seat:
         return _build_roll_refusal(vote)
     if ctx.member.organisation_id is None:
@@ -76,16 +86,16 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
             group=ctx.tx.groups.get(vote.group_id),
             remedy="If you voted while you were still a member, that vote still counts.",
         )
-    own = ctx.own_organisation()
+    organisation = ctx.own_organisation()
     if vote.rule.personal:
-        return find_class_refusal(ctx.tx, vote, own) or _build_roll_refusal(vote)
-    unit = find_voting_unit(ctx.tx, own.id)
+        return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(vote)
+    unit = find_voting_unit(ctx.tx, organisation.id)
     if unit.id in vote.rule.units:
-        voters = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
-        if voters:
+        voter_names = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
+        if voter_names:
             return NotAllowed(
                 "Your vote was not counted. Only {people} can vote on behalf of {organisation}.",
-                people=", ".join(voters),
+                people=", ".join(voter_names),
                 organisation=unit.name,
                 remedy=(
                     "Share your view with your organisation’s voters, or ask to be "
@@ -98,11 +108,11 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
             organisation=unit.name,
             remedy=phrase("The secretariat has until {at} to appoint a delegate.", at=vote.closes_at),
         )
-    return find_class_refusal(ctx.tx, vote, own) or _build_roll_refusal(vote, unit)
+    return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(vote, unit)
 
 
-def find_class_refusal(tx: Transaction, vote: Vote, organisation: Organisation) -> Refusal | None:
-    """Says where an organisation votes, if it never does in a vote of this kind."""
+def find_category_refusal(tx: Transaction, vote: Vote, organisation: Organisation) -> Refusal | None:
+    """Returns a refusal if the organisation's membership category never votes in such a vote, or None."""
     remedy = phrase("Voting rights depend on the membership category, which is set by the secretariat.")
     if vote.rule.body != Body.SEATS and not tx.community.has_group_vote(organisation):
         return NotAllowed(
@@ -116,11 +126,11 @@ def find_class_refusal(tx: Transaction, vote: Vote, organisation: Organisation) 
 
 
 def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
-    """For a unit that is not on the roll; without one, for a person."""
+    """Returns the refusal for a unit that is not on the roll. Without `unit`, it is about the sender."""
     if vote.state in UNOPENED_STATES:
         return NotAllowed("Vote {number} is not open yet.", number=vote.id)
     at = vote.opened_at or vote.drafted_at
-    remedy = _WITHOUT_SIGN_UP.get(vote.rule.roll) or _ON_THE_ROLL[Body(vote.rule.body)]
+    remedy = _WHO_VOTES_BY_ROLL.get(vote.rule.roll) or _WHO_VOTES_BY_BODY[Body(vote.rule.body)]
     if unit is None:
         return NotAllowed(
             "You are not eligible to take part in this vote. The voter list was finalised {at}.",
@@ -135,14 +145,15 @@ def _build_roll_refusal(vote: Vote, unit: Unit | None = None) -> Refusal:
     )
 
 
-_WITHOUT_SIGN_UP = {
+_WHO_VOTES_BY_ROLL = {
     Roll.EVERYBODY: phrase("Everyone who was a member when the vote opened can vote."),
     Roll.PRESENT: phrase(
         "Only people who were marked as present when the vote opened can vote. "
         "Check in now to take part in the next vote."
     ),
 }
-_ON_THE_ROLL = {
+"""Explains who can vote, for the rolls that do not depend on signing up for a meeting."""
+_WHO_VOTES_BY_BODY = {
     Body.PLENARY: phrase("Only people who signed up for the meeting before the vote opened can vote."),
     Body.GROUP: phrase(
         "When the vote opened, the organisation had not been in the group long enough or was not "
@@ -154,3 +165,4 @@ _ON_THE_ROLL = {
         "active in the group."
     ),
 }
+"""Explains who can vote in all other cases."""

@@ -1,4 +1,9 @@
-"""Reads which output or mandate a motion endorses, and updates the messages about an endorsement."""
+"""Reads which output or mandate a motion endorses, and refuses an endorsement vote that is pointless.
+
+An endorsement is the whole community's approval of one version of a group's output or mandate. That version
+is the vote's subject, written like "output:3:2" or "mandate:training:1". Members name it after the word “on”
+when they draft a motion.
+"""
 
 from __future__ import annotations
 
@@ -33,14 +38,21 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Button, plain
-from bot.votes.cards.endorsements import list_own_questions, say_with_number, write_endorsement_question
+from bot.votes.cards.endorsements import (
+    describe_numbered_subject,
+    format_endorsement_question,
+    list_generated_questions,
+)
 
 ALL = 10_000
 """More than the number of updates of any group."""
 
 
-def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
-    """Refuses a vote that cannot change an endorsement, or that duplicates another one (except `but`)."""
+def check_endorsement_vote(tx: Transaction, rule: Rule, ignored_vote_id: int = 0) -> None:
+    """Refuses an endorsement vote that would change nothing, duplicates another, or lacks its file so far.
+
+    `ignored_vote_id` is the vote that is being checked, which is not its own duplicate.
+    """
     if not rule.endorses:
         return
     if not rule.subject:
@@ -49,12 +61,17 @@ def refuse_moot(tx: Transaction, rule: Rule, but: int = 0) -> None:
             remedy="Create a new draft vote and choose the output or mandate to be endorsed.",
         )
     subject = EndorsementSubject.parse(rule.subject)
-    if refusal := find_moot(tx, subject, withdraws=rule.withdraws, but=but) or find_waiting_file(tx, subject):
+    if refusal := find_redundant_vote_refusal(
+        tx, subject, withdraws=rule.withdraws, ignored_vote_id=ignored_vote_id
+    ) or find_pending_file_refusal(tx, subject):
         raise refusal
 
 
-def find_waiting_file(tx: Transaction, subject: EndorsementSubject) -> Refusal | None:
-    """A vote needs the hash of the version's file, which is unknown until the download has ended."""
+def find_pending_file_refusal(tx: Transaction, subject: EndorsementSubject) -> Refusal | None:
+    """Returns a refusal while the version's file is being downloaded, otherwise None.
+
+    A vote needs the file's hash, which is unknown until the download has ended.
+    """
     file = find_subject_file(tx, subject)
     if file is None or not file.is_waiting:
         return None
@@ -65,11 +82,16 @@ def find_waiting_file(tx: Transaction, subject: EndorsementSubject) -> Refusal |
     )
 
 
-def find_moot(
-    tx: Transaction, subject: EndorsementSubject, *, withdraws: bool, but: int = 0
+def find_redundant_vote_refusal(
+    tx: Transaction, subject: EndorsementSubject, *, withdraws: bool, ignored_vote_id: int = 0
 ) -> Refusal | None:
+    """Returns a refusal if another vote on this version is pending, or if a vote would change nothing.
+
+    `withdraws` is whether the new vote would withdraw the endorsement. An endorsement with an expiry date can
+    be voted on again.
+    """
     for other in tx.votes.about_subject(str(subject)):
-        if other.id != but and (other.state is VoteState.SCHEDULED or is_undecided(other)):
+        if other.id != ignored_vote_id and (other.state is VoteState.SCHEDULED or is_undecided(other)):
             refusal = Refusal(
                 "There is already a vote on the endorsement of this version (vote {number}).",
                 number=other.id,
@@ -93,47 +115,52 @@ def _offer_vote(refusal: Refusal, vote: Vote) -> Refusal:
     return refusal.offer("Details", "vote", str(vote.id))
 
 
-MOST_OFFERED = 8
+MAX_OFFERED_CANDIDATES = 8
 
 
 @dataclass(frozen=True, slots=True)
-class Candidate:
-    """A version that can be endorsed. `spellings` contains all names that members can type, folded."""
+class EndorsableVersion:
+    """A version of an output or a mandate that members can name in an endorsement vote."""
 
     subject: EndorsementSubject
     label: str
     spellings: frozenset[str]
+    """All names that members can type for it, normalised with `fold_text`."""
     latest: bool
+    """Whether it is the newest version of its output, or the version of the mandate that is in force."""
     endorsed: bool
 
 
-def _list_candidates(tx: Transaction, l10n: Localizer) -> list[Candidate]:
-    """The latest version of each output and mandate, then earlier versions that are endorsed."""
+def _list_candidates(tx: Transaction, l10n: Localizer) -> list[EndorsableVersion]:
+    """Returns the latest version of each output and mandate, then the earlier ones that are endorsed."""
     outputs = tx.outputs.list_latest()
-    names: dict[EndorsementSubject, Iterable[str]] = {
+    names_of_latest: dict[EndorsementSubject, Iterable[str]] = {
         EndorsementSubject.of_output(o): (str(o.id), o.title) for o in outputs
     }
     groups = {group.id: group for group in tx.groups.all()}
-    names |= {s: groups[g].entry.list_names() for g, s in find_mandates_in_force(tx, groups.values()).items()}
-    by_subject = {subject.unversioned: spellings for subject, spellings in names.items()}
-    endorsed = list_endorsed_versions(tx)
+    names_of_latest |= {
+        s: groups[g].entry.list_names() for g, s in find_mandates_in_force(tx, groups.values()).items()
+    }
+    names_by_document = {subject.unversioned: spellings for subject, spellings in names_of_latest.items()}
+    endorsed_versions = list_endorsed_versions(tx)
     return [
-        Candidate(
+        EndorsableVersion(
             subject,
-            plain(say_with_number(tx, subject, l10n)),
-            frozenset(map(fold_text, (str(subject), *by_subject[subject.unversioned]))),
-            latest=subject in names,
-            endorsed=subject in endorsed,
+            plain(describe_numbered_subject(tx, subject, l10n)),
+            frozenset(map(fold_text, (str(subject), *names_by_document[subject.unversioned]))),
+            latest=subject in names_of_latest,
+            endorsed=subject in endorsed_versions,
         )
-        for subject in dict.fromkeys((*names, *endorsed))
+        for subject in dict.fromkeys((*names_of_latest, *endorsed_versions))
     ]
 
 
 def list_endorsable(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
+    """Returns the versions that a form offers for endorsement, as (value, label) pairs."""
     return [(str(candidate.subject), candidate.label) for candidate in _list_candidates(tx, l10n)]
 
 
-PARAMS = (
+ENDORSEMENT_PARAMS = (
     Param(
         "on",
         Takes.LINE,
@@ -155,48 +182,49 @@ PARAMS = (
 )
 
 
-def drop_endorsement(tx: Transaction, command: Command) -> Command:
-    """The command without the parameters for an endorsement, in a community that endorses nothing."""
+def drop_endorsement_params(tx: Transaction, command: Command) -> Command:
+    """Returns the command without its endorsement parameters, if the community does not use them."""
     if uses_mandates(tx):
         return command
-    labels = {param.label for param in PARAMS}
+    labels = {param.label for param in ENDORSEMENT_PARAMS}
     return replace(command, params=tuple(param for param in command.params if param.label not in labels))
 
 
 def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datetime) -> Rule:
     """Adds the requested endorsement to a draft's rule. Refuses a missing or pointless one."""
     if not profile.endorses:
-        _refuse_given(ctx)
+        _refuse_endorsement_params(ctx)
         return rule
     withdraws = bool(ctx.text("withdrawing"))
     subject = _read_subject(ctx, withdraws=withdraws)
     endorsing = replace(
         rule,
-        question=_translate_own_question(ctx, rule.question, subject),
+        question=_translate_standard_question(ctx, rule.question, subject),
         subject=str(subject),
         withdraws=withdraws,
         expires=_read_expiry(ctx, closes_at, withdraws=withdraws),
     )
-    refuse_moot(ctx.tx, endorsing)
+    check_endorsement_vote(ctx.tx, endorsing)
     return endorsing
 
 
-def _translate_own_question(ctx: Context, question: Names, subject: EndorsementSubject) -> Names:
-    """Adds all languages to a question that Plenary has written. Other questions stay as they are."""
+def _translate_standard_question(ctx: Context, question: Names, subject: EndorsementSubject) -> Names:
+    """Adds translations to a question that Plenary has worded. Other questions stay as they are."""
     wordings = {
-        language: list_own_questions(ctx.tx, subject, ctx.localizers(language))
+        language: list_generated_questions(ctx.tx, subject, ctx.localizers(language))
         for language in ctx.tx.community.languages
     }
     language, original = question[0]
-    own = [fold_text(wording) for wording in wordings.pop(language, ())]
-    if fold_text(original) not in own:
+    standard_wordings = [fold_text(wording) for wording in wordings.pop(language, ())]
+    if fold_text(original) not in standard_wordings:
         return question
-    position = own.index(fold_text(original))
-    return (question[0], *((other, texts[position]) for other, texts in wordings.items()))
+    position = standard_wordings.index(fold_text(original))
+    return (question[0], *((other_language, texts[position]) for other_language, texts in wordings.items()))
 
 
-def _refuse_given(ctx: Context) -> None:
-    if any(ctx.text(param.name) for param in PARAMS):
+def _refuse_endorsement_params(ctx: Context) -> None:
+    """Refuses if the request has an endorsement parameter. It is called for rules that cannot endorse."""
+    if any(ctx.text(param.name) for param in ENDORSEMENT_PARAMS):
         names = [
             choose_name(profile.names, ctx.language)
             for profile in ctx.tx.community.profiles
@@ -215,40 +243,49 @@ def _refuse_given(ctx: Context) -> None:
 
 @blame_parameter("on")
 def _read_subject(ctx: Context, *, withdraws: bool) -> EndorsementSubject:
-    """The version that “on” names: to withdraw an endorsement, an endorsed one; otherwise the latest."""
-    words = ctx.text("on")
+    """Returns the version that the parameter `on` names. Refuses unless there is exactly one.
+
+    A name means an endorsed version if the vote withdraws an endorsement, and otherwise the latest.
+    """
+    text = ctx.text("on")
     candidates = _list_candidates(ctx.tx, ctx.l10n)
-    possible = [
+    preferred = [
         candidate for candidate in candidates if (candidate.endorsed if withdraws else candidate.latest)
     ]
-    if not words:
+    if not text:
         refusal = Refusal(
             "These rules are for endorsing an output or a mandate. "
             "Type the name of the output or group after the word “on”.",
-            remedy=_suggest_candidates(possible),
+            remedy=_suggest_candidates(preferred),
         )
-        raise _offer_candidates(ctx, refusal, possible)
-    if replaced := _find_replaced(ctx, words, candidates):
-        return replaced
-    wanted = fold_text(words.lstrip("#"))
-    matches = [candidate for candidate in candidates if wanted in candidate.spellings]
-    fits = [candidate for candidate in matches if candidate in possible] or matches
-    if len(fits) == 1:
-        return fits[0].subject
-    close = fits or _find_similar(wanted, possible) or possible
+        raise _offer_candidates(ctx, refusal, preferred)
+    if outdated_subject := _find_outdated_subject(ctx, text, candidates):
+        return outdated_subject
+    folded_text = fold_text(text.lstrip("#"))
+    matches = [candidate for candidate in candidates if folded_text in candidate.spellings]
+    best_matches = [candidate for candidate in matches if candidate in preferred] or matches
+    if len(best_matches) == 1:
+        return best_matches[0].subject
+    suggestions = best_matches or _find_similar(folded_text, preferred) or preferred
     refusal = Refusal(
         gettext_noop("There is more than one match for “{words}”.")
-        if fits
+        if best_matches
         else gettext_noop("“{words}” does not match any output or any group with a mandate."),
-        words=words,
-        remedy=_suggest_candidates(close),
+        words=text,
+        remedy=_suggest_candidates(suggestions),
     )
-    raise _offer_candidates(ctx, refusal, close)
+    raise _offer_candidates(ctx, refusal, suggestions)
 
 
-def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) -> EndorsementSubject | None:
-    """The earlier version that a draft is about already. An old button for another one is refused."""
-    name, _, number = words.rpartition(":")
+def _find_outdated_subject(
+    ctx: Context, text: str, candidates: Sequence[EndorsableVersion]
+) -> EndorsementSubject | None:
+    """Handles a text such as "output:3:1" that names an outdated version, which is not a candidate.
+
+    Returns that version if the draft in the request is already about it. Otherwise the text comes from an old
+    button, and is refused. Returns None for any other text.
+    """
+    name, _, number = text.rpartition(":")
     latest = next((c.subject for c in candidates if c.latest and c.subject.unversioned == name), None)
     if latest is None or not 0 < read_number(number) < latest.version:
         return None
@@ -267,29 +304,31 @@ def _find_replaced(ctx: Context, words: str, candidates: Sequence[Candidate]) ->
     raise refusal.offer("Outputs", "outputs")
 
 
-def _find_similar(wanted: str, candidates: Sequence[Candidate]) -> list[Candidate]:
-    alike = {name for candidate in candidates for name in candidate.spellings}
-    close = set(get_close_matches(wanted, alike, 5, 0.6))
+def _find_similar(folded_text: str, candidates: Sequence[EndorsableVersion]) -> list[EndorsableVersion]:
+    all_spellings = {name for candidate in candidates for name in candidate.spellings}
+    close_spellings = set(get_close_matches(folded_text, all_spellings, 5, 0.6))
     return [
         candidate
         for candidate in candidates
-        if candidate.spellings & close or any(wanted in name for name in candidate.spellings)
+        if candidate.spellings & close_spellings or any(folded_text in name for name in candidate.spellings)
     ]
 
 
-def _suggest_candidates(offered: Sequence[Candidate]) -> Phrase:
+def _suggest_candidates(offered: Sequence[EndorsableVersion]) -> Phrase:
     if not offered:
         return phrase("There are no outputs or mandates to choose from yet.")
     return phrase(
-        "Choose one of: {names}.", names="; ".join(candidate.label for candidate in offered[:MOST_OFFERED])
+        "Choose one of: {names}.",
+        names="; ".join(candidate.label for candidate in offered[:MAX_OFFERED_CANDIDATES]),
     )
 
 
-def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidate]) -> Refusal:
+def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[EndorsableVersion]) -> Refusal:
+    """Adds a button for each candidate, which repeats the command with that version."""
     fields = {
         name: value.slug if isinstance(value, Group) else str(value) for name, value in ctx.values.items()
     }
-    for candidate in offered[:MOST_OFFERED]:
+    for candidate in offered[:MAX_OFFERED_CANDIDATES]:
         args = Args.from_names({**fields, "on": str(candidate.subject)}).to_button()
         refusal.offer(phrase("{name}", name=candidate.label), ctx.command.name, *args)
     return refusal
@@ -297,9 +336,9 @@ def _offer_candidates(ctx: Context, refusal: Refusal, offered: Sequence[Candidat
 
 @blame_parameter("until")
 def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
-    """The last day of the endorsement as an ISO date, or ""."""
-    words = ctx.text("until").strip()
-    if not words:
+    """Returns the last day of the endorsement as an ISO date, or "" if it does not expire."""
+    text = ctx.text("until").strip()
+    if not text:
         return ""
     if withdraws:
         raise Refusal(
@@ -307,13 +346,13 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
             remedy="Remove the word “until” and the date from your command.",
         )
     try:
-        day = date.fromisoformat(words)
-        ends = find_end_of_day(day, ctx.tx.community.zone)
+        day = date.fromisoformat(text)
+        ends_at = find_end_of_day(day, ctx.tx.community.zone)
     except (ValueError, OverflowError):
         raise Refusal(
-            "“{words}” is not a valid date.", words=words, remedy="Enter the date in this format: 2028-12-31."
+            "“{words}” is not a valid date.", words=text, remedy="Enter the date in this format: 2028-12-31."
         ) from None
-    if ends <= closes_at:
+    if ends_at <= closes_at:
         raise Refusal(
             "The endorsement would expire on {day}, before the vote closes.",
             day=day,
@@ -325,7 +364,10 @@ def _read_expiry(ctx: Context, closes_at: datetime, *, withdraws: bool) -> str:
 def build_endorsement_buttons(
     tx: Transaction, actor: Actor, subject: EndorsementSubject | None, l10n: Localizer
 ) -> tuple[Button, ...]:
-    """*Ask for endorsement*, for members who may ask. Without a subject it opens a form."""
+    """Returns the button *Request endorsement*, or nothing if the actor cannot request it now.
+
+    Without a subject, the button opens a form.
+    """
     profile = next((p for p in select_offered_profiles(tx, tx.community.profiles) if p.endorses), None)
     if profile is None or not is_allowed(actor, Action.DRAFT_PLENARY_MOTION):
         return ()
@@ -333,14 +375,14 @@ def build_endorsement_buttons(
     plenary = tx.groups.plenary.slug
     if subject is None:
         return (Button(label, "motion", (plenary, "as", profile.slug)),)
-    if find_moot(tx, subject, withdraws=False) or is_handed_in(tx, subject):
+    if find_redundant_vote_refusal(tx, subject, withdraws=False) or has_draft_on_agenda(tx, subject):
         return ()
-    question = write_endorsement_question(tx, subject, l10n)
+    question = format_endorsement_question(tx, subject, l10n)
     return (Button(label, "motion", (plenary, question, "as", profile.slug, "on", str(subject))),)
 
 
-def is_handed_in(tx: Transaction, subject: EndorsementSubject) -> bool:
-    """Whether a draft about it waits for a meeting that is still to end."""
+def has_draft_on_agenda(tx: Transaction, subject: EndorsementSubject) -> bool:
+    """Whether a draft about this version is on the agenda of a meeting that has not ended."""
     drafts = [vote for vote in tx.votes.about_subject(str(subject)) if vote.state is VoteState.DRAFT]
     agendas = (list_agenda_items(tx, meeting) for meeting in tx.meetings.upcoming()) if drafts else ()
     return any(find_vote_item(items, draft) for items in agendas for draft in drafts)

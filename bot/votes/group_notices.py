@@ -1,4 +1,8 @@
-"""Tells the members of a group about its vote, if neither a channel nor a request to vote does."""
+"""Tells a group's members about its vote, if they see it neither in a channel nor in a request to vote.
+
+In a group's vote, an organisation usually votes through one person. The notice tells the other members who
+that is. A unit is a voter on the vote's roll (its list of voters), such as an organisation.
+"""
 
 from __future__ import annotations
 
@@ -19,16 +23,16 @@ from bot.notifications.reminder import PlanningContext, Reminder
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Spans, Text, join_sentences
-from bot.votes.cards.consensus import say_call_end
+from bot.votes.cards.consensus import describe_call_end
 from bot.votes.cards.consensus_notices import ConsensusCallOpened
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_invited_vote
 from bot.votes.cards.own_ballots import render_own_view
-from bot.votes.cards.questions import build_details_button, name_question, say_who_decides
+from bot.votes.cards.questions import build_details_button, describe_who_decides, name_question
 from bot.votes.reminders import VoteReminder
 
 
 class GroupVoteOpened(ExpiringVoteNotice, Reminder):
-    """Tells a group's members about its open vote, if they are not asked to cast it."""
+    """Tells a group's members about its open vote, if they are not asked to vote themselves."""
 
     name = facts.GROUP_NOTICE_KIND
     audience = Audience(if_away=IfAway.SKIP, is_optional=True)
@@ -38,7 +42,11 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        """The deadline is after the close, so that a short vote wakes nobody who has nothing to do in it."""
+        """Yields a deadline for each open vote of a group.
+
+        It is later than the vote's own, so that a short vote does not wake people who have nothing to do in
+        it.
+        """
         for vote in facts.list_open_votes(tx):
             if vote.opened_at and vote.group_id != tx.groups.plenary.id:
                 yield Deadline(vote.id, vote.opened_at, vote.closes_at + NEWS_LIFETIME)
@@ -48,46 +56,55 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         tx = ctx.tx
         vote = facts.read_vote(tx, ctx.deadline.subject_id)
         people = list_group_member_ids(tx, vote.group_id) - {facts.find_opener_id(tx, vote)}
-        people -= list_told(tx, vote.id)
+        people -= list_notified_ids(tx, vote.id)
         if not people:
             return []
         if vote.rule.kind is Kind.CONSENSUS:
-            aware = facts.list_asked_member_ids(tx, vote)
+            informed_ids = facts.list_asked_member_ids(tx, vote)
         else:
-            aware = {one.member.id for one in VoteReminder.recipients(ctx) if one.since <= tx.now}
-            aware |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
-        return list_recipients(tx, people - aware)
+            informed_ids = {
+                recipient.member.id for recipient in VoteReminder.recipients(ctx) if recipient.since <= tx.now
+            }
+            informed_ids |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
+        return list_recipients(tx, people - informed_ids)
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
         return (facts.read_vote(tx, subject_id).group_id,)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """An open vote, and who votes for the reader. If that becomes the reader, it is their ballot."""
+        """Shows the open vote and who votes for the reader, or the ballot if they are now asked to vote."""
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
         if vote.rule.kind is Kind.CONSENSUS:
-            words = (*say_who_decides(tx, vote, l10n), l10n.words(": "), *say_call_end(tx, vote, l10n), ".")
+            spans = (
+                *describe_who_decides(tx, vote, l10n),
+                l10n.words(": "),
+                *describe_call_end(tx, vote, l10n),
+                ".",
+            )
         else:
-            acting = tx.voters.find_unit_of(vote, ctx.reader.id)
-            if acting and facts.is_asked_to_vote(tx, vote, acting[0], ctx.reader):
-                return render_own_view(tx, vote, acting[0], ctx.reader, l10n, ctx.url)
-            words = _say_who_votes(tx, vote, acting[0] if acting else _find_unit(tx, vote, ctx.reader), l10n)
+            unit_and_rank = tx.voters.find_unit_of(vote, ctx.reader.id)
+            if unit_and_rank and facts.is_asked_to_vote(tx, vote, unit_and_rank[0], ctx.reader):
+                return render_own_view(tx, vote, unit_and_rank[0], ctx.reader, l10n, ctx.url)
+            spans = _describe_who_votes(
+                tx, vote, unit_and_rank[0] if unit_and_rank else _find_unit(tx, vote, ctx.reader), l10n
+            )
         return l10n.card(
-            _write_title(tx, vote, l10n),
-            l10n.paragraph(*words),
+            _format_title(tx, vote, l10n),
+            l10n.paragraph(*spans),
             l10n.button("Comment", "comment", format_stamped_number(vote), form=True),
             build_details_button(vote, l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        state = super().render_expired(ctx)
-        if state is None:
+        card = super().render_expired(ctx)
+        if card is None:
             return None
-        return replace(state, title=_write_title(ctx.tx, facts.read_vote(ctx.tx, self.vote_id), ctx.l10n))
+        return replace(card, title=_format_title(ctx.tx, facts.read_vote(ctx.tx, self.vote_id), ctx.l10n))
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
         return render_invited_vote(ctx, self.vote_id)
@@ -97,13 +114,13 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         return ctx.l10n.text("You are receiving this because you are part of {community}.", community=group)
 
 
-def list_told(tx: Transaction, vote_id: int) -> set[int]:
-    """The members who have had a request or a notice about a vote."""
+def list_notified_ids(tx: Transaction, vote_id: int) -> set[int]:
+    """Returns the ids of the members who have had a request or a notice about a vote."""
     kinds = (GroupVoteOpened.name, *VoteReminder.list_names(), *ConsensusCallOpened.list_names())
     return {*tx.messages.list_readers(kinds, vote_id)}
 
 
-def _write_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+def _format_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     question = name_question(vote.rule, l10n)
     if vote.rule.kind is Kind.CONSENSUS:
         return question
@@ -112,26 +129,26 @@ def _write_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
 
 
 def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
-    """The member's organisation, if it is on the roll."""
+    """Returns the unit of the member's organisation, or None if it is not on the roll of this group vote."""
     if vote.rule.body != Body.GROUP or vote.rule.personal or member.organisation_id is None:
         return None
     return tx.rolls.get_unit(vote.id, facts.find_voting_unit(tx, member.organisation_id).id)
 
 
-def _say_who_votes(tx: Transaction, vote: Vote, unit: Unit | None, l10n: Localizer) -> Spans:
-    closing = l10n.say("Closes {at}.", at=vote.closes_at)
+def _describe_who_votes(tx: Transaction, vote: Vote, unit: Unit | None, l10n: Localizer) -> Spans:
+    deadline_sentence = l10n.say("Closes {at}.", at=vote.closes_at)
     if unit is None:
-        return join_sentences(l10n.say("You are not eligible to take part in this vote."), closing)
+        return join_sentences(l10n.say("You are not eligible to take part in this vote."), deadline_sentence)
     if facts.is_unit_recused(tx, vote, unit):
-        state = l10n.say(
+        status = l10n.say(
             "{organisation} is recused from this vote because of a conflict of interest.",
             organisation=unit.name,
         )
-        return join_sentences(state, closing)
+        return join_sentences(status, deadline_sentence)
     voters = tx.voters.of_unit(vote, unit.id)
     if not voters:
-        state = l10n.say("No one has been appointed to vote for {organisation} yet.", organisation=unit.name)
-        return join_sentences(state, closing)
+        status = l10n.say("No one has been appointed to vote for {organisation} yet.", organisation=unit.name)
+        return join_sentences(status, deadline_sentence)
     voter_id, _ = voters[0]
     return l10n.say(
         "{person} can vote on behalf of {organisation} until {at}.",

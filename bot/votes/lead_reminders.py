@@ -1,4 +1,4 @@
-"""Whether a group's lead can still send their one reminder about a vote."""
+"""Checks whether a group's lead can still send their one reminder about a vote."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from bot.ports import Transaction
 from bot.views import Button
 from bot.votes.reminders import VoteReminder
 
-BY_LEAD = "nudge-by-lead"
-"""How the keys of these reminders begin in the outbox."""
+LEAD_REMINDER_KEY_PREFIX = "nudge-by-lead"
+"""The prefix of these reminders' keys in the outbox."""
 
 
 def check_lead_can_remind(tx: Transaction, vote: Vote) -> None:
@@ -23,12 +23,12 @@ def check_lead_can_remind(tx: Transaction, vote: Vote) -> None:
         raise Refusal(
             "Reminders are not sent for this type of vote, because only people who object need to respond."
         )
-    if tx.deliveries.find_first_planned([VoteReminder.name], vote.id, BY_LEAD):
+    if tx.deliveries.find_first_planned([VoteReminder.name], vote.id, LEAD_REMINDER_KEY_PREFIX):
         raise Refusal("The reminder has already been sent.", remedy="You can only send this reminder once.")
 
 
 def offer_lead_reminder(tx: Transaction, vote: Vote, actor: Actor, l10n: Localizer) -> tuple[Button, ...]:
-    """The button for a lead of the vote's group, while they can use it."""
+    """Returns the reminder button if the actor leads the vote's group and can still use it, or nothing."""
     if vote.group_id not in actor.leads:
         return ()
     try:

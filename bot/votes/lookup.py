@@ -1,6 +1,9 @@
 """Finds the vote that a command, button or form is about, and says who may see or change it.
 
-After a restored backup, an old button can carry the number of a different vote.
+The mover is the member who proposed a vote. Their draft is usually private until it opens or is on an agenda.
+
+After a backup is restored, a number can be given to a second vote. Buttons and forms therefore carry a random
+stamp after the number, as in "12~9f3a61c0", so that an old button cannot cast a ballot in the new vote.
 """
 
 from __future__ import annotations
@@ -20,110 +23,122 @@ from bot.facts.agenda import was_discarded_unseen, was_on_agenda
 from bot.facts.votes import lock_vote
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
-from bot.votes.cards.questions import say_question
+from bot.votes.cards.questions import describe_question
 
 
-def is_private(tx: Transaction, vote: Vote) -> bool:
-    """Whether only its mover sees a draft, because they can open it or hand it in themselves."""
+def is_private_draft(tx: Transaction, vote: Vote) -> bool:
+    """Whether only the mover sees a draft. That includes a draft that was discarded unseen.
+
+    A draft is private only if its mover needs nobody else to open it or to add it to the agenda.
+    """
     is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
     is_unseen = (is_draft and not was_on_agenda(tx, vote)) or was_discarded_unseen(tx, vote)
     if not is_unseen:
         return False
     mover = MemberActor(tx, tx.people.member(vote.mover_id), admitted=True)
-    hands_in = can_be_handed_in(tx, vote) and has_right(mover, DRAFT_ACTION_BY_BODY, vote)
-    return hands_in or may_open(mover, vote)
+    can_propose = can_be_added_to_agenda(tx, vote) and has_vote_right(mover, DRAFT_ACTION_BY_BODY, vote)
+    return can_propose or may_open_vote(mover, vote)
 
 
-def can_be_handed_in(tx: Transaction, vote: Vote) -> bool:
+def can_be_added_to_agenda(tx: Transaction, vote: Vote) -> bool:
     """Whether a draft can be put on the agenda of its meeting now."""
     if vote.meeting_id is None or vote.rule.body != Body.PLENARY or was_on_agenda(tx, vote):
         return False
     return tx.agenda.get_freeze(vote.meeting_id) is None
 
 
-def has_right(actor: Actor, rights: Mapping[Body, Action], vote: Vote) -> bool:
-    """Whether somebody has the right that a table such as `OPEN_ACTION_BY_BODY` names for the vote's body."""
+def has_vote_right(actor: Actor, rights: Mapping[Body, Action], vote: Vote) -> bool:
+    """Whether the actor has the right that `rights` names for the vote's body, such as plenary or group."""
     return is_allowed(actor, rights[Body(vote.rule.body)], Target(group_id=vote.group_id))
 
 
 def authorise_vote(ctx: Context, rights: Mapping[Body, Action], vote: Vote) -> None:
+    """Refuses unless the sender has the right that `rights` names for the vote's body."""
     ctx.authorise(rights[Body(vote.rule.body)], Target(group_id=vote.group_id))
 
 
-def may_open(actor: Actor, vote: Vote) -> bool:
-    return has_right(actor, OPEN_ACTION_BY_BODY, vote)
+def may_open_vote(actor: Actor, vote: Vote) -> bool:
+    return has_vote_right(actor, OPEN_ACTION_BY_BODY, vote)
 
 
-def may_change(tx: Transaction, actor: Actor, vote: Vote) -> bool:
-    """Whether somebody may change or discard a draft: its mover, then also those who may open it."""
+def may_change_draft(tx: Transaction, actor: Actor, vote: Vote) -> bool:
+    """Whether the actor may change or discard a draft.
+
+    Its mover may, and so may those who can open it, unless it is private.
+    """
     if vote.mover_id != actor.member_id:
-        return may_open(actor, vote) and not is_private(tx, vote)
-    return has_right(actor, DRAFT_ACTION_BY_BODY, vote)
+        return may_open_vote(actor, vote) and not is_private_draft(tx, vote)
+    return has_vote_right(actor, DRAFT_ACTION_BY_BODY, vote)
 
 
-def may_see(tx: Transaction, actor: Actor, vote: Vote) -> bool:
-    """Whether somebody may see a vote. Only those who may change a draft can see it."""
-    return vote.state is not VoteState.DRAFT or may_change(tx, actor, vote)
+def may_see_vote(tx: Transaction, actor: Actor, vote: Vote) -> bool:
+    """Whether the actor may see a vote. A draft is visible only to those who may change it."""
+    return vote.state is not VoteState.DRAFT or may_change_draft(tx, actor, vote)
 
 
-def find_vote(ctx: Context) -> Vote:
-    """The vote with the given number. Refuses an unknown one, and a private draft of somebody else.
+def require_vote(ctx: Context) -> Vote:
+    """Returns the vote that the parameter `vote` names. Refuses an unknown number or another vote's stamp.
 
-    People who may open a meeting's votes can also use the number of a draft that its mover gave them.
+    For a sender who may open such votes, another member's private draft counts as unknown. The exception is a
+    draft that can be added to an agenda, whose number its mover may have given them. For other senders, the
+    caller has to check the rights, as `require_visible_vote` does.
     """
     vote = ctx.tx.votes.get(stamps.parse_vote_number(ctx.text("vote")))
     if vote is None or (
         vote.mover_id != ctx.member.id
-        and may_open(ctx.actor, vote)
-        and not can_be_handed_in(ctx.tx, vote)
-        and is_private(ctx.tx, vote)
+        and may_open_vote(ctx.actor, vote)
+        and not can_be_added_to_agenda(ctx.tx, vote)
+        and is_private_draft(ctx.tx, vote)
     ):
         raise _build_unknown_refusal(ctx)
-    refuse_other_vote(ctx, vote)
+    refuse_outdated_stamp(ctx, vote)
+    # If Plenary asks for confirmation, its button carries the stamped number.
     ctx.pinned_values["vote"] = stamps.format_stamped_number(vote)
     return vote
 
 
-def find_visible_vote(ctx: Context, kind: type[Refusal] = Refusal) -> Vote:
-    """The vote that a member wants to read. Refuses drafts of others with this `kind` of refusal."""
-    vote = find_vote(ctx)
-    if not is_visible(ctx, vote):
-        raise _build_unknown_refusal(ctx, kind)
+def require_visible_vote(ctx: Context, refusal_type: type[Refusal] = Refusal) -> Vote:
+    """Returns the vote that the sender wants to read. Raises `refusal_type` for a draft they may not see."""
+    vote = require_vote(ctx)
+    if not is_vote_visible(ctx, vote):
+        raise _build_unknown_refusal(ctx, refusal_type)
     return vote
 
 
-def is_visible(ctx: Context, vote: Vote) -> bool:
-    unseen = was_discarded_unseen(ctx.tx, vote) and not may_change(ctx.tx, ctx.actor, vote)
-    return not unseen and may_see(ctx.tx, ctx.actor, vote)
+def is_vote_visible(ctx: Context, vote: Vote) -> bool:
+    """Whether the sender may see a vote. A draft that was discarded unseen stays hidden like any draft."""
+    is_hidden = was_discarded_unseen(ctx.tx, vote) and not may_change_draft(ctx.tx, ctx.actor, vote)
+    return not is_hidden and may_see_vote(ctx.tx, ctx.actor, vote)
 
 
-def offer_vote(ctx: Context, refusal: Refusal, vote: Vote) -> Refusal:
-    """Adds the button to a vote, or to all votes if it is a draft that the reader cannot see."""
-    if is_visible(ctx, vote):
+def add_vote_button(ctx: Context, refusal: Refusal, vote: Vote) -> Refusal:
+    """Adds a button that shows the vote, or the list of votes if the sender cannot see this one."""
+    if is_vote_visible(ctx, vote):
         return refusal.offer("Details", "vote", str(vote.id))
     return refusal.offer("See votes", "votes")
 
 
-def _build_unknown_refusal(ctx: Context, kind: type[Refusal] = Refusal) -> Refusal:
-    """A hidden draft gets the same words as a number that does not exist."""
+def _build_unknown_refusal(ctx: Context, refusal_type: type[Refusal] = Refusal) -> Refusal:
+    """Returns the refusal for an unknown number. A hidden draft gets the same text."""
     word = stamps.drop_stamp(ctx.text("vote"))
-    return kind(gettext_noop("Vote {word} was not found."), word=word).offer("See votes", "votes")
+    return refusal_type(gettext_noop("Vote {word} was not found."), word=word).offer("See votes", "votes")
 
 
-def _match_vote(ctx: Context, vote: Vote) -> stamps.StampMatch:
+def _match_stamp(ctx: Context, vote: Vote) -> stamps.StampMatch:
+    """Compares the stamp in the request with the vote's. Typed text has no stamp, and always matches."""
     args = ctx.request.args
     if args.pressed:
         return stamps.match_stamp(vote, args.tokens[:1])
-    named = args.by_name.get("vote", "")
-    stamped = [] if named == stamps.drop_stamp(named) else [named]
+    number = args.by_name.get("vote", "")
+    stamped_numbers = [] if number == stamps.drop_stamp(number) else [number]
     if args.fields:
-        return stamps.match_stamp(vote, [*args.fields.get(stamps.STAMP_FIELD, "").split(), *stamped])
-    return stamps.match_stamp(vote, stamped) if stamped else stamps.StampMatch.THIS_VOTE
+        return stamps.match_stamp(vote, [*args.fields.get(stamps.STAMP_FIELD, "").split(), *stamped_numbers])
+    return stamps.match_stamp(vote, stamped_numbers) if stamped_numbers else stamps.StampMatch.THIS_VOTE
 
 
-def refuse_other_vote(ctx: Context, vote: Vote) -> None:
+def refuse_outdated_stamp(ctx: Context, vote: Vote) -> None:
     """Refuses a button or form that belongs to an earlier vote with the same number."""
-    if _match_vote(ctx, vote) is stamps.StampMatch.OTHER_VOTE:
+    if _match_stamp(ctx, vote) is stamps.StampMatch.OTHER_VOTE:
         raise Refusal(
             "This button or form belongs to an earlier vote (number {number}) that no longer exists. "
             "Your vote was not counted.",
@@ -131,9 +146,9 @@ def refuse_other_vote(ctx: Context, vote: Vote) -> None:
         ).offer("See votes", "votes")
 
 
-def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str) -> None:
-    """Asks for confirmation if a ballot without a stamp may belong to an earlier vote."""
-    if _match_vote(ctx, vote) is not stamps.StampMatch.NO_STAMP or _is_numbered_by_hand(ctx, vote, choice):
+def confirm_unstamped_ballot(ctx: Context, vote: Vote, choice_text: str, choice: str, reason: str) -> None:
+    """Asks for confirmation, by raising a refusal, if a ballot without a stamp may be for an earlier vote."""
+    if _match_stamp(ctx, vote) is not stamps.StampMatch.NO_STAMP or _is_numbered_by_hand(ctx, vote, choice):
         return
     refusal = Refusal(
         "Your ballot has not been counted yet. "
@@ -142,24 +157,29 @@ def confirm_vote(ctx: Context, vote: Vote, words: str, choice: str, reason: str)
         remedy=phrase(
             "The question in vote {number} is: {question}",
             number=vote.id,
-            question=say_question(vote.rule, ctx.l10n),
+            question=describe_question(vote.rule, ctx.l10n),
         ),
     )
-    # A message must not repeat the words of a secret ballot from a form.
+    # The button contains the choice, and a message must not repeat a secret choice from a form.
     if ctx.request.args.pressed or vote.rule.secrecy is Secrecy.OPEN:
-        because = ("because", reason) if reason else ()
-        refusal.offer("Yes, count my vote", "vote", stamps.format_stamped_number(vote), words, *because)
+        reason_args = ("because", reason) if reason else ()
+        refusal.offer(
+            "Yes, count my vote", "vote", stamps.format_stamped_number(vote), choice_text, *reason_args
+        )
     raise refusal.offer("Details", "vote", stamps.format_stamped_number(vote))
 
 
 def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
-    """Whether somebody typed the number into a form. The form for a veto's reason has it already."""
-    veto = vote.rule.threshold.veto and choice == NO
-    return ctx.command.name == "vote" and not ctx.request.args.pressed and not veto
+    """Whether the sender typed the vote's number into a form.
+
+    The form that asks for a veto's reason does not count, because it already has the number.
+    """
+    is_veto = vote.rule.threshold.veto and choice == NO
+    return ctx.command.name == "vote" and not ctx.request.args.pressed and not is_veto
 
 
-def lock_as_opener(ctx: Context) -> Vote:
-    """The named vote, locked, if the member may open and close it."""
-    vote = find_vote(ctx)
+def lock_vote_as_opener(ctx: Context) -> Vote:
+    """Locks and returns the vote that the request names. Refuses unless the sender may open and close it."""
+    vote = require_vote(ctx)
     authorise_vote(ctx, OPEN_ACTION_BY_BODY, vote)
     return lock_vote(ctx.tx, vote.id)

@@ -1,4 +1,8 @@
-"""A version without a stored file: whether it can still get one, and the warning before its endorsement."""
+"""Warns before the endorsement of a version that has no file, and checks whether one can still be added.
+
+A vote's subject is the version of an output (a group's document) that it endorses. Once the endorsement has
+been requested, no file can be added to that version.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +17,17 @@ from bot.files.cards import upload_button
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Style
-from bot.votes.cards.version_files import render_publicity
-from bot.votes.lookup import is_private, may_change
+from bot.votes.cards.version_files import render_will_be_public_note
+from bot.votes.lookup import is_private_draft, may_change_draft
 
 
-def warn_of_missing_file(
+def render_missing_file_warning(
     tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer, *, has_public_board: bool
 ) -> list[Element]:
-    """With *Add a file*, if the reader still can. The caller checks that storage is on."""
+    """Returns a warning if the vote endorses a version without a file, and otherwise nothing.
+
+    It includes *Add a file* if the actor can still do that. The caller checks that file storage is on.
+    """
     if not vote.rule.subject or vote.rule.withdraws:
         return []
     subject = EndorsementSubject.parse(vote.rule.subject)
@@ -35,13 +42,13 @@ def warn_of_missing_file(
     upload = offer_subject_file(tx, actor, subject, l10n)
     if not upload:
         return [warning]
-    return [warning, *([render_publicity(l10n)] if has_public_board else ()), Actions(upload)]
+    return [warning, *([render_will_be_public_note(l10n)] if has_public_board else ()), Actions(upload)]
 
 
 def offer_subject_file(
     tx: Transaction, actor: Actor, subject: EndorsementSubject, l10n: Localizer
 ) -> tuple[Button, ...]:
-    """*Add a file* for a version of an output, if the reader can."""
+    """Returns the button *Add a file* for a version of an output, or nothing if the actor cannot add one."""
     output = expect(tx.outputs.get(int(subject.key)))
     may_add = is_allowed(actor, Action.RUN_GROUP, Target(group_id=output.group_id))
     if not may_add or find_upload_obstacle(tx, actor, output, subject.version):
@@ -50,6 +57,7 @@ def offer_subject_file(
 
 
 def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version: int) -> Refusal | None:
+    """Returns the reason why no file can be added to this version, or None if one can."""
     if find_version_file(tx, output.id, version):
         return Refusal(
             "A file has already been added to version {version}.",
@@ -57,21 +65,28 @@ def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version:
             remedy="To share another file, publish a new version.",
         )
     votes = tx.votes.about_subject(str(EndorsementSubject.of_output(output, version)))
-    asked = [vote for vote in votes if _is_request(tx, vote)]
-    if not asked:
+    requests = [vote for vote in votes if _is_endorsement_request(tx, vote)]
+    if not requests:
         return None
     refusal = Refusal(
         "A file can no longer be added to version {version} because its endorsement has been requested.",
         version=version,
         remedy="To share another file, publish a new version.",
     )
-    if len(asked) == 1 and asked[0].state is VoteState.DRAFT and may_change(tx, actor, asked[0]):
-        refusal.offer("Discard draft", "discard", str(asked[0].id))
+    if (
+        len(requests) == 1
+        and requests[0].state is VoteState.DRAFT
+        and may_change_draft(tx, actor, requests[0])
+    ):
+        refusal.offer("Discard draft", "discard", str(requests[0].id))
     return refusal
 
 
-def _is_request(tx: Transaction, vote: Vote) -> bool:
-    """A request that was cancelled before it opened does not count, nor does a private draft."""
+def _is_endorsement_request(tx: Transaction, vote: Vote) -> bool:
+    """Whether a vote counts as a request for endorsement.
+
+    A private draft does not, nor does a vote that was cancelled before it opened.
+    """
     if vote.state is VoteState.VOID:
         return vote.opened_at is not None
-    return not is_private(tx, vote)
+    return not is_private_draft(tx, vote)

@@ -1,4 +1,8 @@
-"""Which votes somebody may start, and what the form for one offers."""
+"""Works out which votes and polls a member may start, and builds the forms for them.
+
+A `Profile` is a named set of voting rules from the community file. A `Rule` is one vote's copy of them, with
+its question and options. If the form names no profile, its other answers (options, secrecy) choose one.
+"""
 
 from __future__ import annotations
 
@@ -22,66 +26,82 @@ from bot.ports import Transaction
 from bot.views import Form
 from bot.votes.cards import draft_forms
 from bot.votes.endorsements import list_endorsable
-from bot.votes.opening import list_units
-from bot.votes.two_thirds import TWO_THIRDS, write_box
+from bot.votes.opening import list_eligible_units
+from bot.votes.two_thirds import TWO_THIRDS_PARAM, format_two_thirds_value
 
 
 @dataclass(frozen=True, slots=True)
-class Offer:
+class VoteOffer:
+    """A group in which a member may start a vote, with the profiles that they may use there."""
+
     group: Group
     profiles: tuple[Profile, ...]
 
     @property
-    def usual(self) -> Profile:
+    def default_profile(self) -> Profile:
         return self.profiles[0]
 
     @property
     def is_for_everybody(self) -> bool:
-        return self.usual.body is Body.PLENARY and self.usual.roll is Roll.EVERYBODY
+        """Whether all members of the community vote under the default profile."""
+        return self.default_profile.body is Body.PLENARY and self.default_profile.roll is Roll.EVERYBODY
 
 
-def may_start(actor: Actor) -> bool:
+def may_start_vote(actor: Actor) -> bool:
     return any(can_be_allowed(actor, action) for action in rights.DRAFT_ACTION_BY_BODY.values())
 
 
-def list_profiles(tx: Transaction, group: Group) -> list[Profile]:
-    """The rules under which a group can vote."""
+def list_group_profiles(tx: Transaction, group: Group) -> list[Profile]:
+    """Returns the profiles under which a group can vote."""
     return [profile for profile in tx.community.profiles if group.kind.value in profile.group_kinds]
 
 
-def find_usual_profile(possible: Sequence[Profile], *, options: bool, secret: bool) -> Profile | None:
-    """The rules for the answers of the form. Those of the room last only minutes, so they are left out."""
+def find_usual_profile(profiles: Sequence[Profile], *, options: bool, secret: bool) -> Profile | None:
+    """Returns the profile that fits the form's answers about options and secrecy, or None.
+
+    Profiles for votes in the meeting room are left out, because those last only minutes.
+    """
     return choose_profile(
-        (one for one in possible if not is_room_profile(one)), has_options=options, wants_secrecy=secret
+        (profile for profile in profiles if not is_room_profile(profile)),
+        has_options=options,
+        wants_secrecy=secret,
     )
 
 
-def list_offers(tx: Transaction, actor: Actor, named: str = "") -> list[Offer]:
-    """The groups in which somebody may start a vote now. A `named` one stays if it only lacks a meeting."""
-    meets = tx.meetings.current_or_next() is not None
+def list_vote_offers(tx: Transaction, actor: Actor, requested_slug: str = "") -> list[VoteOffer]:
+    """Returns the groups in which the actor may start a vote now.
+
+    Profiles that need a meeting are left out if none is planned, except for the group with `requested_slug`.
+    """
+    has_next_meeting = tx.meetings.current_or_next() is not None
     offers = []
     for group in tx.groups.all():
-        fit = tuple(
+        usable_profiles = tuple(
             profile
-            for profile in select_offered_profiles(tx, list_profiles(tx, group))
+            for profile in select_offered_profiles(tx, list_group_profiles(tx, group))
             if is_allowed(actor, rights.DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
-            and (meets or not profile.needs_meeting or group.slug == named)
+            and (has_next_meeting or not profile.needs_meeting or group.slug == requested_slug)
         )
-        if fit and group.state in ACTIVE_STATES:
-            offers.append(Offer(group, fit))
+        if usable_profiles and group.state in ACTIVE_STATES:
+            offers.append(VoteOffer(group, usable_profiles))
     return offers
 
 
-def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
-    """Their own groups, and those in which they can draft a vote. For the global meeting only the latter."""
+def list_pollable_groups(tx: Transaction, actor: Actor) -> list[Group]:
+    """Returns the active groups that the actor may ask in a poll.
+
+    These are their own groups, and those in which they may draft a vote. The plenary always needs that right.
+    """
     if actor.member_id is None or not is_allowed(actor, Action.SEE):
         return []
-    own = {group.id for group in list_groups_of(tx, tx.people.member(actor.member_id))}
+    own_group_ids = {group.id for group in list_groups_of(tx, tx.people.member(actor.member_id))}
 
     def can_ask(group: Group) -> bool:
         if group.kind is GroupKind.PLENARY:
             return is_allowed(actor, Action.DRAFT_PLENARY_MOTION)
-        return group.id in own or is_allowed(actor, Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+        return group.id in own_group_ids or is_allowed(
+            actor, Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)
+        )
 
     return [group for group in tx.groups.all() if group.state in ACTIVE_STATES and can_ask(group)]
 
@@ -89,65 +109,77 @@ def list_askable_groups(tx: Transaction, actor: Actor) -> list[Group]:
 def build_start_form(
     tx: Transaction, actor: Actor, values: Mapping[str, str], l10n: Localizer
 ) -> Form | None:
-    """The form for a new vote, with these values. None if the member may start none."""
-    offers = list_offers(tx, actor, values.get("group", ""))
+    """Returns the form for a new vote, filled in with `values`. None if the actor may not start a vote."""
+    offers = list_vote_offers(tx, actor, values.get("group", ""))
     if not offers:
         return None
-    deciders = [(offer.group.slug, _name_deciders(tx, offer, l10n)) for offer in offers]
-    everybody = next((offer.group.slug for offer in offers if offer.is_for_everybody), "")
-    shown = {**values, "group": values.get("group") or everybody}
-    profiles = [one for one in tx.community.profiles if any(one in offer.profiles for offer in offers)]
-    rules = next((offer.profiles for offer in offers if offer.group.slug == values.get("group")), profiles)
-    listed = drop_variants(rules, values.get("profile", ""))
-    return draft_forms.build_vote_form(_describe_choices(tx, deciders, profiles, listed, l10n), shown, l10n)
-
-
-def _describe_choices(
-    tx: Transaction,
-    deciders: draft_forms.Pairs,
-    profiles: Sequence[Profile],
-    rules: Sequence[Profile],
-    l10n: Localizer,
-) -> draft_forms.Choices:
-    """`profiles` are those of all `deciders`, and `rules` those that the form lists by name."""
-    usable = [one for one in profiles if one.election is None and not one.straw]
-    return draft_forms.Choices(
-        deciders,
-        [(one.slug, choose_name(one.names, l10n.language)) for one in rules],
-        has_options=any(map(takes_options, usable)),
-        has_secrecy=any(map(is_secret, usable)),
-        has_two_thirds=tx.community.is_club,
-        subjects=list_endorsable(tx, l10n) if any(one.endorses for one in profiles) else None,
+    group_choices = [(offer.group.slug, _format_group_label(tx, offer, l10n)) for offer in offers]
+    everybody_slug = next((offer.group.slug for offer in offers if offer.is_for_everybody), "")
+    initial_values = {**values, "group": values.get("group") or everybody_slug}
+    profiles = [
+        profile for profile in tx.community.profiles if any(profile in offer.profiles for offer in offers)
+    ]
+    group_profiles = next(
+        (offer.profiles for offer in offers if offer.group.slug == values.get("group")), profiles
+    )
+    listed_profiles = drop_variants(group_profiles, values.get("profile", ""))
+    return draft_forms.build_vote_form(
+        _build_form_choices(tx, group_choices, profiles, listed_profiles, l10n), initial_values, l10n
     )
 
 
-def _name_deciders(tx: Transaction, offer: Offer, l10n: Localizer) -> str:
-    """A group with the number of those who could vote now: “Training (9)”."""
-    meeting = find_voting_meeting(tx, offer.usual)
-    voters = list_units(tx, offer.group.id, meeting.id if meeting else None, offer.usual)
+def _build_form_choices(
+    tx: Transaction,
+    group_choices: draft_forms.LabelledValues,
+    profiles: Sequence[Profile],
+    listed_profiles: Sequence[Profile],
+    l10n: Localizer,
+) -> draft_forms.VoteFormChoices:
+    """Returns what the vote form offers.
+
+    `group_choices` are (slug, label) pairs. `profiles` are those of all these groups, and decide which fields
+    the form has. `listed_profiles` are those that it lists by name.
+    """
+    usable = [profile for profile in profiles if profile.election is None and not profile.straw]
+    return draft_forms.VoteFormChoices(
+        group_choices,
+        [(profile.slug, choose_name(profile.names, l10n.language)) for profile in listed_profiles],
+        has_options=any(map(takes_options, usable)),
+        has_secrecy=any(map(is_secret, usable)),
+        has_two_thirds=tx.community.is_club,
+        subjects=list_endorsable(tx, l10n) if any(profile.endorses for profile in profiles) else None,
+    )
+
+
+def _format_group_label(tx: Transaction, offer: VoteOffer, l10n: Localizer) -> str:
+    """Returns a group's name with the number of those who could vote now: “Training (9)”."""
+    meeting = find_voting_meeting(tx, offer.default_profile)
+    voters = list_eligible_units(tx, offer.group.id, meeting.id if meeting else None, offer.default_profile)
     name = l10n.words("Everybody") if offer.is_for_everybody else offer.group.title_in(l10n.language)
     return f"{name} ({len(voters)})"
 
 
 def build_poll_form(tx: Transaction, actor: Actor, values: Mapping[str, str], l10n: Localizer) -> Form | None:
-    """The form for a quick poll of a group. None if the member may ask none."""
-    groups = list_askable_groups(tx, actor)
+    """Returns the form for a group's poll. None if the actor may not ask any group."""
+    groups = list_pollable_groups(tx, actor)
     return draft_forms.build_poll_form(groups, values, l10n) if groups else None
 
 
-def list_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
-    """What a draft says, as its form shows it."""
+def build_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]:
+    """Returns a draft as the initial values of its edit form, in the question's original language."""
     profile = tx.community.find_profile(vote.rule.profile)
     closes = format_local_time(vote.closes_at, zone) if profile and has_chosen_deadline(vote, profile) else ""
-    return {**_list_values(tx, vote, vote.rule.question[0][0]), "closes": closes}
+    return {**_build_form_values(tx, vote, vote.rule.question[0][0]), "closes": closes}
 
 
 def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10n: Localizer) -> Form:
-    """The form to change a draft. The group cannot be changed."""
-    profiles = select_offered_profiles(tx, list_profiles(tx, tx.groups.get(vote.group_id)))
-    listed = drop_variants(profiles, values.get("profile", ""))
+    """Returns the form that edits a draft. The group cannot be changed."""
+    profiles = select_offered_profiles(tx, list_group_profiles(tx, tx.groups.get(vote.group_id)))
+    listed_profiles = drop_variants(profiles, values.get("profile", ""))
     return replace(
-        draft_forms.build_vote_form(_describe_choices(tx, (), profiles, listed, l10n), values, l10n),
+        draft_forms.build_vote_form(
+            _build_form_choices(tx, (), profiles, listed_profiles, l10n), values, l10n
+        ),
         title=l10n.words("Edit draft {number}", number=vote.id),
         command="redraft",
         submit=l10n.words("Save draft"),
@@ -155,8 +187,12 @@ def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10
     )
 
 
-def list_repeated_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[str, str]:
-    values = _list_values(tx, vote, l10n.language) | {"group": tx.groups.get(vote.group_id).slug}
+def build_repeat_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[str, str]:
+    """Returns the form's initial values for a new vote that copies this one.
+
+    If its mover chose the deadline, the copy gets the same duration, in whole hours.
+    """
+    values = _build_form_values(tx, vote, l10n.language) | {"group": tx.groups.get(vote.group_id).slug}
     profile = tx.community.find_profile(vote.rule.profile)
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
     if profile and has_chosen_deadline(vote, profile):
@@ -165,24 +201,33 @@ def list_repeated_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[s
 
 
 def can_be_repeated(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote can be the template for a new one. Votes of elections and notes cannot."""
-    is_own = tx.elections.of_vote(vote.id) is None and tx.minutes.find_by_consensus_call(vote.id) is None
-    return is_own and vote.state is not VoteState.DRAFT
+    """Whether a vote can be the template for a new one.
+
+    Drafts, the votes of elections and consensus calls about minutes cannot.
+    """
+    is_standalone = (
+        tx.elections.of_vote(vote.id) is None and tx.minutes.find_by_consensus_call(vote.id) is None
+    )
+    return is_standalone and vote.state is not VoteState.DRAFT
 
 
-def _list_values(tx: Transaction, vote: Vote, language: str) -> dict[str, str]:
-    """The rules are named only if the other answers do not choose them, so that those can change."""
+def _build_form_values(tx: Transaction, vote: Vote, language: str) -> dict[str, str]:
+    """Returns a vote as values of the vote form, without its group and deadline.
+
+    The profile is named only if the other answers would not choose it, so that changing them can choose
+    another.
+    """
     rule = vote.rule
-    possible = list_profiles(tx, tx.groups.get(vote.group_id))
-    usual = find_usual_profile(possible, options=takes_options(rule), secret=is_secret(rule))
+    profiles = list_group_profiles(tx, tx.groups.get(vote.group_id))
+    usual_profile = find_usual_profile(profiles, options=takes_options(rule), secret=is_secret(rule))
     options = rule.options if takes_options(rule) else ()
     return {
         "question": choose_name(rule.question, language),
         "options": "\n".join(choose_name(option.names, language) for option in options),
         "secret": "secret" if is_secret(rule) else "",
-        "profile": "" if usual and usual.slug == rule.profile else rule.profile,
+        "profile": "" if usual_profile and usual_profile.slug == rule.profile else rule.profile,
         "seats": str(rule.seats) if rule.seats > 1 else "",
-        TWO_THIRDS.name: write_box(rule, tx.community.find_profile(rule.profile)),
+        TWO_THIRDS_PARAM.name: format_two_thirds_value(rule, tx.community.find_profile(rule.profile)),
         "on": rule.subject,
         "until": rule.expires,
         "withdrawing": "withdrawing" if rule.withdraws else "",

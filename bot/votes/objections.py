@@ -1,4 +1,11 @@
-"""What happens to an objection: its withdrawal, and the wait for its author after corrections (RULES §4)."""
+"""Handles objections to a consensus call: withdrawing them, and asking their authors after corrections.
+
+A consensus call is agreed unless a voter objects. If it is about minutes, a secretary can answer an objection
+with corrections, and the objector is asked whether these settle it. The objector can keep or withdraw the
+objection. If they stay silent, it lapses, which counts as a withdrawal (RULES §4).
+
+An objection is a `Step` in the vote's history, whose `unit` identifies the voter.
+"""
 
 from __future__ import annotations
 
@@ -16,77 +23,89 @@ from bot.facts import votes as facts
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.votes.cards.consensus_notices import ObjectionNotice, ObjectionWithdrawn
-from bot.votes.cards.objection_notices import ObjectionStands, ObjectorAsked, ObjectorReminded, wake_call
+from bot.votes.cards.objection_notices import (
+    ObjectionStands,
+    ObjectorAsked,
+    ObjectorReminded,
+    schedule_objection_check,
+)
 from bot.votes.officers import list_certifiers
 
 
-def withdraw_objection(tx: Transaction, vote: Vote, objection: Step, by: int | None) -> None:
-    """Withdraws an objection to a locked call. Without `by`, it has lapsed."""
+def withdraw_objection(tx: Transaction, vote: Vote, objection: Step, actor_id: int | None) -> None:
+    """Withdraws an objection to a call that the caller has locked. Without `actor_id`, it has lapsed."""
     call = facts.read_consensus_call(tx, vote)
-    tx.vote_history.add_step(vote.id, StepKind.WITHDREW, by, objection.unit)
-    tx.log.append("objection-withdrawn", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
+    tx.vote_history.add_step(vote.id, StepKind.WITHDREW, actor_id, objection.unit)
+    tx.log.append("objection-withdrawn", Key.VOTE.of(vote.id), {"unit": objection.unit}, actor_id)
+    # This was the last objection, so the call's clock runs again.
     if len(call.objections) == 1:
         tx.votes.set_deadline(vote.id, call.deadline_if_resumed(tx.now))
-    announce_objection(tx, facts.read_vote(tx, vote.id), ObjectionWithdrawn, by)
+    announce_objection(tx, facts.read_vote(tx, vote.id), ObjectionWithdrawn, actor_id)
 
 
-def announce_objection(tx: Transaction, vote: Vote, happened: type[ObjectionNotice], by: int | None) -> None:
-    """Sets the timers to the new end of the call, and tells everybody else concerned."""
-    call = plan_call(tx, vote)
-    number = len(tx.vote_history.steps(vote.id))
-    concerned = {*facts.list_asked_member_ids(tx, vote), *facts.list_possible_movers(tx, vote)}
-    key = join_key(happened.name, vote.id, number)
-    happened(vote.id, number).send(tx, concerned - {by}, key=key, deadline=call.ends_at)
+def announce_objection(
+    tx: Transaction, vote: Vote, notice_type: type[ObjectionNotice], actor_id: int | None
+) -> None:
+    """Updates the call's timers after an objection or a withdrawal, and tells everybody else concerned."""
+    call = update_call_timers(tx, vote)
+    step_number = len(tx.vote_history.steps(vote.id))
+    concerned_ids = {*facts.list_asked_member_ids(tx, vote), *facts.list_possible_movers(tx, vote)}
+    key = join_key(notice_type.name, vote.id, step_number)
+    notice_type(vote.id, step_number).send(tx, concerned_ids - {actor_id}, key=key, deadline=call.ends_at)
 
 
-def plan_call(tx: Transaction, vote: Vote) -> ConsensusCall:
-    """Sets the timers of an open vote after a step that may have moved its end."""
+def update_call_timers(tx: Transaction, vote: Vote) -> ConsensusCall:
+    """Sets the timers of an open vote after a step that may have moved its end, and returns its state."""
     call = facts.read_consensus_call(tx, vote)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, call.ends_at)
     if call.objections and tx.minutes.find_by_consensus_call(vote.id):
-        wake_call(tx, vote.id, tx.now)
+        schedule_objection_check(tx, vote.id, tx.now)
     return call
 
 
 def ask_objectors(
-    tx: Transaction, vote: Vote, objections: Collection[Step], version: int, by: int
+    tx: Transaction, vote: Vote, objections: Collection[Step], version: int, actor_id: int
 ) -> set[int]:
-    """Asks whether this version of the minutes settles these objections, and returns who is asked.
+    """Asks the objectors whether this version of the minutes settles their objections.
 
-    It also repeats each earlier question that was never delivered.
+    It also repeats each earlier question that was never delivered. Returns the ids of the members who are
+    asked.
     """
     for objection in objections:
-        tx.vote_history.add_step(vote.id, StepKind.ANSWERED, by, objection.unit)
-        tx.log.append("objection-answered", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
+        tx.vote_history.add_step(vote.id, StepKind.ANSWERED, actor_id, objection.unit)
+        tx.log.append("objection-answered", Key.VOTE.of(vote.id), {"unit": objection.unit}, actor_id)
     undelivered = [
         answer
         for answer in facts.read_consensus_call(tx, vote).awaiting_reaction
         if answer.delivered_at is None
     ]
-    asked: set[int] = set()
+    asked_ids: set[int] = set()
     for answer in undelivered:
         readers = facts.list_objectors(tx, vote, answer.objection)
         key = join_key(ObjectorAsked.name, vote.id, answer.step_number, version)
         question = ObjectorAsked(vote.id, answer.step_number, version)
         question.send(tx, readers, key=key, deadline=answer.holds_until)
-        asked |= readers
+        asked_ids |= readers
     if objections:
-        plan_call(tx, vote)
-    return asked
+        update_call_timers(tx, vote)
+    return asked_ids
 
 
-def keep_objection(tx: Transaction, vote: Vote, objection: Step, by: int) -> None:
+def keep_objection(tx: Transaction, vote: Vote, objection: Step, actor_id: int) -> None:
     """Stores that the corrections do not settle an objection, and tells the secretariat."""
-    tx.vote_history.add_step(vote.id, StepKind.KEPT, by, objection.unit)
-    tx.log.append("objection-kept", Key.VOTE.of(vote.id), {"unit": objection.unit}, by)
-    call = plan_call(tx, vote)
-    readers = {member.id for member in list_certifiers(tx)} - {by}
+    tx.vote_history.add_step(vote.id, StepKind.KEPT, actor_id, objection.unit)
+    tx.log.append("objection-kept", Key.VOTE.of(vote.id), {"unit": objection.unit}, actor_id)
+    call = update_call_timers(tx, vote)
+    readers = {member.id for member in list_certifiers(tx)} - {actor_id}
     key = join_key(ObjectionStands.name, vote.id, len(tx.vote_history.steps(vote.id)))
     ObjectionStands(vote.id).send(tx, readers, key=key, deadline=call.ends_at)
 
 
-def follow_objections(tx: Transaction, vote_id: int) -> None:
-    """Does what is due in a call about minutes, and plans the next step. It can run again without harm."""
+def process_due_objections(tx: Transaction, vote_id: int) -> None:
+    """Lets objections to minutes lapse, sends the reminders that are due, and sets the next timer.
+
+    It is idempotent, and does nothing for other votes.
+    """
     vote = tx.votes.lock(vote_id)
     if vote is None or vote.state is not VoteState.OPEN or tx.minutes.find_by_consensus_call(vote_id) is None:
         return
@@ -100,7 +119,7 @@ def follow_objections(tx: Transaction, vote_id: int) -> None:
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, call.ends_at)
     next_times = [*_remind_objectors(tx, vote, call), *_warn_secretariat(tx, vote, call)]
     if next_times:
-        wake_call(tx, vote.id, min(next_times))
+        schedule_objection_check(tx, vote.id, min(next_times))
 
 
 def _remind_objectors(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[datetime]:
@@ -121,7 +140,10 @@ def _remind_objectors(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[
 
 
 def _warn_secretariat(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[datetime]:
-    """Warns that the minutes are about to fail. If it is too early, it returns the time for that."""
+    """Warns the secretariat a day before the minutes fail because of an objection.
+
+    If that time has not come yet, it is returned as the only item. Otherwise the list is empty.
+    """
     if not call.blocking:
         return []
     readers = list_certifiers(tx)
@@ -134,8 +156,9 @@ def _warn_secretariat(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[
 
 
 def _find_day_before(deadline: datetime, readers: Iterable[Member]) -> datetime:
-    """A day before the deadline, or earlier if that is in a reader's quiet hours."""
+    """Returns the time a day before the deadline, or earlier if that is in a reader's quiet hours."""
     day_before = deadline - FINAL_DAY_WINDOW
     return min(
-        (find_latest_within_hours(day_before, one.zone, one.hours) for one in readers), default=day_before
+        (find_latest_within_hours(day_before, reader.zone, reader.hours) for reader in readers),
+        default=day_before,
     )

@@ -1,4 +1,4 @@
-"""Who must act in a vote: chairs, leads and the secretariat."""
+"""Finds the members who must act on a vote: chairs, leads and the secretariat."""
 
 from __future__ import annotations
 
@@ -19,36 +19,50 @@ def is_among(member: Member, officers: Iterable[Member]) -> bool:
 
 
 def list_chairs(tx: Transaction, group_id: int) -> list[Member]:
-    chairs = {entry.slug for entry in tx.community.seats if entry.chair}
-    held = (seat for seat in tx.seats.all() if seat.group_id == group_id and seat.slug in chairs)
-    return [tx.people.member(seat.holder_id) for seat in held if seat.holder_id is not None]
+    """Returns the members who hold a chair's seat in this group."""
+    chair_slugs = {entry.slug for entry in tx.community.seats if entry.chair}
+    chair_seats = (seat for seat in tx.seats.all() if seat.group_id == group_id and seat.slug in chair_slugs)
+    return [tx.people.member(seat.holder_id) for seat in chair_seats if seat.holder_id is not None]
 
 
 def list_lot_drawers(tx: Transaction, vote: Vote) -> list[Member]:
-    """Who enters a number for a lot: the chair of the body, or else of the community."""
+    """Returns who enters a number for a random draw: the chairs of the vote's group, or of the community."""
     return list_chairs(tx, vote.group_id) or list(tx.people.list_with_role("chair"))
 
 
 def list_judges(tx: Transaction, vote: Vote) -> list[Member]:
-    """The chair of the advisory group, or else of the community. The mover never decides."""
-    body = find_judging_body(tx, vote)
-    chairs = list_chairs(tx, body) if body is not None else tx.people.list_with_role("chair")
+    """Returns who decides on challenges to a result: the advisory group's chairs, or else the community's.
+
+    The vote's mover never decides.
+    """
+    group_id = find_judging_body(tx, vote)
+    chairs = list_chairs(tx, group_id) if group_id is not None else tx.people.list_with_role("chair")
     return [member for member in chairs if member.id != vote.mover_id]
 
 
 def find_judging_body(tx: Transaction, vote: Vote) -> int | None:
-    """The advisory group that decides about challenges; None if none has a chair who may."""
-    advisory = (group.id for group in tx.groups.all() if group.kind is GroupKind.ADVISORY)
-    return next((g for g in advisory if any(c.id != vote.mover_id for c in list_chairs(tx, g))), None)
+    """Returns the id of the advisory group that decides on challenges.
+
+    None if no advisory group has a chair other than the vote's mover.
+    """
+    advisory_ids = (group.id for group in tx.groups.all() if group.kind is GroupKind.ADVISORY)
+    return next(
+        (
+            group_id
+            for group_id in advisory_ids
+            if any(chair.id != vote.mover_id for chair in list_chairs(tx, group_id))
+        ),
+        None,
+    )
 
 
 def list_certifiers(tx: Transaction) -> list[Member]:
-    """Who certifies results: the secretaries, or the chair if there are none."""
+    """Returns who certifies results: the secretaries, or the chair if there are none."""
     return list(tx.people.list_with_role("secretary")) or list(tx.people.list_with_role("chair"))
 
 
 def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
-    """Who may open a vote like this one, and therefore run it again."""
+    """Returns who may open a vote like this one, and therefore run it again."""
     match Body(vote.rule.body):
         case Body.SEATS:
             return list_chairs(tx, vote.group_id)
@@ -59,7 +73,7 @@ def list_openers(tx: Transaction, vote: Vote) -> list[Member]:
             return [*(tx.people.member(m.member_id) for m in leads), *tx.people.list_with_role("secretary")]
 
 
-def list_challenged(tx: Transaction) -> list[Vote]:
-    """The results with a challenge that waits to be decided."""
+def list_challenged_votes(tx: Transaction) -> list[Vote]:
+    """Returns the closed votes that have a pending challenge."""
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MAX_RESULTS_SEARCHED, latest=True)
     return [vote for vote in closed if is_challenged(tx, vote)]

@@ -17,11 +17,11 @@ from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Text
-from bot.votes.cards.quick_polls import render_private
+from bot.votes.cards.quick_polls import render_private_poll
 
 
 class PollNotice(Notification):
-    """A poll as a private message."""
+    """Base class of the private messages that show a poll."""
 
     topic = gettext_noop("Poll")
     timing = Timing.IN_WORKING_HOURS
@@ -29,15 +29,19 @@ class PollNotice(Notification):
     poll_id: int
 
     def _render_poll(self, ctx: RenderContext) -> Card | None:
-        """A private message is in its reader's zone already."""
+        """Returns the poll's card, or None if the poll is gone or does not include the reader.
+
+        It drops `Card.own`, the variants for particular readers, because a private message is already in its
+        reader's time zone.
+        """
         poll = ctx.tx.quick_polls.get(self.poll_id)
         if poll is None or not is_in_poll(ctx.tx, poll, ctx.reader):
             return None
-        return replace(render_private(ctx.tx, poll, ctx.l10n, ctx.reader.id), own=None)
+        return replace(render_private_poll(ctx.tx, poll, ctx.l10n, ctx.reader.id), own=None)
 
 
 class PollRequest(PollNotice):
-    """Asks somebody to answer, until they have done so or the poll closes."""
+    """Asks the reader to answer a poll, until they have done so or it closes."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         poll = ctx.tx.quick_polls.get(self.poll_id)
@@ -65,7 +69,7 @@ class PollRequest(PollNotice):
 
 
 class PollOpened(PollRequest):
-    """Asks the people outside a group's channels."""
+    """Sends a new poll to the people who are not in a channel of its group."""
 
     name = POLL_OPENED_KIND
 
@@ -92,13 +96,13 @@ class PollReminder(PollRequest):
 
 
 class PollCorrected(PollNotice):
-    """Sends a changed poll to somebody whose email is out of date, also if they have answered."""
+    """Sends an edited poll to a member who got the earlier text by email, even if they have answered."""
 
     name = "poll-corrected"
     reason = gettext_noop("You received this poll by email before it was changed.")
 
     edits: int
-    """how often the poll had been edited when this was planned"""
+    """How often the poll had been edited when this message was planned."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         poll = ctx.tx.quick_polls.get(self.poll_id)
@@ -114,7 +118,7 @@ class PollCorrected(PollNotice):
 
 
 class DatePollClosed(PollNotice):
-    """Tells the person who asked for a date the result, when the time has run out."""
+    """Sends the result of a date poll to its author after the deadline."""
 
     name = "date-found"
     reason = gettext_noop("You created this poll.")
@@ -128,14 +132,15 @@ class DatePollClosed(PollNotice):
         return self._render_poll(ctx)
 
 
-def find_mail_times(tx: Transaction, poll_id: int) -> Mapping[int, datetime]:
-    """The members who got a poll by email, each with the time of their latest."""
+def read_poll_email_times(tx: Transaction, poll_id: int) -> Mapping[int, datetime]:
+    """Maps the id of each member who got the poll by email to the time of their latest such email."""
     return tx.messages.map_last_email_times((PollOpened.name, PollReminder.name, PollCorrected.name), poll_id)
 
 
-def tell_date(tx: Transaction, poll: QuickPoll) -> None:
-    """Sends the result to the person who asked, if the time has run out."""
+def send_date_poll_result(tx: Transaction, poll: QuickPoll) -> None:
+    """Sends the result of a group's date poll to its author, if its deadline has passed."""
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
         key = Key.POLL.of(poll.id, "found", poll.closes_at.isoformat())
+        # The message is due before the next of the proposed dates.
         deadline = min([tx.now + NEWS_LIFETIME, *(at for at in poll.times_by_number.values() if at > tx.now)])
         DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)

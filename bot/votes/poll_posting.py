@@ -1,4 +1,7 @@
-"""Posts a new poll: its preview, its messages in channels, and the private messages to everybody else."""
+"""Posts a new poll: its preview, its messages in channels, and the private messages to everybody else.
+
+A poll asks a group, or without a `group_id` only the conversation in which it was created.
+"""
 
 from __future__ import annotations
 
@@ -17,22 +20,22 @@ from bot.views import Strong, Text
 from bot.votes.cards.poll_options import name_options
 from bot.votes.cards.quick_polls import is_in_channel, render_poll
 from bot.votes.poll_notices import PollOpened, PollReminder
-from bot.votes.poll_rights import sends_messages
+from bot.votes.poll_rights import may_send_poll_privately
 
 
 def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
-    """Shows a poll to the people whom it asks. It asks first if any of them gets a private message."""
+    """Shows a poll to the people whom it asks. Private messages need the sender's confirmation first."""
     group = None if poll.group_id is None else ctx.tx.groups.get(poll.group_id)
     channels = ctx.tx.conversations.list_followers(group.id) if group else ()
     if group is None:
-        _preview_poll(ctx, poll, say_seen_here(ctx))
-    elif not sends_messages(ctx.tx, poll, ctx.member):
-        _preview_poll(ctx, poll, _say_seen_without_messages(ctx, poll))
+        _preview_poll(ctx, poll, render_conversation_only_note(ctx))
+    elif not may_send_poll_privately(ctx.tx, poll, ctx.member):
+        _preview_poll(ctx, poll, _render_no_messages_note(ctx, poll))
     else:
         _send_poll(ctx, poll, group)
-    plan_close(ctx, poll)
-    for place in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
-        ctx.tx.slots.show(Key.POLL.of(poll.id), place, urgency=0)
+    schedule_poll_close(ctx, poll)
+    for conversation_id in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
+        ctx.tx.slots.show(Key.POLL.of(poll.id), conversation_id, urgency=0)
     return show_posted_poll(ctx, poll)
 
 
@@ -40,18 +43,18 @@ def show_posted_poll(ctx: Context, poll: QuickPoll) -> Reply:
     return Reply(render_poll(ctx.tx, poll, ctx.l10n), posted=True, created=Key.POLL.of(poll.id))
 
 
-def plan_close(ctx: Context, poll: QuickPoll) -> None:
-    """Sets the poll's timer, also if that has fired before the poll was reopened."""
+def schedule_poll_close(ctx: Context, poll: QuickPoll) -> None:
+    """Sets the timer that closes the poll, even if it has already fired and the poll was reopened."""
     key = join_key("quick-poll", poll.id)
     ctx.tx.timers.cancel(key)
     ctx.tx.timers.ensure_due_by(key, TimerKind.QUICK_POLL_CLOSE, poll.id, poll.closes_at)
 
 
-def say_seen_here(ctx: Context) -> Text:
+def render_conversation_only_note(ctx: Context) -> Text:
     return ctx.muted("Only the people in this conversation will see the poll.")
 
 
-def _say_seen_without_messages(ctx: Context, poll: QuickPoll) -> Text:
+def _render_no_messages_note(ctx: Context, poll: QuickPoll) -> Text:
     if is_in_channel(ctx.tx, poll):
         return ctx.muted(
             "Members will see the poll in the channel and on the website. No one will be notified."
@@ -60,7 +63,10 @@ def _say_seen_without_messages(ctx: Context, poll: QuickPoll) -> Text:
 
 
 def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
-    """The preview comes before the messages are planned, or it would also list their readers."""
+    """Previews a group's poll, and queues its private messages.
+
+    The preview comes first, because otherwise it would also list the readers of the queued messages.
+    """
     people = list_polled_ids(ctx.tx, group)
     reach = find_reach(
         ctx.tx,
@@ -71,26 +77,29 @@ def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
         can_send_email=ctx.can_send_email,
         sender_id=poll.asker_id,
     )
-    where = render_reach(reach, ctx.l10n, ctx.member.zone)
+    audience_note = render_reach(reach, ctx.l10n, ctx.member.zone)
     if not reach.arrival_times:
-        _preview_poll(ctx, poll, where or _say_seen_without_messages(ctx, poll))
+        _preview_poll(ctx, poll, audience_note or _render_no_messages_note(ctx, poll))
         return
     check_daily_limit(ctx)
-    _preview_poll(ctx, poll, where, must_ask=ctx.request.token is None)
+    _preview_poll(ctx, poll, audience_note, must_ask=ctx.request.token is None)
     key = Key.POLL.of(poll.id, "asked")
     PollOpened(poll.id).send(ctx.tx, people - {poll.asker_id}, key=key, deadline=poll.closes_at)
 
 
 def check_daily_limit(ctx: Context) -> None:
-    """Refuses a plain member if a poll of theirs has begun to send private messages in the last day."""
+    """Refuses if another poll of the sender has begun to send private messages within the last day.
+
+    Leads and secretaries have no limit.
+    """
     if ctx.actor.leads or ctx.is_allowed(Action.ADMINISTER):
         return
     since = ctx.now - POLL_SENDING_INTERVAL
-    asked = ctx.tx.quick_polls.list_by_asker(ctx.member.id, BEGINNING_OF_TIME)
-    recent = (poll for poll in asked if poll.group_id is not None and poll.closes_at > since)
+    own_polls = ctx.tx.quick_polls.list_by_asker(ctx.member.id, BEGINNING_OF_TIME)
+    recent_polls = (poll for poll in own_polls if poll.group_id is not None and poll.closes_at > since)
     kinds = (PollOpened.name, PollReminder.name)
-    starts = (ctx.tx.deliveries.find_first_planned(kinds, poll.id) for poll in recent)
-    latest = max((start for start in starts if start), default=since)
+    first_send_times = (ctx.tx.deliveries.find_first_planned(kinds, poll.id) for poll in recent_polls)
+    latest = max((sent_at for sent_at in first_send_times if sent_at), default=since)
     if latest <= since:
         return
     if ctx.in_chat:
@@ -108,8 +117,13 @@ def check_daily_limit(ctx: Context) -> None:
     raise Refusal("You can only send one poll per day by private message.", remedy=remedy)
 
 
-def _preview_poll(ctx: Context, poll: QuickPoll, where: Text | None, *, must_ask: bool = False) -> None:
-    """Words the question before a poll is posted. `where` says who will see it."""
+def _preview_poll(
+    ctx: Context, poll: QuickPoll, audience_note: Text | None, *, must_ask: bool = False
+) -> None:
+    """Prepares the question that Plenary may ask before it posts a poll, with a preview of the poll.
+
+    `audience_note` says who will see the poll. With `must_ask`, the sender always has to confirm.
+    """
     ask = ctx.confirm if must_ask else ctx.propose
     ask(
         ctx.l10n.words("Post this as a poll?")
@@ -122,6 +136,6 @@ def _preview_poll(ctx: Context, poll: QuickPoll, where: Text | None, *, must_ask
         ctx.muted("Names are hidden") if poll.anonymous else ctx.muted("Names are visible"),
         ctx.muted("Allow anyone to add options") if poll.allows_additions else None,
         ctx.muted("Voting closes {at}.", at=poll.closes_at),
-        where,
+        audience_note,
         yes=ctx.l10n.words("Post"),
     )

@@ -1,4 +1,4 @@
-"""Who may close, delete or reopen a quick poll, or remind people of it."""
+"""Checks who may close, delete or reopen a poll, or remind people of it."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from bot.ports import Transaction
 
 
 def may_end_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
-    """Its author and the secretaries can close or delete a poll."""
+    """Whether the member may close or delete a poll. Its author and the secretaries may."""
     return member.id == poll.asker_id or has_right(tx, member, Action.ADMINISTER)
 
 
 def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, language: str) -> None:
-    """Refuses unless the member may reopen a closed poll. Without a member: unless somebody may."""
+    """Refuses unless the member may reopen a closed poll. With None, it checks whether anybody could."""
     if member and not may_end_poll(tx, poll, member):
         author = tx.people.member(poll.asker_id).name
         raise Refusal("Only {person} or the secretariat can reopen this poll.", person=author)
@@ -31,7 +31,7 @@ def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, la
         )
 
 
-def may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
+def may_reopen_poll(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
     try:
         check_may_reopen(tx, poll, member, "")
     except Refusal:
@@ -39,8 +39,8 @@ def may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
     return True
 
 
-def sends_messages(tx: Transaction, poll: QuickPoll, author: Member) -> bool:
-    """Whether a poll may send private messages. Only a secretary can write to all members."""
+def may_send_poll_privately(tx: Transaction, poll: QuickPoll, author: Member) -> bool:
+    """Whether a poll may send private messages. It needs a group, and only a secretary can write to all."""
     if poll.group_id == tx.groups.plenary.id:
         return has_right(tx, author, Action.ADMINISTER)
     return poll.group_id is not None
@@ -51,13 +51,13 @@ def check_may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> None:
     if member.id != poll.asker_id:
         author = tx.people.member(poll.asker_id).name
         raise Refusal("Only {person} can send a reminder for this poll.", person=author)
-    if not sends_messages(tx, poll, member):
+    if not may_send_poll_privately(tx, poll, member):
         raise Refusal("This poll was not sent by private message, so you cannot send a reminder.")
     if tx.deliveries.find_first_planned([POLL_REMINDER_KIND], poll.id):
         raise Refusal("The reminder has already been sent.", remedy="You can only send this reminder once.")
 
 
-def may_remind(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
+def may_remind_of_poll(tx: Transaction, poll: QuickPoll, member: Member) -> bool:
     try:
         check_may_remind(tx, poll, member)
     except Refusal:

@@ -1,4 +1,9 @@
-"""Reads the question and the options in a poll's text, and says whether it could mean something else."""
+"""Splits a poll's text into question and options, and checks whether it could mean something else.
+
+In “Lunch? pizza, salad” the options follow the question, and in “Tea or coffee?” they are a part of it. The
+`Vocabulary` has a language's words and phrases by class, such as "or", or "yes or no" for the beginnings of
+yes-or-no questions. Its `mask_phrases` replaces the words of a class with None.
+"""
 
 from __future__ import annotations
 
@@ -13,40 +18,46 @@ from bot.domain.vocabulary import Vocabulary
 from bot.domain.votes.poll_lines import split_poll
 from bot.domain.votes.quick_polls import MAX_POLL_OPTIONS
 
-_MOST_WORDS = 3
-"""In an option that needs no preview."""
+_MAX_SHORT_OPTION_WORDS = 3
+"""A poll with a longer option needs a preview, unless that option is a date."""
 _SENTENCE_MARK = re.compile(r"[!?…¡¿\"“”«»]|[.:](?!\d)")
-_INVERTED = re.compile(r"\w+-(?:t-)?(?:tu|il|elle|on|nous|vous|ils|elles)\b", re.IGNORECASE)
-"""French asks with the verb first: « Venez-vous ? »."""
+"""Punctuation that suggests a sentence. A full stop or colon before a digit does not, as in “10:30”."""
+_FRENCH_INVERSION = re.compile(r"\w+-(?:t-)?(?:tu|il|elle|on|nous|vous|ils|elles)\b", re.IGNORECASE)
+"""Matches a French question that begins with its verb: « Venez-vous ? »."""
 
 
 def split_question(ctx: Context, text: str) -> tuple[str, tuple[str, ...]]:
-    """The question and its options. A remark after a yes-or-no question stays a part of the question."""
+    """Returns the question and its options. A remark after a yes-or-no question stays in the question."""
     vocabulary = ctx.l10n.vocabulary
     question, options = split_poll(text, vocabulary.words("or"))
     if not options or not is_yes_no_question(question, vocabulary):
         return question, options
-    listed = text.strip().removeprefix(question)
-    if not listed:
+    options_text = text.strip().removeprefix(question)
+    if not options_text:
+        # Nothing follows the question, so the options come from the question itself. That requires an “or”.
         return question, options if _has_or(question, vocabulary) else ()
-    if question.endswith("?") and _is_remark(ctx, listed, options):
+    if question.endswith("?") and _is_remark(ctx, options_text, options):
         return text.strip(), ()
     return question, options
 
 
 def is_unmistakable(ctx: Context, text: str) -> bool:
-    """Whether a text without quoted options has one of the forms that are posted without a preview."""
+    """Whether a text without quoted options is clear enough to be posted as a poll without a preview.
+
+    That is true of a yes-or-no question, of “A or B?”, and of a question with a list of short options. After
+    a yes-or-no question, these must be yes, no and perhaps maybe.
+    """
     vocabulary = ctx.l10n.vocabulary
-    asked, mark, listed = text.strip().partition("?")
-    if not mark:
+    question, question_mark, options_text = text.strip().partition("?")
+    if not question_mark:
         return False
-    is_yes_no = is_yes_no_question(asked, vocabulary)
+    is_yes_no = is_yes_no_question(question, vocabulary)
     _, options = split_question(ctx, text)
-    if not listed and not _has_or(asked, vocabulary):
+    if not options_text and not _has_or(question, vocabulary):
         return is_yes_no
-    if not listed:
-        return _is_a_or_b(ctx, asked.strip("¿ "), options)
-    if not _is_short_list(ctx, listed, options):
+    if not options_text:
+        return _is_a_or_b(ctx, question.strip("¿ "), options)
+    if not _is_short_list(ctx, options_text, options):
         return False
     return not is_yes_no or _are_yes_and_no(ctx, options)
 
@@ -54,40 +65,41 @@ def is_unmistakable(ctx: Context, text: str) -> bool:
 def is_yes_no_question(question: str, vocabulary: Vocabulary) -> bool:
     """Whether yes or no can answer the question: « on se voit lundi ? », but not « on se voit quand ? »."""
     words = split_normalised(question)
-    begins = _begins_with("yes or no", words, vocabulary) or bool(_INVERTED.match(question))
-    return begins and None not in vocabulary.mask_phrases("open question", words)
+    begins_as_yes_no = _begins_with("yes or no", words, vocabulary) or bool(_FRENCH_INVERSION.match(question))
+    return begins_as_yes_no and None not in vocabulary.mask_phrases("open question", words)
 
 
-def _begins_with(kind: str, words: Sequence[str], vocabulary: Vocabulary) -> bool:
-    return None in vocabulary.mask_phrases(kind, words)[:1]
+def _begins_with(phrase_class: str, words: Sequence[str], vocabulary: Vocabulary) -> bool:
+    """Whether the words begin with a phrase of this class of the vocabulary."""
+    return None in vocabulary.mask_phrases(phrase_class, words)[:1]
 
 
 def _has_or(question: str, vocabulary: Vocabulary) -> bool:
     return not vocabulary.words("or").isdisjoint(split_normalised(question))
 
 
-def _is_a_or_b(ctx: Context, asked: str, options: Sequence[str]) -> bool:
+def _is_a_or_b(ctx: Context, question: str, options: Sequence[str]) -> bool:
     """Whether two options are the whole question: “May or June”, but not “Will you come or stay at home”."""
-    if len(options) != 2 or not _is_short_list(ctx, asked, options):
+    if len(options) != 2 or not _is_short_list(ctx, question, options):
         return False
     words = split_normalised(options[0])
     begins_question = any(_begins_with(kind, words, ctx.l10n.vocabulary) for kind in ("asking", "yes or no"))
     return len(words) == 1 or not begins_question
 
 
-def _is_short_list(ctx: Context, listed: str, options: Sequence[str]) -> bool:
-    """Whether `listed` has nothing but short options, with commas, semicolons, bars or “or” between them."""
+def _is_short_list(ctx: Context, options_text: str, options: Sequence[str]) -> bool:
+    """Whether the text has only short options, with commas, semicolons, bars or “or” between them."""
     if not 2 <= len(options) <= MAX_POLL_OPTIONS:
         return False
-    ors = "|".join(map(re.escape, ctx.l10n.vocabulary.words("or")))
-    separator = rf"\s*(?:[,;|]|[,;]?\s+(?:{ors})\s)\s*"
-    is_plain = re.fullmatch(separator.join(map(re.escape, options)), listed.strip(), re.IGNORECASE)
+    or_pattern = "|".join(map(re.escape, ctx.l10n.vocabulary.words("or")))
+    separator = rf"\s*(?:[,;|]|[,;]?\s+(?:{or_pattern})\s)\s*"
+    is_plain = re.fullmatch(separator.join(map(re.escape, options)), options_text.strip(), re.IGNORECASE)
     return bool(is_plain) and all(_is_short(ctx, option) for option in options)
 
 
 def _is_short(ctx: Context, option: str) -> bool:
-    """A date is short, however many words it has."""
-    if len(option.split()) <= _MOST_WORDS and not _SENTENCE_MARK.search(option):
+    """Whether an option has few words and no sentence punctuation, or is a date of any length."""
+    if len(option.split()) <= _MAX_SHORT_OPTION_WORDS and not _SENTENCE_MARK.search(option):
         return True
     l10n = ctx.l10n
     dates, remark = find_dates_and_remark(
@@ -96,16 +108,19 @@ def _is_short(ctx: Context, option: str) -> bool:
     return bool(dates) and not remark
 
 
-def _is_remark(ctx: Context, listed: str, options: Sequence[str]) -> bool:
-    """Whether the words after a yes-or-no question are a sentence, which only its commas have split."""
-    is_laid_out = not listed.lstrip().startswith(options[0]) or re.search(r"[|\n]| / ", listed.strip())
-    if is_laid_out or ctx.is_word_for("choice", YES, options[0]) or len(options) > MAX_POLL_OPTIONS:
+def _is_remark(ctx: Context, options_text: str, options: Sequence[str]) -> bool:
+    """Whether the text after a yes-or-no question is a sentence that was split at its commas by mistake."""
+    # A list has a marker before its first option, or bars, line breaks or slashes between the options.
+    is_formatted_as_list = not options_text.lstrip().startswith(options[0]) or re.search(
+        r"[|\n]| / ", options_text.strip()
+    )
+    if is_formatted_as_list or ctx.is_word_for("choice", YES, options[0]) or len(options) > MAX_POLL_OPTIONS:
         return False
-    return listed.endswith("!") or not all(_is_short(ctx, option) for option in options)
+    return options_text.endswith("!") or not all(_is_short(ctx, option) for option in options)
 
 
 def _are_yes_and_no(ctx: Context, options: Sequence[str]) -> bool:
-    """Whether they are “Yes, No” or “Yes, No, Maybe”, in any language."""
+    """Whether the options are “Yes, No” or “Yes, No, Maybe”, in any language."""
     yes, no, *others = options
     if not (ctx.is_word_for("choice", YES, yes) and ctx.is_word_for("choice", NO, no)):
         return False

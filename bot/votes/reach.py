@@ -1,4 +1,8 @@
-"""Whom a vote reaches when it opens, for its previews."""
+"""Works out whom a vote reaches when it opens, for its previews.
+
+A `Reach` says who gets a private message and when, who only sees the vote in a channel, and who cannot be
+reached. `units` are the organisations, seats or people that may vote.
+"""
 
 from __future__ import annotations
 
@@ -18,21 +22,22 @@ from bot.notifications.reminder import Reminder
 from bot.ports import Transaction
 from bot.views import Text
 from bot.votes.cards.consensus_notices import ConsensusCallOpened
-from bot.votes.cards.drafts import find_close, opens_later
+from bot.votes.cards.drafts import calculate_draft_deadline, opens_later
 from bot.votes.group_notices import GroupVoteOpened
 from bot.votes.notifying import find_minutes_sender
 from bot.votes.opening import choose_meeting_id
-from bot.votes.reminders import VoteOpened, VoteReminder, list_sitting
+from bot.votes.reminders import VoteOpened, VoteReminder, list_session_attendees
 
 
 def render_draft_reach(
     ctx: Context, draft: Vote, units: Sequence[Unit], *, is_short: bool = False
 ) -> Text | None:
-    """Whom a draft would reach if it opened now; nothing if it waits for a meeting.
+    """Describes whom a draft would reach if it opened now.
 
-    A short preview says it only if somebody cannot be reached.
+    None if it waits for a meeting or its deadline has passed. With `is_short`, also None if everybody can be
+    reached.
     """
-    closes_at = find_close(ctx.tx, draft)
+    closes_at = calculate_draft_deadline(ctx.tx, draft)
     if opens_later(ctx.tx, draft) or closes_at <= ctx.now:
         return None
     vote = replace(draft, closes_at=closes_at, meeting_id=choose_meeting_id(ctx.tx, draft, draft.rule))
@@ -43,18 +48,19 @@ def render_draft_reach(
 
 
 def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = None) -> Reach:
-    """The requests to the voters and the notices to the rest of the group. `units` are those of a draft.
+    """Returns the combined reach of the requests to the voters and the notices to the rest of the group.
 
-    Voters get their request even if they are in a channel, and also if they open the vote themselves.
+    A draft has no stored voters yet, so its `units` must be given. Voters get their request even if they are
+    in a channel, or open the vote themselves.
     """
     tx = ctx.tx
-    asked = list_asked_member_ids(tx, vote, units)
-    others = list_group_member_ids(tx, vote.group_id) - asked
-    requests = _find_requests(ctx, vote, asked)
-    notices = _find_notices(ctx, vote, others)
+    voter_ids = list_asked_member_ids(tx, vote, units)
+    other_ids = list_group_member_ids(tx, vote.group_id) - voter_ids
+    requests = _find_request_reach(ctx, vote, voter_ids)
+    notices = _find_notice_reach(ctx, vote, other_ids)
     timely_notices = {reader: at for reader, at in notices.arrival_times.items() if at < vote.closes_at}
     arrivals = {**requests.arrival_times, **timely_notices}
-    without_message = (asked | others) - arrivals.keys()
+    without_message = (voter_ids | other_ids) - arrivals.keys()
     return replace(
         requests,
         channel_names=list_channel_names(tx, vote.group_id, ctx.member.id),
@@ -67,27 +73,27 @@ def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = Non
     )
 
 
-def _find_requests(ctx: Context, vote: Vote, asked: set[int]) -> Reach:
+def _find_request_reach(ctx: Context, vote: Vote, voter_ids: set[int]) -> Reach:
     is_consensus = vote.rule.kind is Kind.CONSENSUS
-    is_sent = is_consensus or _comes_at_opening(ctx.tx, VoteReminder)
+    is_sent = is_consensus or _is_sent_at_opening(ctx.tx, VoteReminder)
     return find_reach(
         ctx.tx,
         ConsensusCallOpened if is_consensus else VoteOpened,
-        asked if is_sent else (),
+        voter_ids if is_sent else (),
         vote.group_id,
         deadline=vote.closes_at,
         can_send_email=ctx.can_send_email,
         sender_id=find_minutes_sender(ctx.tx, vote),
-        awake=list_sitting(ctx.tx, vote.meeting_id),
+        awake=list_session_attendees(ctx.tx, vote.meeting_id),
     )
 
 
-def _find_notices(ctx: Context, vote: Vote, others: set[int]) -> Reach:
-    is_sent = vote.group_id != ctx.tx.groups.plenary.id and _comes_at_opening(ctx.tx, GroupVoteOpened)
+def _find_notice_reach(ctx: Context, vote: Vote, other_ids: set[int]) -> Reach:
+    is_sent = vote.group_id != ctx.tx.groups.plenary.id and _is_sent_at_opening(ctx.tx, GroupVoteOpened)
     return find_reach(
         ctx.tx,
         GroupVoteOpened,
-        others if is_sent else (),
+        other_ids if is_sent else (),
         vote.group_id,
         deadline=vote.closes_at + NEWS_LIFETIME,
         can_send_email=ctx.can_send_email,
@@ -95,5 +101,6 @@ def _find_notices(ctx: Context, vote: Vote, others: set[int]) -> Reach:
     )
 
 
-def _comes_at_opening(tx: Transaction, kind: type[Reminder]) -> bool:
+def _is_sent_at_opening(tx: Transaction, kind: type[Reminder]) -> bool:
+    """Whether a rule in the community file sends this kind of reminder when a vote opens."""
     return any(rule.about == kind.name and Milestone.OPENING in rule.at for rule in tx.community.prompts)

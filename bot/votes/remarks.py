@@ -1,4 +1,8 @@
-"""Steps that store and show a comment, reason or reply, from a command, a ballot or a thread."""
+"""Stores, changes and shows remarks: comments on a vote, reasons for a ballot, and replies to an update.
+
+A remark comes from a command, a ballot or a message in a chat thread. Its subject is the key of its vote or
+update, such as "vote:12". If it was written in a thread, its `RemarkOrigin` is that chat message.
+"""
 
 from __future__ import annotations
 
@@ -19,56 +23,63 @@ from bot.votes.cards.minutes_news import MinutesCommented
 from bot.votes.cards.notices import VoteQuestionUnclear
 from bot.votes.officers import list_certifiers
 
-_SUBJECTS: Mapping[str, Key] = {
+_SUBJECT_KINDS: Mapping[str, Key] = {
     Key.VOTE: Key.VOTE,
     Key.RESULT: Key.VOTE,
     Key.UPDATE: Key.UPDATE,
     Key.THREAD: Key.UPDATE,
 }
-"""What people discuss when they answer each kind of message."""
+"""Maps each kind of channel message to the kind of subject that a reply to it is about."""
 
 
-def find_who_may_comment(tx: Transaction, vote: Vote, member: Member) -> Target:
-    """Who may comment: the mover, voters and group members; for the global meeting, everybody."""
-    everybody = tx.groups.get(vote.group_id).kind is GroupKind.PLENARY
-    concerned = (
-        everybody
+def build_comment_target(tx: Transaction, vote: Vote, member: Member) -> Target:
+    """Returns the target for the permission check of a comment. It contains the member if they may comment.
+
+    The mover, the voters and the group's members may. In a vote of the plenary, everybody may.
+    """
+    is_plenary = tx.groups.get(vote.group_id).kind is GroupKind.PLENARY
+    is_concerned = (
+        is_plenary
         or member.id == vote.mover_id
         or vote.group_id in tx.memberships.list_group_ids(member.id)
         or tx.voters.find_unit_of(vote, member.id) is not None
     )
-    return Target(voters=frozenset({member.id}) if concerned else frozenset())
+    return Target(voters=frozenset({member.id}) if is_concerned else frozenset())
 
 
 def may_comment(ctx: Context, vote: Vote) -> bool:
-    return ctx.is_allowed(Action.COMMENT, find_who_may_comment(ctx.tx, vote, ctx.member))
+    return ctx.is_allowed(Action.COMMENT, build_comment_target(ctx.tx, vote, ctx.member))
 
 
-def authorise_rewording(ctx: Context, remark: Remark) -> None:
-    """Only its author may give a remark new words, and only while they could also write it now."""
+def authorise_remark_edit(ctx: Context, remark: Remark) -> None:
+    """Refuses unless the sender is the remark's author, and could also write it now."""
     ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
     if remark.vote_id is None:
         return
     vote = facts.read_vote(ctx.tx, remark.vote_id)
+    # `given` is the ballot that a reason explains, so this remark is a comment.
     if remark.given is None:
-        ctx.authorise(Action.COMMENT, find_who_may_comment(ctx.tx, vote, ctx.member))
+        ctx.authorise(Action.COMMENT, build_comment_target(ctx.tx, vote, ctx.member))
         return
-    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    is_voter = acting is not None and acting[0].id == remark.given.unit
+    unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    is_voter = unit_and_rank is not None and unit_and_rank[0].id == remark.given.unit
     ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if is_voter else frozenset()))
 
 
-def find_answered(ctx: Context) -> tuple[str, str]:
-    """The kind and the number of what is shown in the message that the typed words answer."""
+def find_replied_to_key(ctx: Context) -> tuple[str, str]:
+    """Returns the kind and the number of what is shown in the bot's message that the sender replies to.
+
+    Both are empty if there is no such message.
+    """
     request = ctx.request
     return split_key(ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else "")
 
 
-def find_discussed(ctx: Context) -> str:
-    """The key of the vote or update under which the typed words were written; empty if there is none."""
-    kind, number = find_answered(ctx)
-    if kind in _SUBJECTS:
-        return _SUBJECTS[kind].of(number)
+def find_discussed_subject(ctx: Context) -> str:
+    """Returns the key of the vote or update under which the sender has written, or "" if there is none."""
+    kind, number = find_replied_to_key(ctx)
+    if kind in _SUBJECT_KINDS:
+        return _SUBJECT_KINDS[kind].of(number)
     if kind == Key.REMARK:
         remark = ctx.tx.remarks.get(int(number))
     else:  # Teams can quote a member's message
@@ -78,11 +89,12 @@ def find_discussed(ctx: Context) -> str:
 
 
 def find_discussed_vote(ctx: Context) -> Vote | None:
-    kind, number = split_key(find_discussed(ctx))
+    kind, number = split_key(find_discussed_subject(ctx))
     return ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
 
 
-def find_place(ctx: Context) -> RemarkOrigin | None:
+def find_message_place(ctx: Context) -> RemarkOrigin | None:
+    """Returns the place of the chat message that the request comes from, or None."""
     return _locate(ctx, ctx.request.message)
 
 
@@ -92,47 +104,58 @@ def _locate(ctx: Context, message: str) -> RemarkOrigin | None:
 
 
 def find_place_under(ctx: Context, subject: str) -> RemarkOrigin | None:
-    """The typed message, if everybody can read it in a thread of this vote or update."""
-    return find_place(ctx) if find_discussed(ctx) == subject else None
+    """Returns the place of the sender's message if it is in a thread of this vote or update, or None.
+
+    Everybody in that thread can already read it.
+    """
+    return find_message_place(ctx) if find_discussed_subject(ctx) == subject else None
 
 
-def find_repeated(ctx: Context, earlier: Iterable[Remark], kind: RemarkKind, text: str) -> Remark | None:
-    """The remark with which the writer has just said the same."""
+def find_repeated_remark(
+    ctx: Context, earlier: Iterable[Remark], kind: RemarkKind, text: str
+) -> Remark | None:
+    """Returns the sender's recent, visible remark with the same kind and text, or None."""
     recent = (remark for remark in earlier if remark.is_visible and remark.at > ctx.now - DUPLICATE_WINDOW)
     return next((r for r in recent if (r.member_id, r.kind, r.text) == (ctx.member.id, kind, text)), None)
 
 
 def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark | None:
-    """Stores a comment and shows it under the vote's messages. An edited message changes its comment."""
+    """Stores a comment and shows it under the vote's messages. An edited message changes its comment.
+
+    Returns None if the platform has delivered the message twice.
+    """
     place = find_place_under(ctx, Key.VOTE.of(vote.id))
     if place and (existing := ctx.tx.remarks.find_by_message(place)):
         return reword_remark(ctx.tx, existing, text)
-    if place is None and (repeated := find_repeated(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text)):
+    if place is None and (repeated := find_repeated_remark(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text)):
         return repeated
     remark = ctx.tx.remarks.add(vote.id, kind, ctx.member.id, ctx.member.organisation_id, text, place)
     if remark is None:  # the platform delivered it twice
         return None
     publish_remark(ctx.tx, remark, "commented")
     if kind is RemarkKind.UNCLEAR:
-        concerned = {vote.mover_id, facts.find_opener_id(ctx.tx, vote)} - {ctx.member.id}
+        concerned_ids = {vote.mover_id, facts.find_opener_id(ctx.tx, vote)} - {ctx.member.id}
         key = join_key(VoteQuestionUnclear.name, remark.id)
-        VoteQuestionUnclear(vote.id, remark.id).send(ctx.tx, concerned, key=key)
+        VoteQuestionUnclear(vote.id, remark.id).send(ctx.tx, concerned_ids, key=key)
     elif find_minutes_of(ctx.tx, vote):
         secretaries = {member.id for member in list_certifiers(ctx.tx)} - {ctx.member.id}
         MinutesCommented(remark.id).send(ctx.tx, secretaries, key=join_key(MinutesCommented.name, remark.id))
     return remark
 
 
-def give_reason(tx: Transaction, vote: Vote, ballot: Ballot, member: Member, text: str) -> Remark:
-    """Stores the reason for a ballot; it replaces an earlier one."""
-    given = ReasonBallot(ballot.unit, ballot.rank, ballot.choice)
-    remark = tx.remarks.set_reason(vote.id, given, member.id, member.organisation_id, text)
+def store_ballot_reason(tx: Transaction, vote: Vote, ballot: Ballot, member: Member, text: str) -> Remark:
+    """Stores and shows the reason for a ballot. It replaces an earlier one."""
+    reason_ballot = ReasonBallot(ballot.unit, ballot.rank, ballot.choice)
+    remark = tx.remarks.set_reason(vote.id, reason_ballot, member.id, member.organisation_id, text)
     publish_remark(tx, remark, "reason-given")
     return remark
 
 
 def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:
-    """A withdrawn remark comes back with any words, a hidden one only with other words."""
+    """Replaces a remark's text.
+
+    A withdrawn remark becomes visible again with any text, and a hidden one only with a different text.
+    """
     if text == remark.markdown and (remark.hidden or remark.withdrawn_at is None):
         return remark
     tx.remarks.edit(remark.id, text)
@@ -140,7 +163,11 @@ def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:
 
 
 def withdraw_remark(tx: Transaction, remark: Remark, *, is_deleted: bool = False) -> Remark:
-    """`is_deleted` says that its chat message was deleted. Other withdrawals outlast an *Undo* of that."""
+    """Withdraws a remark.
+
+    `is_deleted` means that its chat message was deleted, which the author can undo. Any other withdrawal
+    stays in force after such an *Undo*.
+    """
     if remark.withdrawn_at is None:
         tx.remarks.withdraw(remark.id, is_deleted=is_deleted)
         return _log_change(tx, remark, "remark-withdrawn")
@@ -160,20 +187,21 @@ def hide_remark(tx: Transaction, remark: Remark, reason: str) -> Remark:
     return _log_change(tx, remark, "remark-hidden")
 
 
-def _log_change(tx: Transaction, remark: Remark, what: str) -> Remark:
-    _log_remark(tx, remark, what)
+def _log_change(tx: Transaction, remark: Remark, log_kind: str) -> Remark:
+    """Logs a change, and returns the remark as it is now stored."""
+    _log_remark(tx, remark, log_kind)
     return expect(tx.remarks.get(remark.id))
 
 
-def publish_remark(tx: Transaction, remark: Remark, what: str) -> None:
+def publish_remark(tx: Transaction, remark: Remark, log_kind: str) -> None:
     """Shows a remark under all messages of its subject, except in the conversation where it was written."""
-    said_in = remark.place.conversation_id if remark.place else None
+    origin_id = remark.place.conversation_id if remark.place else None
     for conversation in tx.slots.conversations_showing(remark.subject):
-        if conversation != said_in:
+        if conversation != origin_id:
             tx.slots.show(Key.REMARK.of(remark.id), conversation)
-    _log_remark(tx, remark, what)
+    _log_remark(tx, remark, log_kind)
 
 
-def _log_remark(tx: Transaction, remark: Remark, what: str) -> None:
+def _log_remark(tx: Transaction, remark: Remark, log_kind: str) -> None:
     """Logs the change without the text, which must be erasable."""
-    tx.log.append(what, remark.subject, {"remark": remark.id}, remark.member_id)
+    tx.log.append(log_kind, remark.subject, {"remark": remark.id}, remark.member_id)

@@ -1,4 +1,9 @@
-"""Asks people to vote: once when a vote opens, and then with reminders until they have voted."""
+"""Asks people to vote: once when a vote opens, and then with reminders until they have voted.
+
+Each request is about one unit: the organisation, seat or person that has one vote. A unit is “silent” until
+its delegate or alternate has voted. After that, `render_expired` turns the request into a view of the ballot,
+and later of the result.
+"""
 
 from __future__ import annotations
 
@@ -28,29 +33,34 @@ from bot.views import Actions, Card, Link, Style, Text, join_sentences
 from bot.votes.cards import endorsements, votes
 from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.notice_bases import VoteNotice, render_invited_vote, render_vote_state
-from bot.votes.cards.own_ballots import render_own_view, render_request, say_not_voted, say_voted
+from bot.votes.cards.own_ballots import (
+    describe_cast_ballot,
+    describe_not_voted,
+    render_own_view,
+    render_vote_request,
+)
 from bot.votes.cards.questions import (
     build_details_button,
+    describe_change_deadline,
+    describe_who_decides,
     name_question,
-    say_until_when_changeable,
-    say_who_decides,
 )
 from bot.votes.cards.result_bars import render_final_bars
-from bot.votes.cards.results import say_outcome
-from bot.votes.cards.rule_words import say_short_secrecy
-from bot.votes.cards.withdrawals import say_withdrawn
+from bot.votes.cards.results import describe_outcome
+from bot.votes.cards.rule_descriptions import describe_secrecy_briefly
+from bot.votes.cards.withdrawals import describe_withdrawn
 
-MOST_OPEN_VOTES = 1000
-"""Maximum number of open votes to check, those that close first."""
+MAX_OPEN_VOTES = 1000
+"""How many open votes are checked at most. Those that close first are taken."""
 
 
 class BallotRequest(VoteNotice):
-    """Asks somebody to vote, until somebody has voted for their organisation."""
+    """Asks the reader to vote, until their unit has voted."""
 
     timing = Timing.VOTE_REQUEST
 
     unit_id: str
-    """the organisation or person on the roll for whom the reader votes"""
+    """The organisation, seat or person for which the reader votes."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -59,23 +69,25 @@ class BallotRequest(VoteNotice):
         unit = facts.find_silent_unit(tx, vote, self.unit_id) if vote else None
         if vote is None or unit is None or not facts.is_asked_to_vote(tx, vote, unit, ctx.reader):
             return None
-        last = l10n.say("This is the last reminder.") if self._is_last(ctx, vote) else ()
-        secret = () if vote.rule.secrecy is Secrecy.OPEN else say_short_secrecy(vote.rule, l10n)
-        words = join_sentences(say_not_voted(vote, unit, l10n), last, secret)
-        return render_request(tx, vote, words, l10n, ctx.url)
+        last_reminder_note = (
+            l10n.say("This is the last reminder.") if self._is_last_reminder(ctx, vote) else ()
+        )
+        secrecy_note = () if vote.rule.secrecy is Secrecy.OPEN else describe_secrecy_briefly(vote.rule, l10n)
+        spans = join_sentences(describe_not_voted(vote, unit, l10n), last_reminder_note, secrecy_note)
+        return render_vote_request(tx, vote, spans, l10n, ctx.url)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return render_answered_request(ctx, self.vote_id, self.unit_id)
 
     def adapt_for_mail(self, ctx: RenderContext, card: Card) -> Card:
-        """The subject names the group, and only the answers are buttons."""
+        """Adds the group to the email's subject, and replaces the button for details with a link."""
         l10n = ctx.l10n
         vote = facts.read_vote(ctx.tx, self.vote_id)
         group = ctx.tx.groups.get(vote.group_id).title_in(l10n.language)
         details = build_details_button(vote, l10n)
         return l10n.card(
             l10n.words("{group}: {question}", group=group, question=card.title),
-            l10n.paragraph(*say_who_decides(ctx.tx, vote, l10n), style=Style.MUTED),
+            l10n.paragraph(*describe_who_decides(ctx.tx, vote, l10n), style=Style.MUTED),
             l10n.paragraph(card.title, style=Style.HEADING),
             *(part for part in card.body if not isinstance(part, Actions)),
             Actions(tuple(button for button in card.buttons if button != details)),
@@ -84,15 +96,15 @@ class BallotRequest(VoteNotice):
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
-        return list_in_session(tx, subject_id)
+        return list_vote_session_attendees(tx, subject_id)
 
     def _name_organisation(self, tx: Transaction) -> str:
-        """The organisation that is asked to vote; nothing if people vote for themselves."""
+        """Returns the name of the organisation that is asked to vote, or "" if people vote for themselves."""
         vote = tx.votes.get(self.vote_id)
         unit = tx.rolls.get_unit(vote.id, self.unit_id) if vote and not vote.rule.personal else None
         return unit.name if unit else ""
 
-    def _is_last(self, ctx: RenderContext, vote: Vote) -> bool:
+    def _is_last_reminder(self, ctx: RenderContext, vote: Vote) -> bool:
         """Whether the community's rules plan no later reminder for this reader."""
         if vote.opened_at is None or is_show_of_hands(ctx.tx, vote):
             return False
@@ -107,6 +119,8 @@ class BallotRequest(VoteNotice):
                 list_send_times(rule, deadline), deadline, zone, hours, rule.apart, BEGINNING_OF_TIME
             )
         ]
+        # `planned` has (time, key) pairs, so this compares the message's key with that of the latest
+        # reminder.
         return bool(planned) and ctx.key.startswith(max(planned)[1])
 
 
@@ -134,11 +148,11 @@ class VoteReminder(BallotRequest, Reminder):
     whom = "voters"
     has_start = True
     opening_kind = VoteOpened
-    to_do = ToDo.NOT_LISTED  # the list finds open votes without their messages
+    to_do = ToDo.NOT_LISTED  # the to-do list finds open votes without these messages
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        """The closing times of the open votes. A consensus call needs no ballots."""
+        """Yields the deadlines of the open votes, except consensus calls, which need no ballots."""
         for vote, deadline in list_vote_deadlines(tx):
             if vote.rule.kind is not Kind.CONSENSUS:
                 yield deadline
@@ -173,33 +187,38 @@ class VoteReminder(BallotRequest, Reminder):
 
 
 def list_vote_deadlines(tx: Transaction) -> Iterator[tuple[Vote, Deadline]]:
-    """The open votes, each with the time from its opening to its close."""
-    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MOST_OPEN_VOTES):
+    """Yields each open vote with the period from its opening to its deadline."""
+    for vote in tx.votes.list_in_state(states=(VoteState.OPEN,), limit=MAX_OPEN_VOTES):
         if vote.opened_at and vote.closes_at > tx.now:
             yield vote, Deadline(vote.id, vote.opened_at, vote.closes_at)
 
 
 def find_last_extension(tx: Transaction, vote: Vote) -> datetime:
-    """The last time the close was postponed. The voters were told then, so earlier prompts are obsolete."""
+    """Returns when the deadline was last extended, or a time long ago if it never was.
+
+    The voters got a message then, so earlier reminders are obsolete.
+    """
     return max((step.at for step in facts.list_extensions(tx, vote)), default=BEGINNING_OF_TIME)
 
 
-def list_in_session(tx: Transaction, vote_id: int) -> Collection[int]:
-    """The people who take part in a session of the vote's meeting now."""
+def list_vote_session_attendees(tx: Transaction, vote_id: int) -> Collection[int]:
+    """Returns the ids of the attendees of the vote's meeting, if one of its sessions is running now."""
     vote = tx.votes.get(vote_id)
-    return list_sitting(tx, vote.meeting_id if vote else None)
+    return list_session_attendees(tx, vote.meeting_id if vote else None)
 
 
-def list_sitting(tx: Transaction, meeting_id: int | None) -> Collection[int]:
-    """The people who take part in a session of this meeting now."""
+def list_session_attendees(tx: Transaction, meeting_id: int | None) -> Collection[int]:
+    """Returns the ids of the meeting's attendees, if one of its sessions is running now."""
     if meeting_id is None:
         return ()
-    is_sitting = any(session.is_open_for_check_in(tx.now) for session in tx.sessions.of_meeting(meeting_id))
-    return list_attendees(tx, read_meeting(tx, meeting_id)) if is_sitting else ()
+    is_in_session = any(
+        session.is_open_for_check_in(tx.now) for session in tx.sessions.of_meeting(meeting_id)
+    )
+    return list_attendees(tx, read_meeting(tx, meeting_id)) if is_in_session else ()
 
 
 def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> Card | None:
-    """What a request says once its reader is not asked any more: the ballot, and later the result."""
+    """Returns what a request shows once its reader is no longer asked: the ballot, and later the result."""
     tx = ctx.tx
     l10n = ctx.l10n
     vote = tx.votes.get(vote_id)
@@ -207,7 +226,7 @@ def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> C
     if vote is None or unit is None:
         return render_vote_state(ctx, vote_id)
     if vote.state in COUNTED_STATES:
-        return _render_counted(tx, vote, unit, l10n)
+        return _render_result(tx, vote, unit, l10n)
     if vote.state is not VoteState.OPEN:
         return votes.render_vote(tx, vote, l10n, ctx.url)
     if all(voter_id != ctx.reader.id for voter_id, _ in tx.voters.of_unit(vote, unit.id)):
@@ -215,20 +234,22 @@ def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> C
     ballot = facts.find_counting_ballot(tx, vote, unit)
     if ballot is None:
         return render_own_view(tx, vote, unit, ctx.reader, l10n, ctx.url)
-    until = say_until_when_changeable(vote, l10n)
-    words = join_sentences(
-        say_voted(tx, vote, unit, ballot, ctx.reader, l10n), say_withdrawn(tx, vote, l10n), until
+    changeable_until = describe_change_deadline(vote, l10n)
+    spans = join_sentences(
+        describe_cast_ballot(tx, vote, unit, ballot, ctx.reader, l10n),
+        describe_withdrawn(tx, vote, l10n),
+        changeable_until,
     )
-    change = l10n.button("Change", "change", format_stamped_number(vote))
-    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), change)
+    change_button = l10n.button("Change", "change", format_stamped_number(vote))
+    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*spans), change_button)
 
 
-def _render_counted(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) -> Card:
+def _render_result(tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer) -> Card:
     ballot = facts.find_counting_ballot(tx, vote, unit) if vote.rule.secrecy is Secrecy.OPEN else None
     choice = name_choice(vote.rule, ballot.choice, l10n) if ballot else ""
-    own = l10n.say("Your vote: {choice}.", choice=choice) if choice else ()
-    outcome = endorsements.say_endorsed(tx, vote, l10n) or say_outcome(tx, vote, l10n)
-    words = join_sentences(outcome, own)
+    own_choice = l10n.say("Your vote: {choice}.", choice=choice) if choice else ()
+    outcome = endorsements.describe_passed_endorsement(tx, vote, l10n) or describe_outcome(tx, vote, l10n)
+    spans = join_sentences(outcome, own_choice)
     details = build_details_button(vote, l10n)
     bars = render_final_bars(tx, vote, l10n)
-    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*words), *bars, details)
+    return l10n.card(name_question(vote.rule, l10n), l10n.paragraph(*spans), *bars, details)

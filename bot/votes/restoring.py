@@ -1,4 +1,8 @@
-"""What happens to votes and messages after a restored backup."""
+"""Protects votes and messages after a backup is restored.
+
+Everything since the backup is missing: ballots may be lost, and messages that look unsent may have been sent.
+Each restore begins a new `Epoch`, a numbered period in the life of the database.
+"""
 
 from __future__ import annotations
 
@@ -17,51 +21,69 @@ from bot.votes.cards.officers import VoteSuspended
 from bot.votes.notifying import ask_officers
 from bot.votes.officers import list_openers
 
-GRACE = timedelta(days=1)
+OVERDUE_TIMER_DELAY = timedelta(days=1)
 """Overdue timers wait this long, so that people can check first."""
-EVERY = 10_000
-COPY_FOUND = "copy-found"
-"""Log entry: the database was replaced by an older copy, and what is missing."""
+ALL_VOTES_LIMIT = 10_000
+"""A limit for queries that is meant to include every open vote."""
+COPY_FOUND_LOG_KIND = "copy-found"
+"""The log entry which says that the database was replaced by an older copy, and what is missing."""
 
 
 @dataclass(frozen=True, slots=True)
-class Restored:
+class RestoreSummary:
     epoch: Epoch
     suspended: tuple[int, ...]
-    """votes that are paused until somebody decides"""
+    """The ids of the votes that are paused until an officer decides how to continue."""
     held_back: int
-    """number of prompts that are not sent, because they may have been sent before"""
+    """The number of private messages that are not sent, because they may have been sent before."""
 
 
-def begin_epoch(tx: Transaction) -> Restored:
+def begin_epoch(tx: Transaction) -> RestoreSummary:
     """Prepares a restored backup for use without guessing what happened since.
 
     Open votes are suspended, because ballots may be missing. Overdue timers wait for a day. Messages are
     looked up before they are posted again. Overdue prompts are listed instead of sent.
     """
     epoch = tx.epochs.begin()
-    tx.timers.postpone_due(tx.now + GRACE)
+    tx.timers.postpone_due(tx.now + OVERDUE_TIMER_DELAY)
     tx.slots.resend_after_restore()
     held_back = tx.deliveries.park_possibly_sent()
-    opened = tx.votes.list_in_state(states=(VoteState.OPEN,), limit=EVERY)
-    for vote in opened:
+    open_votes = tx.votes.list_in_state(states=(VoteState.OPEN,), limit=ALL_VOTES_LIMIT)
+    for vote in open_votes:
         _suspend(tx, vote, epoch)
     replan_prompts(tx)  # the planning timer must not be postponed with the others
-    made_at = epoch.backed_up_at.isoformat() if epoch.backed_up_at else ""
-    tx.log.append("database-restored", "database", {"epoch": epoch.number, "backup": made_at})
-    return Restored(epoch, tuple(vote.id for vote in opened), held_back)
+    backup_time = epoch.backed_up_at.isoformat() if epoch.backed_up_at else ""
+    tx.log.append("database-restored", "database", {"epoch": epoch.number, "backup": backup_time})
+    return RestoreSummary(epoch, tuple(vote.id for vote in open_votes), held_back)
 
 
-def adopt_copy(tx: Transaction, before: HighWaterMark, given: Mapping[str, int]) -> Restored | None:
-    """Treats an older copy like a restored backup. Returns None if another replica has already done this."""
-    copied = tx.epochs.read_high_water_mark()
-    if copied.life_id != before.life_id or copied.last_entry_at is None or before.last_entry_at is None:
+def adopt_older_copy(
+    tx: Transaction, high_water: HighWaterMark, highest_ids: Mapping[str, int]
+) -> RestoreSummary | None:
+    """Treats an older copy of the database like a restored backup.
+
+    `high_water` is how far the database had come before it was replaced. `highest_ids` has the highest id
+    that each table has ever used, and numbering continues after it. Returns None if another replica has
+    already done this.
+    """
+    copy_progress = tx.epochs.read_high_water_mark()
+    # `life_id` is the same in all copies of a database, and changes with each restore.
+    if (
+        copy_progress.life_id != high_water.life_id
+        or copy_progress.last_entry_at is None
+        or high_water.last_entry_at is None
+    ):
         return None
-    tx.epochs.skip_ids(given)
-    tx.epochs.mark_as_backup(copied.last_entry_at)
+    tx.epochs.skip_ids(highest_ids)
+    tx.epochs.mark_as_backup(copy_progress.last_entry_at)
     restored = begin_epoch(tx)
-    missing = {"missing": before.entry_count - copied.entry_count, "until": before.last_entry_at.isoformat()}
-    tx.log.append(COPY_FOUND, "database", {"since": copied.last_entry_at.isoformat(), **missing})
+    missing = {
+        "missing": high_water.entry_count - copy_progress.entry_count,
+        "until": high_water.last_entry_at.isoformat(),
+    }
+    tx.log.append(
+        COPY_FOUND_LOG_KIND, "database", {"since": copy_progress.last_entry_at.isoformat(), **missing}
+    )
     return restored
 
 

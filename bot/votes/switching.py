@@ -1,4 +1,8 @@
-"""Switches a vote that has not opened to the latest version of its output or mandate."""
+"""Switches an endorsement vote that has not opened to the latest version of its output or mandate.
+
+The version to endorse is the vote's subject, such as "output:3:2". Switching also changes the version's
+number in the question, and in the title of the vote's agenda item.
+"""
 
 from __future__ import annotations
 
@@ -19,33 +23,33 @@ from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.votes.cards.endorsements import (
     build_version_pattern,
-    list_own_questions,
+    format_endorsement_question,
+    list_generated_questions,
     name_subject,
-    write_endorsement_question,
 )
-from bot.votes.endorsements import find_moot, find_waiting_file, is_handed_in
+from bot.votes.endorsements import find_pending_file_refusal, find_redundant_vote_refusal, has_draft_on_agenda
 
 
 def find_switch_obstacle(tx: Transaction, actor: Actor, vote: Vote) -> Refusal | None:
-    """Why somebody cannot switch a vote to the newer version now."""
-    return find_content_obstacle(tx, vote) or _find_closed_agenda(tx, actor, vote)
+    """Returns the reason why the actor cannot switch a vote to the newer version now, or None."""
+    return find_content_obstacle(tx, vote) or _find_closed_agenda_refusal(tx, actor, vote)
 
 
 def find_content_obstacle(tx: Transaction, vote: Vote) -> Refusal | None:
-    """Why not even the secretariat can switch it."""
+    """Returns the reason why nobody can switch the vote, not even the secretariat, or None."""
     newer = expect(find_newer_version(tx, vote))
     if tx.vote_history.find_original_id(vote.id) is not None:
         return Refusal(
             "Vote {number} is a rerun of an earlier vote, so its text cannot be changed.", number=vote.id
         )
-    if is_handed_in(tx, newer):
+    if has_draft_on_agenda(tx, newer):
         return Refusal(
             "The agenda already includes a separate vote on version {version}.", version=newer.version
         ).offer("Agenda", "agenda")
-    return find_moot(tx, newer, withdraws=False) or find_waiting_file(tx, newer)
+    return find_redundant_vote_refusal(tx, newer, withdraws=False) or find_pending_file_refusal(tx, newer)
 
 
-def _find_closed_agenda(tx: Transaction, actor: Actor, vote: Vote) -> Refusal | None:
+def _find_closed_agenda_refusal(tx: Transaction, actor: Actor, vote: Vote) -> Refusal | None:
     if is_allowed(actor, Action.ADMINISTER) or not is_on_closed_agenda(tx, vote):
         return None
     names = ", ".join(member.name for member in tx.people.list_with_role("secretary"))
@@ -56,7 +60,7 @@ def _find_closed_agenda(tx: Transaction, actor: Actor, vote: Vote) -> Refusal | 
 
 
 def switch_rule(tx: Transaction, rule: Rule, newer: EndorsementSubject, localizers: Localizers) -> Rule:
-    """The rule about another version. Its question names that version in every language."""
+    """Returns the rule with `newer` as its subject, and in every translation of its question."""
     older = EndorsementSubject.parse(rule.subject)
     question: Names = tuple(
         (language, _switch_question(tx, text, older, newer, localizers(language)))
@@ -66,7 +70,11 @@ def switch_rule(tx: Transaction, rule: Rule, newer: EndorsementSubject, localize
 
 
 def switch_item_title(tx: Transaction, vote: Vote, newer: EndorsementSubject, localizers: Localizers) -> None:
-    """An item has a title of its own if somebody has renamed it. Its language is unknown."""
+    """Changes the version in the title of the vote's agenda item.
+
+    An item has a title of its own only if it was renamed. The title's language is unknown, so each one is
+    tried.
+    """
     item = find_vote_item(tx.agenda.of_meeting(vote.meeting_id), vote) if vote.meeting_id else None
     if item is None or not item.title:
         return
@@ -81,13 +89,18 @@ def switch_item_title(tx: Transaction, vote: Vote, newer: EndorsementSubject, lo
 def _switch_question(
     tx: Transaction, text: str, older: EndorsementSubject, newer: EndorsementSubject, l10n: Localizer
 ) -> str:
-    """A question that somebody has typed keeps its words, because it can contain conditions."""
-    if text in list_own_questions(tx, older, l10n):
-        return write_endorsement_question(tx, newer, l10n)
-    words, link = split_link(text)
+    """Returns the question with the newer version in place of the older.
+
+    Plenary's own question is worded again. In a typed one, only the version's number and link change, because
+    it can contain conditions.
+    """
+    if text in list_generated_questions(tx, older, l10n):
+        return format_endorsement_question(tx, newer, l10n)
+    question, link = split_link(text)
     title = re.escape(name_subject(tx, older, l10n))
-    mentions = re.compile(f"{title}|{build_version_pattern(older.version, l10n)}", re.IGNORECASE)
-    switched = mentions.sub(lambda match: _renumber(match, newer.version), words)
+    # The document's title is matched too, so that a version number inside it is skipped.
+    mention_pattern = re.compile(f"{title}|{build_version_pattern(older.version, l10n)}", re.IGNORECASE)
+    switched = mention_pattern.sub(lambda match: _renumber(match, newer.version), question)
     if link and older.kind is SubjectKind.OUTPUT:
         output = expect(tx.outputs.get(int(older.key)))
         link = output.version(newer.version).url if link == output.version(older.version).url else link
@@ -95,5 +108,5 @@ def _switch_question(
 
 
 def _renumber(match: re.Match[str], version: int) -> str:
-    """A number within the title is not the version."""
+    """Replaces the number in a match such as “version 2”. A match of the document's title stays as it is."""
     return f"{match['word']}{version}" if match["word"] else match[0]

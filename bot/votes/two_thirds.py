@@ -1,4 +1,4 @@
-"""The box with which a club's vote on yes or no needs two thirds."""
+"""The checkbox with which a club's yes-or-no vote requires a two-thirds majority."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote
 from bot.ports import Transaction
 
-TWO_THIRDS = Param(
+TWO_THIRDS_PARAM = Param(
     "two_thirds",
     Takes.FLAG,
     "Two-thirds majority required",
@@ -21,29 +21,32 @@ TWO_THIRDS = Param(
     keyword="--two-thirds",
     is_rare=True,
 )
-_SHARE = Share(Fraction(2, 3), at_least=True)
+_TWO_THIRDS_SHARE = Share(Fraction(2, 3), at_least=True)
 
 
-@blame_parameter(TWO_THIRDS.name)
-def raise_threshold(ctx: Context, rule: Rule) -> Rule:
-    """Rules that need more than two thirds stay as they are."""
-    if not ctx.text(TWO_THIRDS.name):
+@blame_parameter(TWO_THIRDS_PARAM.name)
+def apply_two_thirds(ctx: Context, rule: Rule) -> Rule:
+    """Returns the rule with a threshold of two thirds if the box is ticked. A higher threshold stays."""
+    if not ctx.text(TWO_THIRDS_PARAM.name):
         return rule
     if not ctx.tx.community.is_club:
         raise Refusal("This feature is not available in this community.")
     if rule.kind is not Kind.MOTION:
         raise Refusal("A two-thirds majority can only be required for a yes/no vote.")
-    if rule.threshold.share.of >= _SHARE.of:
+    if rule.threshold.share.of >= _TWO_THIRDS_SHARE.of:
         return rule
-    return replace(rule, threshold=replace(rule.threshold, share=_SHARE), tie_break=False)
+    return replace(rule, threshold=replace(rule.threshold, share=_TWO_THIRDS_SHARE), tie_break=False)
 
 
-def write_box(rule: Rule, profile: Profile | None) -> str:
-    """The value of the box for a vote with this rule."""
-    is_raised = profile is not None and rule.threshold.share == _SHARE != profile.threshold.share
-    return TWO_THIRDS.name if is_raised else ""
+def format_two_thirds_value(rule: Rule, profile: Profile | None) -> str:
+    """Returns the checkbox's value: ticked if the rule needs two thirds and its profile does not."""
+    is_raised = profile is not None and rule.threshold.share == _TWO_THIRDS_SHARE != profile.threshold.share
+    return TWO_THIRDS_PARAM.name if is_raised else ""
 
 
 def needs_two_thirds(tx: Transaction, vote: Vote) -> bool:
-    """Whether a club's vote must say so, because its members expect a simple majority."""
-    return vote.rule.threshold.share == _SHARE and tx.community.is_club
+    """Whether this is a club's vote that needs two thirds.
+
+    Its messages must say so, because a club's members expect a simple majority.
+    """
+    return vote.rule.threshold.share == _TWO_THIRDS_SHARE and tx.community.is_club

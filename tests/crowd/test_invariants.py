@@ -203,7 +203,7 @@ def cut_text_of_form(patch: pytest.MonkeyPatch) -> None:
 
 
 def carry_no_deadline(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(motions, "_carry_question", partial(motions._carry_question, closes=""))
+    patch.setattr(motions, "_build_question_args", partial(motions._build_question_args, closes=""))
 
 
 def forget_files_of_draft(patch: pytest.MonkeyPatch) -> None:
@@ -284,7 +284,7 @@ def show_no_hours(patch: pytest.MonkeyPatch) -> None:
 
 
 def show_no_turnout(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(results, "say_turnout", lambda *_: [])
+    patch.setattr(results, "describe_turnout_sentences", lambda *_: [])
 
 
 def plan_no_prompt(patch: pytest.MonkeyPatch) -> None:

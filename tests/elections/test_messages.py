@@ -8,7 +8,7 @@ from bot.domain.expecting import expect
 from bot.ports import Transaction
 from bot.requests import split_command
 from bot.views import plain
-from bot.votes.cards.rule_words import say_rule
+from bot.votes.cards.rule_descriptions import describe_rule
 from tests.elections.electing import Founded, Harbour, read_edits, send_editable
 from tests.meetings.noting import read
 from tests.rigs.office import WORDS, add_person, as_card
@@ -95,7 +95,7 @@ def test_the_rule_for_one_seat_is_in_the_singular(harbour: Harbour) -> None:
     harbour.later(days=91)
     (vote,) = harbour.votes(1)
 
-    assert "1 candidate is elected by" in plain(say_rule(vote.rule, 3, WORDS("en")))
+    assert "1 candidate is elected by" in plain(describe_rule(vote.rule, 3, WORDS("en")))
 
 
 @pytest.mark.parametrize(

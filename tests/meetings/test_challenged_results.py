@@ -7,7 +7,7 @@ from datetime import timedelta
 from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards.results import name_badge
+from bot.votes.cards.results import name_result_badge
 from tests.meetings.noting import HeldMeeting
 from tests.rigs.office import WORDS
 from tests.rigs.room import words
@@ -47,7 +47,7 @@ def test_people_who_did_not_vote_hear_that_a_challenge_has_cancelled_the_result(
 
 
 def read_badge(tx: Transaction) -> str:
-    return plain(name_badge(tx, read_vote(tx, 1), WORDS("en")))
+    return plain(name_result_badge(tx, read_vote(tx, 1), WORDS("en")))
 
 
 def test_the_badge_says_challenged_until_the_challenge_is_rejected(held: HeldMeeting) -> None:

@@ -18,7 +18,7 @@ from bot.facts.votes import read_vote
 from bot.people.enrolment import enrol
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
-from bot.votes.cards.channel_message import render_notice
+from bot.votes.cards.channel_message import render_channel_message
 from tests.crowd.screens import read_view
 from tests.rigs.makers import FILE, PEOPLE, Makers
 from tests.rigs.office import WORDS, read_untouched
@@ -67,7 +67,7 @@ def count_votes(club: Makers) -> int:
 
 
 def read_ballot(club: Makers) -> str:
-    return repr(club.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), "")))
+    return repr(club.do(lambda tx: render_channel_message(tx, read_vote(tx, 1), WORDS("en"), "")))
 
 
 def prepare_vote(club: Makers, rules: str = "plenary-motion") -> None:

@@ -18,7 +18,7 @@ from bot.minutes.content import read_content
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Card, Choice, Form
-from bot.votes.cards.channel_message import render_announcement, render_notice
+from bot.votes.cards.channel_message import render_announcement, render_channel_message
 from tests.crowd.screens import read_view
 from tests.rigs.makers import FILE, Makers
 from tests.rigs.office import WORDS, read_untouched
@@ -239,7 +239,7 @@ def test_the_vote_waits_for_its_notice_and_the_result_names_the_entered_ballots(
     club.later(minutes=1)
     assert read(club).state is VoteState.OPEN
     assert "until everyone has" not in read_view(
-        club.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), ""))
+        club.do(lambda tx: render_channel_message(tx, read_vote(tx, 1), WORDS("en"), ""))
     )
 
     assert "closes in one minute" in club.does("Sam", CLOSE)
@@ -249,7 +249,7 @@ def test_the_vote_waits_for_its_notice_and_the_result_names_the_entered_ballots(
     vote = read(club)
     assert vote.result is Result.PASSED
     texts = [
-        read_view(club.do(lambda tx: render_notice(tx, vote, WORDS("en"), ""))),
+        read_view(club.do(lambda tx: render_channel_message(tx, vote, WORDS("en"), ""))),
         read_view(club.do(lambda tx: render_announcement(tx, vote, WORDS("en"), ""))),
         club.reads("Eli", "result 1"),
     ]

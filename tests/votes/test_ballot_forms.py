@@ -15,7 +15,7 @@ from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Fields, Text, plain
-from bot.votes.cards.ballot_forms import LOOK, Filled, build_confirmation_form
+from bot.votes.cards.ballot_forms import PREVIEW_FIELD, FilledBallot, build_confirmation_form
 from tests.rigs.office import WORDS, Office, as_form
 from tests.votes.voters import list_choices
 
@@ -79,7 +79,7 @@ def test_equal_places_and_gaps_are_an_order(office: Office, ranking: int) -> Non
 def test_a_ranking_can_be_looked_at_in_words_and_is_cast_by_the_form_that_shows_it(
     office: Office, ranking: int
 ) -> None:
-    fields = {f"vote{ranking}#a": "", f"vote{ranking}#b": "3", f"vote{ranking}#c": "1", LOOK: "1"}
+    fields = {f"vote{ranking}#a": "", f"vote{ranking}#b": "3", f"vote{ranking}#c": "1", PREVIEW_FIELD: "1"}
 
     office.fills("lead", "cast", fields)
     shown = as_form(office.asks("lead", "cast", office.last.args).view)
@@ -98,14 +98,16 @@ def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, 
     for kind, warns in ((Kind.IRV, False), (Kind.STV_SCOTTISH, True)):
         counted = replace(vote, rule=replace(vote.rule, kind=kind))
         form = build_confirmation_form(
-            [Filled(counted, Unit("o1", "Nile Aid"), "a>b=c", "")], {}, WORDS("en")
+            [FilledBallot(counted, Unit("o1", "Nile Aid"), "a>b=c", "")], {}, WORDS("en")
         )
         said = " ".join(plain(part.spans) for part in form.intro if isinstance(part, Text))
         assert ("You gave Nairobi, Panama the same rank." in said) is warns
 
 
 def test_a_look_at_no_ranking_is_refused(office: Office, ranking: int) -> None:
-    assert "You have not chosen anything" in office.fills("lead", "cast", {f"vote{ranking}#a": "", LOOK: "1"})
+    assert "You have not chosen anything" in office.fills(
+        "lead", "cast", {f"vote{ranking}#a": "", PREVIEW_FIELD: "1"}
+    )
     assert not list_choices(office, ranking)
 
 

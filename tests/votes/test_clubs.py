@@ -16,7 +16,7 @@ from bot.facts.agenda import was_on_agenda
 from bot.facts.routine import find_vote_item
 from bot.facts.votes import read_vote
 from bot.people.founding import load_community
-from bot.votes.cards.channel_message import render_notice
+from bot.votes.cards.channel_message import render_channel_message
 from tests.people.club_life import list_lines
 from tests.rigs.club import Club
 from tests.rigs.office import WORDS, Office
@@ -157,7 +157,9 @@ def test_the_message_and_the_request_say_who_decides_and_until_when(club: Office
     club.open_motion("Sam", "plenary “Buy a bandsaw?” as plenary-secret-motion")
     vote_yes(club, "Ana", "Ben")
 
-    _, facts, *buttons = list_lines(club.do(lambda tx: render_notice(tx, read_vote(tx, 1), WORDS("en"), "")))
+    _, facts, *buttons = list_lines(
+        club.do(lambda tx: render_channel_message(tx, read_vote(tx, 1), WORDS("en"), ""))
+    )
     request = club.says("Cleo", "own 1")
 
     assert facts.startswith("All 5 members can vote (secret vote) · 2 of 5 have voted · open until ")

@@ -98,7 +98,7 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
     with Racing(tmp_path, url=database_url) as racing:
         running.begin(racing)
         _, closes = racing.vote(1)
-        refuse = extending._refuse_close
+        refuse = extending._check_new_deadline
         waited = threading.Event()
 
         def slowly(*arguments: object) -> None:
@@ -108,7 +108,7 @@ def test_a_close_that_waits_for_an_extension_finds_the_vote_open(
                 time.sleep(0.01)
             waited.set()
 
-        monkeypatch.setattr(extending, "_refuse_close", slowly)
+        monkeypatch.setattr(extending, "_check_new_deadline", slowly)
         racing.now = closes - timedelta(seconds=1)
 
         assert racing.race(1, 0)

@@ -25,7 +25,7 @@ from bot.facts import endorsements
 from bot.facts import votes as facts
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.results import describe_outcome
 from tests.rigs.office import WORDS, Office
 from tests.rigs.timely import Timely
 from tests.store import scene
@@ -179,7 +179,7 @@ def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
         monkeypatch.delattr(f"store.{slow}")
     vote = replace(timely.do(lambda tx: facts.read_vote(tx, 1)), meeting_id=1)
 
-    lines = {timely.do(lambda tx: plain(say_outcome(tx, vote, WORDS("en")))) for _ in range(3)}
+    lines = {timely.do(lambda tx: plain(describe_outcome(tx, vote, WORDS("en")))) for _ in range(3)}
 
     assert lines == {"Passed. 1 for, 0 against, 0 abstained."}
     assert spy.call_count <= 1

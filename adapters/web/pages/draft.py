@@ -18,12 +18,17 @@ from bot.ports import Transaction
 from bot.views import Element, Spans, Style, Text
 from bot.votes import drafting
 from bot.votes.cards import backgrounds, drafts, questions
-from bot.votes.cards.ballots import name_with_letter
+from bot.votes.cards.ballots import name_option_with_letter
 from bot.votes.cards.endorsements import render_subject
-from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy, say_straw
-from bot.votes.cards.version_files import warn_of_public_file
-from bot.votes.lookup import can_be_handed_in, has_right, may_change
-from bot.votes.missing_file import warn_of_missing_file
+from bot.votes.cards.rule_descriptions import (
+    describe_effect,
+    describe_rule,
+    describe_secrecy,
+    describe_straw_poll,
+)
+from bot.votes.cards.version_files import render_public_file_warning
+from bot.votes.lookup import can_be_added_to_agenda, has_vote_right, may_change_draft
+from bot.votes.missing_file import render_missing_file_warning
 from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
 
 
@@ -43,41 +48,43 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     l10n = visit.l10n
     reader = visit.find_asker(tx)
     profile = tx.community.find_profile(vote.rule.profile)
-    if profile is None or not may_change(tx, reader, vote):
+    if profile is None or not may_change_draft(tx, reader, vote):
         return None
     units = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
-    opens = has_right(reader, OPEN_ACTION_BY_BODY, vote)
+    opens = has_vote_right(reader, OPEN_ACTION_BY_BODY, vote)
     obstacle = find_opening_obstacle(tx, vote) if opens else None
     why_not = l10n.explain(obstacle) if obstacle else None
     is_public = site.board == "public"
-    missing_file = warn_of_missing_file(tx, reader, vote, l10n, has_public_board=is_public)
+    missing_file = render_missing_file_warning(tx, reader, vote, l10n, has_public_board=is_public)
     remarks = (
         *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), l10n),
-        *drafts.render_left_off(tx, vote, l10n),
-        *(warn_of_public_file(tx, vote, l10n) if is_public else ()),
+        *drafts.render_inactive_organisations(tx, vote, l10n),
+        *(render_public_file_warning(tx, vote, l10n) if is_public else ()),
     )
     return {
         "number": vote.id,
-        "heading": drafting.name_draft(tx, vote, l10n),
+        "heading": drafting.format_draft_title(tx, vote, l10n),
         "group": group.title_in(l10n.language),
-        "question": questions.say_question(vote.rule, l10n),
+        "question": questions.describe_question(vote.rule, l10n),
         "about": (
             *render_subject(tx, vote, l10n, HERE),
             *(missing_file if visit.stores_files else ()),
-            *backgrounds.render_whole(tx, vote, l10n, HERE),
+            *backgrounds.render_full_background(tx, vote, l10n, HERE),
         ),
         "until": _describe_window(tx, vote, profile, visit),
-        "options": [name_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options],
-        "means": next(iter(say_straw(vote.rule, l10n)), say_effect(vote.rule, group, l10n)),
-        "secrecy": say_secrecy(vote.rule, l10n),
+        "options": [
+            name_option_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options
+        ],
+        "means": next(iter(describe_straw_poll(vote.rule, l10n)), describe_effect(vote.rule, group, l10n)),
+        "secrecy": describe_secrecy(vote.rule, l10n),
         "voters": [unit.name for unit in units],
-        "rules": say_rule(vote.rule, len(units), l10n),
+        "rules": describe_rule(vote.rule, len(units), l10n),
         "warnings": [part for part in remarks if _is_warning(part)],
         "remarks": [part for part in remarks if not _is_warning(part)],
         "instead_of_opening": why_not if opens else drafts.render_who_opens(tx, vote, l10n),
-        "can_be_changed": drafting.can_be_changed(tx, reader, vote),
-        "can_be_handed_in": can_be_handed_in(tx, vote),
+        "can_be_changed": drafting.can_edit_draft(tx, reader, vote),
+        "can_be_handed_in": can_be_added_to_agenda(tx, vote),
     }
 
 

@@ -41,9 +41,9 @@ from bot.prompts.cards.tasks import list_tasks
 from bot.prompts.kinds import ON_DESK, QUESTIONS, list_duties
 from bot.views import Button, Card, Spans, Text, plain
 from bot.votes.cards import quick_polls
-from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import name_badge
-from bot.votes.new_votes import list_askable_groups, may_start
+from bot.votes.cards.questions import describe_question
+from bot.votes.cards.results import name_result_badge
+from bot.votes.new_votes import list_pollable_groups, may_start_vote
 
 FRESH = timedelta(weeks=2)
 """How long a result counts as news."""
@@ -114,8 +114,8 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
         "meeting": render_or_default(
             lambda: _describe_meeting(tx, member, visit, is_asked=bool(sign_up)), None
         ),
-        "starts": may_start(asker),
-        "asks": bool(list_askable_groups(tx, asker)),
+        "starts": may_start_vote(asker),
+        "asks": bool(list_pollable_groups(tx, asker)),
         "more": () if awaited else _list_buttons(visit, several=len(waiting) > 1),
         "fingerprint": fingerprint_home(tx, member, (panel["number"] for panel in open_votes)),
     }
@@ -178,9 +178,9 @@ def _list_results(tx: Transaction, visit: Visit, most: int) -> Iterator[tuple[in
     l10n = visit.l10n
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=most, latest=True):
         if vote.result and tx.now - vote.ended_at < FRESH:
-            outcome = plain(name_badge(tx, vote, l10n)).removesuffix(".")
+            outcome = plain(name_result_badge(tx, vote, l10n)).removesuffix(".")
             tone = "good" if vote.result in DECISIVE_RESULTS and not is_challenged(tx, vote) else ""
-            yield vote.id, outcome, tone, say_question(vote.rule, l10n)
+            yield vote.id, outcome, tone, describe_question(vote.rule, l10n)
 
 
 def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked: bool) -> Content | None:

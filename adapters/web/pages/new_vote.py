@@ -32,7 +32,7 @@ from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Card, Fields, Form, Input, Line, Spans
 from bot.votes import drafting, new_votes
-from bot.votes.cards.questions import say_question
+from bot.votes.cards.questions import describe_question
 
 MOST_PAST = 3
 LOOKED_AT = 30
@@ -79,9 +79,9 @@ def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] 
         build = new_votes.build_poll_form if address["door"] == ASK else new_votes.build_start_form
         return build(tx, visit.find_asker(tx), values or {}, visit.l10n)
     vote = tx.votes.get(int(address["draft"]))
-    if vote is None or not drafting.can_be_changed(tx, visit.find_asker(tx), vote):
+    if vote is None or not drafting.can_edit_draft(tx, visit.find_asker(tx), vote):
         return None
-    stored = new_votes.list_draft_values(tx, vote, visit.zone)
+    stored = new_votes.build_draft_values(tx, vote, visit.zone)
     form = new_votes.build_draft_form(tx, vote, stored, visit.l10n)
     return replace(form, args=(*form.args, (SEEN_DIGESTS_FIELD, format_seen_digests(stored))))
 
@@ -96,8 +96,8 @@ def list_doors(tx: Transaction, visit: Visit) -> dict[str, set[int]]:
     """The groups in which the reader may start a vote, for each form that they may use."""
     who = visit.find_asker(tx)
     groups = {
-        ASK: {group.id for group in new_votes.list_askable_groups(tx, who)},
-        DECIDE: {offer.group.id for offer in new_votes.list_offers(tx, who)},
+        ASK: {group.id for group in new_votes.list_pollable_groups(tx, who)},
+        DECIDE: {offer.group.id for offer in new_votes.list_vote_offers(tx, who)},
     }
     return {door: offered for door, offered in groups.items() if offered}
 
@@ -133,7 +133,7 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
         "leads": (Fields(leads, l10n.language),) if leads else (),
         "drafts": [
             _list_item(tx, vote, f"/drafts/{vote.id}", l10n)
-            | {"can_be_changed": drafting.can_be_changed(tx, visit.find_asker(tx), vote)}
+            | {"can_be_changed": drafting.can_edit_draft(tx, visit.find_asker(tx), vote)}
             for vote in drafting.list_drafts(tx, visit.find_asker(tx))
         ],
         "past": [_list_item(tx, vote, address, l10n) for vote, address in past if address][:MOST_PAST],
@@ -146,7 +146,7 @@ def _list_item(tx: Transaction, vote: Vote, address: str, l10n: Localizer) -> Co
     return {
         "number": vote.id,
         "over": f"{l10n.words(_TITLES[door])} · {group}",
-        "question": say_question(vote.rule, l10n),
+        "question": describe_question(vote.rule, l10n),
         "address": address,
     }
 
@@ -171,7 +171,7 @@ def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
     vote = tx.votes.get(parse_vote_number(visit.query.get("like", "")))
     values = {"group": visit.query.get("group", "")}
     if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
-        values = new_votes.list_repeated_values(tx, vote, visit.l10n)
+        values = new_votes.build_repeat_values(tx, vote, visit.l10n)
     form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
     if answer and isinstance(answer.reply.view, Form) and answer.reply.view.others:
         form = answer.reply.view  # it shows the version that somebody else has saved

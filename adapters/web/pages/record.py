@@ -102,7 +102,7 @@ def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | N
     return {
         "number": vote.id,
         "title": questions.name_vote_with_group(tx, vote, visit.l10n),
-        "question": questions.say_question(vote.rule, visit.l10n),
+        "question": questions.describe_question(vote.rule, visit.l10n),
         "over": vote.state in COUNTED_STATES and not tx.record.has_unnumbered_events(Key.VOTE.of(vote.id)),
         "witness": receipts.render_witness(tx, vote.id, visit.l10n),
     }
@@ -116,6 +116,6 @@ def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
     vote, entry = ballot
     return {
         "code": format_receipt(entry.nonce),
-        "entry": receipts.render_entry(tx, vote, entry, visit.member, visit.l10n),
-        "file": prove_receipt(tx, entry) if receipts.is_own(tx, vote, entry, visit.member) else None,
+        "entry": receipts.render_ballot_entry(tx, vote, entry, visit.member, visit.l10n),
+        "file": prove_receipt(tx, entry) if receipts.is_own_ballot(tx, vote, entry, visit.member) else None,
     }

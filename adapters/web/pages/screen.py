@@ -27,8 +27,8 @@ from bot.facts.hall import is_show_of_hands
 from bot.facts.votes import find_shown_figures, read_vote
 from bot.ports import Transaction
 from bot.views import plain
-from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import name_outcome, render_chart, say_outcome
+from bot.votes.cards.questions import describe_question
+from bot.votes.cards.results import describe_outcome, name_outcome, render_chart
 
 MOST_BARS = 6
 MOST_EARLIER = 2
@@ -86,10 +86,10 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     figures = find_shown_figures(tx, vote)
     is_motion = vote.rule.kind is Kind.MOTION
     result: Content = {
-        "question": say_question(vote.rule, l10n),
-        "outcome": plain(name_outcome(outcome, l10n) if figures else say_outcome(tx, vote, l10n)),
+        "question": describe_question(vote.rule, l10n),
+        "outcome": plain(name_outcome(outcome, l10n) if figures else describe_outcome(tx, vote, l10n)),
         "tone": _TONES.get(outcome, ""),
-        "winners": say_outcome(tx, vote, l10n) if figures and not is_motion else (),
+        "winners": describe_outcome(tx, vote, l10n) if figures and not is_motion else (),
         "caption": "",
         "bars": (),
         "turnout": "",

@@ -34,10 +34,10 @@ from bot.votes.cards import (
     results,
     votes,
 )
-from bot.votes.cards.officers import offer_challenge
+from bot.votes.cards.officers import build_challenge_actions
 from bot.votes.cards.version_files import hide_members_files
 from bot.votes.lead_reminders import offer_lead_reminder
-from bot.votes.remarks import find_who_may_comment
+from bot.votes.remarks import build_comment_target
 
 
 def routes(site: Site) -> list[Route]:
@@ -66,13 +66,13 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
             "remind": offer_lead_reminder(tx, vote, visit.find_asker(tx), visit.l10n),
         }
     is_counted = vote.state in COUNTED_STATES
-    card = (result_sheet.render_sheet if is_counted else votes.render_vote)(tx, vote, visit.l10n, HERE)
+    card = (result_sheet.render_result_sheet if is_counted else votes.render_vote)(tx, vote, visit.l10n, HERE)
     if is_counted and visit.member:
         question, *rest = card.body
         first = next((at for at, part in enumerate(rest) if _is_heading(part)), len(rest))
-        challenge = offer_challenge(tx, vote, visit.member.id, visit.l10n)
+        challenge = build_challenge_actions(tx, vote, visit.member.id, visit.l10n)
         card = replace(card, body=(question, *rest[:first], *challenge, *rest[first:]))
-    if is_counted and (background := backgrounds.render_whole(tx, vote, visit.l10n, HERE)):
+    if is_counted and (background := backgrounds.render_full_background(tx, vote, visit.l10n, HERE)):
         heading = visit.l10n.text("Background and papers", Style.HEADING)
         card = replace(card, body=(*card.body, heading, *background))
     return _build_closed_page(tx, vote, card, visit) | {
@@ -102,7 +102,7 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
     """Splits a card at its headings. Its first text is the question, and the result is shown on its own."""
     figures = facts.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
     result = (
-        results.say_short_result(vote.rule, vote.result, figures, visit.l10n)
+        results.describe_short_result(vote.rule, vote.result, figures, visit.l10n)
         if figures and vote.result
         else ()
     )
@@ -128,7 +128,7 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
 def _build_discussion(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """The remarks on a vote, and forms for more if the reader may comment."""
     reader = visit.find_asker(tx)
-    may_comment = is_allowed(reader, Action.COMMENT, find_who_may_comment(tx, vote, expect(visit.member)))
+    may_comment = is_allowed(reader, Action.COMMENT, build_comment_target(tx, vote, expect(visit.member)))
     kinds = (RemarkKind.COMMENT, RemarkKind.UNCLEAR) if may_comment else ()
     return {
         "remarks": remarks.render_discussion(tx, vote, visit.l10n, reader),

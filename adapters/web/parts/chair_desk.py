@@ -39,9 +39,9 @@ from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
 from bot.votes.cards.closing_buttons import build_closing_buttons
-from bot.votes.cards.entered_ballots import offer_entering
-from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.entered_ballots import build_enter_ballot_buttons
+from bot.votes.cards.questions import describe_question
+from bot.votes.cards.results import describe_outcome
 from bot.votes.opening import find_opening_obstacle
 
 MOST_OTHER_VOTES = 3
@@ -91,7 +91,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "panels": [_build_panel(tx, meeting, vote, visit) for vote in in_room],
         "other_panels": [_build_panel(tx, meeting, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
         "results": [
-            (vote.id, say_question(vote.rule, visit.l10n), say_outcome(tx, vote, visit.l10n))
+            (vote.id, describe_question(vote.rule, visit.l10n), describe_outcome(tx, vote, visit.l10n))
             for vote in _list_results(tx, meeting, held)
         ],
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
@@ -174,7 +174,7 @@ def _split_open_votes(
 def _build_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) -> Content:
     present = list_present(tx.attendance.of_meeting(meeting.id)) - list_early_leavers(tx, meeting)
     return build_panel(tx, vote, visit) | {
-        "entering": offer_entering(tx, [vote], visit.find_asker(tx), visit.l10n),
+        "entering": build_enter_ballot_buttons(tx, [vote], visit.find_asker(tx), visit.l10n),
         "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
         "can_close": is_show_of_hands_complete(tx, vote),
         "closing": tuple(build_closing_buttons(tx, vote, visit.l10n)),

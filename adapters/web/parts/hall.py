@@ -31,8 +31,8 @@ from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans
-from bot.votes.cards.questions import say_question
-from bot.votes.cards.results import name_badge
+from bot.votes.cards.questions import describe_question
+from bot.votes.cards.results import name_result_badge
 
 MOST_VOTES = 3
 """Number of open votes on the page. The others are on the reader's home page."""
@@ -65,7 +65,7 @@ def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
 
 
 def _describe_result(tx: Transaction, vote: Vote, visit: Visit) -> Decided:
-    return name_badge(tx, vote, visit.l10n), say_question(vote.rule, visit.l10n), vote.id
+    return name_result_badge(tx, vote, visit.l10n), describe_question(vote.rule, visit.l10n), vote.id
 
 
 def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:

@@ -21,7 +21,7 @@ from bot.groups.cards import updates as cards
 from bot.groups.cards.update_lists import fit_content
 from bot.ports import Transaction
 from bot.views import Element, Link, Prose, Text, plain
-from bot.votes.cards.remarks import render_buttons, render_text
+from bot.votes.cards.remarks import render_remark_buttons, render_remark_text
 
 PAGE = 6
 """Most updates on a page."""
@@ -105,10 +105,10 @@ def describe_reply(
 ) -> Content:
     """A list cuts a long reply, and only has buttons for its author."""
     l10n = visit.l10n
-    content: list[Element] = [render_text(reply, l10n)]
+    content: list[Element] = [render_remark_text(reply, l10n)]
     shown = fit_content(content, REPLY_ROOM, weigh_html) if is_listed else content
     has_buttons = not is_listed or reply.member_id == expect(visit.member).id
-    rows = render_buttons(reply, l10n, actor, update.group_id) if has_buttons else ()
+    rows = render_remark_buttons(reply, l10n, actor, update.group_id) if has_buttons else ()
     buttons = [button for row in rows for button in row.buttons]
     about = (format_age(reply.at, tx.now, visit), l10n.words("edited") if reply.edited_at else "")
     return {

@@ -25,21 +25,27 @@ from bot.views import Button, Element, Form, Strong, Style, Text, join_sentences
 from bot.votes.cards import backgrounds, ballot_forms, consensus
 from bot.votes.cards.ballots import (
     build_ballot_buttons,
+    describe_how_to_type,
+    format_example_command,
     render_options,
     render_seat_count,
-    say_how_to_type,
-    write_example_ballot,
 )
-from bot.votes.cards.endorsements import render_cautions, render_subject
+from bot.votes.cards.endorsements import render_subject, render_version_warnings
 from bot.votes.cards.own_ballots import render_own_ballot
-from bot.votes.cards.questions import name_vote, render_room_end, say_end, say_question, say_voters
+from bot.votes.cards.questions import (
+    describe_deadline,
+    describe_question,
+    describe_voters,
+    name_vote,
+    render_meeting_close_warning,
+)
 from bot.votes.cards.remark_forms import build_reason_field
 from bot.votes.cards.remarks import render_doubts
 from bot.votes.cards.result_bars import render_running_tally
-from bot.votes.cards.results import render_outage
-from bot.votes.cards.rule_words import say_effect, say_rule, say_secrecy
-from bot.votes.cards.version_files import render_hashes
-from bot.votes.cards.votes import say_missing_votes
+from bot.votes.cards.results import render_outage_note
+from bot.votes.cards.rule_descriptions import describe_effect, describe_rule, describe_secrecy
+from bot.votes.cards.version_files import render_file_hashes
+from bot.votes.cards.votes import describe_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
 
 SOON = timedelta(days=2)
@@ -97,29 +103,29 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "number": vote.id,
         "name": name_vote(vote, l10n),
         "group": group.title_in(l10n.language),
-        "question": say_question(vote.rule, l10n),
-        "cautions": render_cautions(tx, vote, l10n),
+        "question": describe_question(vote.rule, l10n),
+        "cautions": render_version_warnings(tx, vote, l10n),
         "about": (
             *render_seat_count(tx, vote, l10n),
             *render_subject(tx, vote, l10n, HERE),
-            *backgrounds.render_whole(tx, vote, l10n, HERE),
+            *backgrounds.render_full_background(tx, vote, l10n, HERE),
             *render_doubts(tx, vote, l10n),
             *render_withdrawn(tx, vote, l10n),
-            *render_room_end(tx, vote, l10n),
+            *render_meeting_close_warning(tx, vote, l10n),
         ),
         "options": render_options(mark_withdrawn(tx, vote, l10n), l10n),
-        "means": join_sentences(say_voters(tx, vote, l10n), say_effect(vote.rule, group, l10n)),
+        "means": join_sentences(describe_voters(tx, vote, l10n), describe_effect(vote.rule, group, l10n)),
         "is_secret": is_secret(vote.rule),
         "turnout": None if vote.rule.kind is Kind.CONSENSUS else turnout,
         "said": counts["said"],
         "tally": render_running_tally(tx, vote, l10n),
         "missing": counts["missing"],
-        "until": say_end(vote, l10n, time_left) if closes_when_all_voted(tx, vote) else time_left,
+        "until": describe_deadline(vote, l10n, time_left) if closes_when_all_voted(tx, vote) else time_left,
         "is_ending": ends - tx.now <= CLOSING_NOTICE_PERIOD,
         "soon": ends - tx.now < SOON,
-        "secrecy": say_secrecy(vote.rule, l10n),
-        "rules": (*_render_rules(vote, turnout, visit), *render_hashes(tx, vote, l10n)),
-        "typed": write_example_ballot(vote, l10n),
+        "secrecy": describe_secrecy(vote.rule, l10n),
+        "rules": (*_render_rules(vote, turnout, visit), *render_file_hashes(tx, vote, l10n)),
+        "typed": format_example_command(vote, l10n),
     }
 
 
@@ -130,9 +136,9 @@ def _build_form(tx: Transaction, vote: Vote, acting: tuple[Unit, Rank], visit: V
 
 def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
     """The objections to a consensus call, and the organisation for which the reader may object."""
-    own = consensus.render_speaker(tx, vote, visit.member, visit.l10n) if visit.member else ()
+    own = consensus.render_right_to_object(tx, vote, visit.member, visit.l10n) if visit.member else ()
     return (
-        *render_outage(tx, vote, visit.l10n),
+        *render_outage_note(tx, vote, visit.l10n),
         *consensus.render_objections(tx, vote, visit.l10n),
         *own,
     )
@@ -144,7 +150,7 @@ def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) 
         return build_ballot_buttons(tx, vote, visit.l10n).buttons
     why = (visit.l10n.button("Why?", "why", str(vote.id)),)
     if vote.rule.kind is Kind.CONSENSUS and visit.member:
-        return consensus.build_own_buttons(tx, vote, visit.member, visit.l10n) or why
+        return consensus.build_reader_buttons(tx, vote, visit.member, visit.l10n) or why
     return why
 
 
@@ -155,7 +161,7 @@ def describe_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Content:
         "cast": turnout.cast,
         "eligible": turnout.eligible,
         "said": said if turnout.cast else l10n.words("Nobody has voted yet"),
-        "missing": plain(say_missing_votes(vote, turnout, l10n)),
+        "missing": plain(describe_missing_votes(vote, turnout, l10n)),
     }
 
 
@@ -170,8 +176,8 @@ def _render_status(
 def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, ...]:
     l10n = visit.l10n
     return (
-        Text(say_rule(vote.rule, turnout.eligible, l10n), l10n.language),
-        Text(say_how_to_type(vote, l10n), l10n.language),
+        Text(describe_rule(vote.rule, turnout.eligible, l10n), l10n.language),
+        Text(describe_how_to_type(vote, l10n), l10n.language),
         l10n.text("Verification code for the rules: {code}.", code=Strong(vote.code)),
     )
 

@@ -33,7 +33,7 @@ from bot.notifications.options import Audience, Redraw, Timing, ToDo
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Strong, Style, Text, plain
-from bot.votes.cards.winners import SECRET_RANKING, say_seat
+from bot.votes.cards.winners import SECRET_RANKING_NOTE, describe_seat_outcome
 
 
 def _read_election(tx: Transaction, candidate: Candidate) -> Election:
@@ -364,12 +364,14 @@ class ElectionSettled(ElectionNotice):
         if election is None or election.state is not ElectionState.SETTLED:
             return None
         candidates = tx.elections.list_candidates(election.id)
-        body: list[Element] = [l10n.paragraph(*say_seat(tx, c, l10n)) for c in candidates if c.seat]
+        body: list[Element] = [
+            l10n.paragraph(*describe_seat_outcome(tx, c, l10n)) for c in candidates if c.seat
+        ]
         buttons = [build_see_button(election, l10n)]
         if empty := list_unfilled_seats(election, candidates):
             body.append(l10n.text("Still vacant: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, l10n)))
             if facts.has_secret_ranking(tx, election):
-                body.append(l10n.text(SECRET_RANKING))
+                body.append(l10n.text(SECRET_RANKING_NOTE))
         if callable_seats := _list_callable_seats(tx, election, empty):
             group = tx.groups.get(election.group_id).slug
             buttons.append(l10n.button("Call an election", "call-election", group, ",".join(callable_seats)))

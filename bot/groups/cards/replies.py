@@ -30,7 +30,13 @@ from bot.views import (
     TextAnswer,
     join_facts,
 )
-from bot.votes.cards.remarks import render_buttons, render_gone, render_remark, render_text, say_time
+from bot.votes.cards.remarks import (
+    describe_remark_time,
+    render_remark,
+    render_remark_buttons,
+    render_remark_text,
+    render_unavailable_reply,
+)
 
 REPLY = "reply update"
 """The command. `reply` alone answers a message to the secretariat."""
@@ -60,9 +66,9 @@ def render_replies(
     """Each reply with its author and time. An `actor` gets their buttons."""
     return [
         (
-            l10n.paragraph(*join_facts(_say_author(tx, reply), say_time(reply, l10n))),
-            render_text(reply, l10n),
-            *(render_buttons(reply, l10n, actor, update.group_id) if actor else ()),
+            l10n.paragraph(*join_facts(_say_author(tx, reply), describe_remark_time(reply, l10n))),
+            render_remark_text(reply, l10n),
+            *(render_remark_buttons(reply, l10n, actor, update.group_id) if actor else ()),
         )
         for reply in replies
     ]
@@ -101,13 +107,13 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
     """A reply, comment or reason in its author's private conversation."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
-        return render_gone(l10n)
+        return render_unavailable_reply(l10n)
     card = render_remark(tx, remark, l10n)
     if update is None:
         return l10n.card(
             card.title, *card.body, l10n.button("Read comments", "comments", str(remark.vote_id))
         )
-    rows = render_buttons(remark, l10n, author, update.group_id) if remark.is_visible else ()
+    rows = render_remark_buttons(remark, l10n, author, update.group_id) if remark.is_visible else ()
     buttons = (button for row in rows for button in row.buttons)
     read = l10n.button("Read replies", "replies", str(update.id))
     return l10n.card(card.title, name_subject(tx, update, l10n), *card.body, *buttons, read)
@@ -167,7 +173,7 @@ class UpdateReplied(Notification):
         for reply in replies[:MOST_TOLD]:
             if len(writers) > 1:
                 body.append(l10n.paragraph(*_say_author(tx, reply)))
-            body.append(render_text(reply, l10n))
+            body.append(render_remark_text(reply, l10n))
         card = l10n.card(
             _say_who_replied(tx, update, replies, reader, l10n),
             *body,
@@ -178,7 +184,7 @@ class UpdateReplied(Notification):
         return await_reply(card, update)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_gone(ctx.l10n)
+        return render_unavailable_reply(ctx.l10n)
 
 
 def list_author_ids(tx: Transaction, update: Update) -> set[int]:

@@ -25,7 +25,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
 from bot.votes.cards.questions import name_question
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.results import describe_outcome
 from bot.votes.cards.version_files import find_reading_url
 
 LINES = 4
@@ -219,7 +219,7 @@ def describe_facts(tx: Transaction, facts: GroupActivity, l10n: Localizer, url: 
         yield l10n.say("Published: {title}", title=Link(output.title, address) if address else output.title)
     for vote in facts.decisions:
         question = Link(name_question(vote.rule, l10n), f"{url}/votes/{vote.id}")
-        yield (*l10n.say("Decided: {question}", question=question), " · ", *say_outcome(tx, vote, l10n))
+        yield (*l10n.say("Decided: {question}", question=question), " · ", *describe_outcome(tx, vote, l10n))
     if facts.joined and facts.joined == facts.taking_part:
         yield l10n.count(
             "{count} participating organisation", "{count} participating organisations", facts.joined

@@ -13,7 +13,7 @@ from bot.groups.cards.replies import offer_reply
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_facts
-from bot.votes.cards.endorsements import say_endorsement, say_shared
+from bot.votes.cards.endorsements import describe_endorsement, describe_shared_note
 from bot.votes.cards.version_files import render_version_file
 
 
@@ -66,8 +66,8 @@ def _say_state(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, ur
     """It changes when the version is endorsed, but not with each step of a vote."""
     endorsement = find_endorsement(tx, subject)
     if endorsement.is_endorsed:
-        return say_endorsement(tx, endorsement, l10n, url)
-    return say_shared(tx, l10n)
+        return describe_endorsement(tx, endorsement, l10n, url)
+    return describe_shared_note(tx, l10n)
 
 
 def _drop_full_stop(spans: Spans) -> Spans:

@@ -113,7 +113,7 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
         return False
     update = ctx.tx.updates.find_by_origin(ctx.member.id, origin)
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, origin)
-    place = remarks.find_place(ctx)
+    place = remarks.find_message_place(ctx)
     remark = ctx.tx.remarks.find_by_message(place) if place else None
     file_ids = tuple(file.id for file in added)
     has_changed = False

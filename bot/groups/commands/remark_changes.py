@@ -24,7 +24,7 @@ from bot.views import Form
 from bot.votes import remarks as remark_steps
 from bot.votes.cards import questions, remark_forms
 from bot.votes.cards.notices import VoteRemarkHidden
-from bot.votes.commands.remarks import TEXT, describe_saved, show_remark
+from bot.votes.commands.remarks import REMARK_TEXT_PARAM, build_saved_remark, show_remark
 
 router = Router()
 
@@ -41,7 +41,7 @@ REMARK = Param(
 def _read_remark(ctx: Context) -> StoredValues:
     """Saving a remark that was taken back shows it again. A hidden one needs other words."""
     remark = _find_rewordable(ctx)
-    return describe_saved(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
+    return build_saved_remark(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
 
 
 def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -52,7 +52,7 @@ def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
         subject = name_subject(ctx.tx, update, ctx.l10n)
     else:
         subject = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.l10n)
-    return remark_forms.build_rewording_form(remark, subject, ctx.l10n, values.get("text", ""))
+    return remark_forms.build_edit_remark_form(remark, subject, ctx.l10n, values.get("text", ""))
 
 
 def _find_own_remark(ctx: Context) -> Remark:
@@ -63,7 +63,7 @@ def _find_own_remark(ctx: Context) -> Remark:
 
 def _find_rewordable(ctx: Context) -> Remark:
     remark = _find_remark(ctx)
-    remark_steps.authorise_rewording(ctx, remark)
+    remark_steps.authorise_remark_edit(ctx, remark)
     return remark
 
 
@@ -75,7 +75,7 @@ def _find_rewordable(ctx: Context) -> Remark:
     hidden=True,
     summary="Edit one of your comments or replies",
     example="reword 12 Who pays for fuel and drivers?",
-    params=(REMARK, TEXT),
+    params=(REMARK, REMARK_TEXT_PARAM),
     title="Edit comment",
     submit="Save text",
     stored=_read_remark,

@@ -18,8 +18,8 @@ from bot.groups import replies
 from bot.groups.cards import replies as cards
 from bot.requests import Reply
 from bot.views import Form
-from bot.votes.cards.remarks import render_buttons, render_gone, render_text
-from bot.votes.commands.remarks import TEXT
+from bot.votes.cards.remarks import render_remark_buttons, render_remark_text, render_unavailable_reply
+from bot.votes.commands.remarks import REMARK_TEXT_PARAM
 
 router = Router()
 
@@ -68,7 +68,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Reply to an update or a report",
     example="reply update 12 I can review it next week.",
-    params=(UPDATE, TEXT),
+    params=(UPDATE, REMARK_TEXT_PARAM),
     title="Reply",
     submit="Post reply",
     form=_build_form,
@@ -94,18 +94,18 @@ def reply_to_update(ctx: Context) -> Reply:
 
 
 def _show_gone(ctx: Context) -> Reply:
-    gone = render_gone(ctx.l10n)
+    gone = render_unavailable_reply(ctx.l10n)
     return ctx.show(gone.title, *gone.body, ctx.button("Read updates", "updates"))
 
 
 def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply:
     if update.withdrawn_at is not None:
         return _show_gone(ctx)
-    rows = render_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.is_visible else ()
+    rows = render_remark_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.is_visible else ()
     return ctx.show(
         title,
         cards.name_subject(ctx.tx, update, ctx.l10n),
-        render_text(reply, ctx.l10n),
+        render_remark_text(reply, ctx.l10n),
         *(button for row in rows for button in row.buttons),
         ctx.button("Read replies", "replies", str(update.id)),
         quotes=Key.REMARK.of(reply.id) if reply.is_visible else "",

@@ -52,10 +52,10 @@ Keep = Callable[[str], object]
 def share_message(ctx: Context) -> Reply:
     """The text is not `shaped` in advance, because one that is too long would then be refused."""
     ctx.authorise(Action.BASICS)
-    place = remarks.find_place(ctx)
-    kind, number = split_key(remarks.find_discussed(ctx))
+    place = remarks.find_message_place(ctx)
+    kind, number = split_key(remarks.find_discussed_subject(ctx))
     if place and (remark := ctx.tx.remarks.find_by_message(place)):
-        remarks.authorise_rewording(ctx, remark)
+        remarks.authorise_remark_edit(ctx, remark)
         _share(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
     elif place and kind == Key.VOTE:
         _share_comment(ctx, int(number))
@@ -68,7 +68,7 @@ def share_message(ctx: Context) -> Reply:
 
 def _share_comment(ctx: Context, vote_id: int) -> None:
     vote = expect(ctx.tx.votes.get(vote_id))
-    ctx.authorise(Action.COMMENT, remarks.find_who_may_comment(ctx.tx, vote, ctx.member))
+    ctx.authorise(Action.COMMENT, remarks.build_comment_target(ctx.tx, vote, ctx.member))
     if accepts_comments(vote):
         _share(ctx, RemarkKind.COMMENT, partial(remarks.add_comment, ctx, vote, RemarkKind.COMMENT))
 

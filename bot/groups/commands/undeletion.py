@@ -33,13 +33,13 @@ def restore_message(ctx: Context) -> Reply:
     """The stored words come back, because those of the message may have a name that was erased."""
     ctx.authorise(Action.BASICS)
     update = ctx.tx.updates.find_by_origin(ctx.member.id, ctx.request.origin) if ctx.request.origin else None
-    place = remarks.find_place(ctx)
+    place = remarks.find_message_place(ctx)
     remark = ctx.tx.remarks.find_by_message(place) if place else None
     if update and update.is_deleted:
         ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
         publishing.restore_update(ctx, update)
     elif remark and remark.is_deleted:
-        remarks.authorise_rewording(ctx, remark)
+        remarks.authorise_remark_edit(ctx, remark)
         remarks.restore_remark(ctx.tx, remark)
     else:
         raise Refusal("This text is no longer available.")

@@ -12,7 +12,7 @@ from bot.home.aliases import Alias
 from bot.home.grammar import Verb
 from bot.requests import Args, Reply
 from bot.views import Actions, Element, Typed
-from bot.votes.cards.questions import say_question
+from bot.votes.cards.questions import describe_question
 
 _MOST_BALLOTS = 5
 
@@ -43,7 +43,7 @@ def list_own_ballots(ctx: Context) -> Reply:
     body: list[Element] = []
     for vote in voted[:_MOST_BALLOTS]:
         change = ctx.button("Change my choice in vote {number}", "change", str(vote.id), number=vote.id)
-        body += [l10n.paragraph(*say_question(vote.rule, l10n)), Actions((change,))]
+        body += [l10n.paragraph(*describe_question(vote.rule, l10n)), Actions((change,))]
     body += l10n.count_more(len(voted) - _MOST_BALLOTS)
     if voted:
         title = l10n.words("You cannot withdraw your vote, but you can change it until the deadline")

@@ -10,14 +10,14 @@ from bot.prompts.cards.desk import render_task
 from bot.prompts.cards.first_tasks import find_people_task, lacks_groups
 from bot.requests import ConversationKey, Request
 from bot.views import Button, Card, Style, Text
-from bot.votes.cards.channel_people import offer_adding
+from bot.votes.cards.channel_people import build_add_people_button
 
 
 def render_first_steps(
     tx: Transaction, request: Request, l10n: Localizer, more: Button | None = None
 ) -> Card:
     here = request.conversation
-    people = offer_adding(tx, request, l10n)
+    people = build_add_people_button(tx, request, l10n)
     community = choose_name(tx.community.names, l10n.language)
     title = l10n.words("You are the secretary of {community}", community=community)
     plan = l10n.button("Schedule a meeting", "plan-meeting", form=True)

@@ -14,9 +14,9 @@ from bot.home.examples import can_post, find_example
 from bot.home.grammar import NOUNS, Verb, list_usable
 from bot.phrases import gettext_noop
 from bot.views import Card, Text, Typed
-from bot.votes.cards.ballots import write_example_ballot
-from bot.votes.new_votes import may_start
-from bot.votes.reading.polls import SETTINGS
+from bot.votes.cards.ballots import format_example_command
+from bot.votes.new_votes import may_start_vote
+from bot.votes.reading.polls import POLL_SETTINGS
 
 SHORT_FORMS = {
     "group": gettext_noop("join {group}"),
@@ -31,7 +31,7 @@ def render_main_commands(ctx: Context) -> Iterator[Text]:
     for noun in ("group", "update", "poll"):
         yield from _render_short_form(ctx, noun)
     meetings = l10n.write_command("meetings")
-    if may_start(ctx.actor):
+    if may_start_vote(ctx.actor):
         yield l10n.paragraph(Typed(l10n.words("vote Adopt the work plan?")))
         yield l10n.paragraph(meetings)
     else:
@@ -57,7 +57,7 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
     if later:
         lines.append(ctx.muted("Not available right now: {verbs}", verbs=", ".join(later)))
     if noun == "poll":
-        anonymous, several, limit = (l10n.name("poll setting", name) for name in SETTINGS)
+        anonymous, several, limit = (l10n.name("poll setting", name) for name in POLL_SETTINGS)
         lines.append(
             ctx.muted(
                 "If you put the options in quotation marks, you can add these settings after them: {words}",
@@ -73,7 +73,7 @@ def _render_short_form(ctx: Context, noun: str) -> list[Text]:
     if noun == "vote":
         waiting = list_votes_awaiting_ballot(ctx.tx, ctx.member)
         asked = [vote for vote in waiting if vote.rule.kind.ballot_form is not BallotForm.NOTHING]
-        return [ctx.l10n.paragraph(Typed(write_example_ballot(vote, ctx.l10n))) for vote in asked[:1]]
+        return [ctx.l10n.paragraph(Typed(format_example_command(vote, ctx.l10n))) for vote in asked[:1]]
     own = list_own_group_ids(ctx)
     joinable = (group for group in ctx.tx.groups.all() if can_be_joined(group) and group.id not in own)
     group = next((format_one_word_name(one.entry, ctx.language) for one in joinable), "")

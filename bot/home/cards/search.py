@@ -39,7 +39,7 @@ from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, questions
 from bot.votes.cards.questions import name_vote
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.results import describe_outcome
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +129,7 @@ def _describe_vote(
     tx: Transaction, piece: Piece, vote: Vote, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
     group = tx.groups.get(vote.group_id).name_in(l10n.language)
-    question = plain(questions.say_question(vote.rule, l10n))
+    question = plain(questions.describe_question(vote.rule, l10n))
     worth = _describe_result(tx, vote, l10n)
     if is_endorsing(tx, vote):
         worth = (Strong(l10n.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
@@ -150,10 +150,10 @@ def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return l10n.say("This vote has been cancelled.")
     if vote.state not in COUNTED_STATES or vote.result is None:
         if vote.rule.kind is Kind.CONSENSUS:
-            return consensus.say_call_end(tx, vote, l10n)
+            return consensus.describe_call_end(tx, vote, l10n)
         return l10n.say("Closes {at}.", at=vote.closes_at)
-    worth = (text.spans for text in endorsements.render_worth(tx, vote, l10n))
-    return join_sentences(say_outcome(tx, vote, l10n), *worth)
+    worth = (text.spans for text in endorsements.render_endorsement_note(tx, vote, l10n))
+    return join_sentences(describe_outcome(tx, vote, l10n), *worth)
 
 
 def _describe_decision(
@@ -178,7 +178,7 @@ def _describe_output(
         tx.groups.get(output.group_id).name_in(l10n.language),
         latest.at,
         _mark_matches(output.title, terms),
-        endorsements.say_endorsement(tx, endorsement, l10n, url),
+        endorsements.describe_endorsement(tx, endorsement, l10n, url),
     )
 
 

@@ -157,7 +157,7 @@ def _render_waiting(
         fill = l10n.button("Vote on all questions", "fill", style=Style.PRIMARY, form=True)
         elements.append(Actions((fill,)))
     for vote in waiting[:MOST_VOTES]:
-        elements.append(questions.render_vote_line(vote, votes.say_closing(tx, vote, l10n), l10n))
+        elements.append(questions.render_vote_line(vote, votes.describe_closing(tx, vote, l10n), l10n))
         elements += [
             *endorsements.render_subject(tx, vote, l10n, url),
             ballot_cards.build_ballot_buttons(tx, vote, l10n),

@@ -40,7 +40,7 @@ from bot.people.founding import change_settings
 from bot.prompts.forecast import find_next_invitation
 from bot.requests import Reply
 from bot.views import Form, Style, Text, plain
-from bot.votes.cards.rule_words import name_share
+from bot.votes.cards.rule_descriptions import name_share
 
 router = Router()
 

@@ -31,7 +31,7 @@ from bot.home.listed_commands import is_in_use, is_listed, list_params
 from bot.phrases import Localizer, gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Fields, Form, Spans, Text, Typed
-from bot.votes.cards.ballots import write_example_ballot
+from bot.votes.cards.ballots import format_example_command
 
 router = Router()
 
@@ -151,7 +151,7 @@ def _advise_newcomer(l10n: Localizer) -> list[Text]:
 def _advise_voter(ctx: Context) -> Iterator[Text]:
     l10n = ctx.l10n
     for vote in list_votes_awaiting_ballot(ctx.tx, ctx.member)[:1]:
-        yield l10n.text("Vote: {command}", command=Typed(write_example_ballot(vote, l10n)))
+        yield l10n.text("Vote: {command}", command=Typed(format_example_command(vote, l10n)))
     yield l10n.text("See all votes: {command}", command=command_hint("votes"))
     until = (l10n.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
     yield l10n.text(

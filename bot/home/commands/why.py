@@ -29,9 +29,9 @@ from bot.prompts.kinds import ASKING, KINDS
 from bot.requests import Reply
 from bot.views import Element, Spans, Strong, Style, Text, plain
 from bot.votes.cards import consensus
-from bot.votes.cards.rule_words import say_voting_for
-from bot.votes.eligibility import find_class_refusal
-from bot.votes.lookup import find_visible_vote
+from bot.votes.cards.rule_descriptions import describe_voting_for
+from bot.votes.eligibility import find_category_refusal
+from bot.votes.lookup import require_visible_vote
 
 router = Router()
 
@@ -181,11 +181,11 @@ def _can_use(ctx: Context, command: Command) -> bool:
 
 def _explain_vote(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
-    vote = find_visible_vote(ctx)
+    vote = require_visible_vote(ctx)
     acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     body: list[Element] = []
     if vote.rule.kind is Kind.CONSENSUS and (
-        speaks := consensus.render_speaker(ctx.tx, vote, ctx.member, ctx.l10n)
+        speaks := consensus.render_right_to_object(ctx.tx, vote, ctx.member, ctx.l10n)
     ):
         body += speaks
     elif acting:
@@ -203,7 +203,7 @@ def _explain_vote(ctx: Context) -> Reply:
 
 def _explain_voter(ctx: Context, vote: Vote, unit: Unit, rank: Rank) -> Text:
     if vote.rule.personal:
-        return ctx.l10n.paragraph(*say_voting_for(vote.rule, unit, ctx.l10n))
+        return ctx.l10n.paragraph(*describe_voting_for(vote.rule, unit, ctx.l10n))
     return ctx.l10n.text(
         "You vote on behalf of {organisation} ({rank}).",
         organisation=unit.name,
@@ -222,7 +222,7 @@ def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
         return [ctx.l10n.text("Observers and guests cannot vote in their group.")]
     unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
     if unit.id not in vote.rule.units and (
-        refusal := find_class_refusal(ctx.tx, vote, ctx.own_organisation())
+        refusal := find_category_refusal(ctx.tx, vote, ctx.own_organisation())
     ):
         return [_render_refusal(ctx, refusal)]
     if vote.rule.personal:

@@ -96,7 +96,7 @@ class Sentence:
     def _take_vote(self) -> None:
         """The number after “vote” is no date, and “the kettle vote” asks for the same as “the vote”."""
         line = self.line
-        vote = find_likely_vote(line, may_be_only=False) if line.mentions_voting else None
+        vote = find_likely_vote(line, default_to_only_open=False) if line.mentions_voting else None
         if vote is None:
             return
         nouns = [at for at, word in enumerate(line.folded_words) if word in line.vocabulary.words("vote")]

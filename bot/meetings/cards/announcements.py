@@ -28,8 +28,8 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Moment, Strong, Style, Text, join_sentences, link_button
 from bot.votes.cards import endorsements, questions
-from bot.votes.cards.results import say_outcome
-from bot.votes.cards.winners import say_seat
+from bot.votes.cards.results import describe_outcome
+from bot.votes.cards.winners import describe_seat_outcome
 
 MOST_OUTCOMES = 5
 """How many results and decisions to name. The others are behind the button."""
@@ -167,7 +167,7 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
     lines = [
         *(_describe_result(tx, vote, l10n) for vote in counted),
         *(
-            l10n.paragraph(*say_seat(tx, winner, l10n))
+            l10n.paragraph(*describe_seat_outcome(tx, winner, l10n))
             for winner in facts.list_unopposed_winners(tx, meeting)
         ),
         *(_describe_decision(entry, l10n) for entry in facts.list_decisions(tx, meeting)),
@@ -185,9 +185,11 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
 
 def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
     pending = () if is_final(vote) else l10n.say("The result is not final yet.")
-    result = join_sentences(say_outcome(tx, vote, l10n), pending)
+    result = join_sentences(describe_outcome(tx, vote, l10n), pending)
     question = questions.name_question(vote.rule, l10n)
-    return l10n.paragraph(*(endorsements.say_endorsed(tx, vote, l10n) or (question, " ", *result)))
+    return l10n.paragraph(
+        *(endorsements.describe_passed_endorsement(tx, vote, l10n) or (question, " ", *result))
+    )
 
 
 def _describe_decision(decision: Entry, l10n: Localizer) -> Text:

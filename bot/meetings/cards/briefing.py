@@ -42,8 +42,8 @@ from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_sent
 from bot.votes.cards import endorsements
 from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.ballots import name_option
-from bot.votes.cards.questions import name_question, name_vote, say_question
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.questions import describe_question, name_question, name_vote
+from bot.votes.cards.results import describe_outcome
 from bot.votes.cards.version_files import find_reading_url
 
 WORDS_A_MINUTE = 200
@@ -153,13 +153,13 @@ def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic
         background = replace(background, papers=(paper, *background.papers))
     if rule.subject:
         notes.append(endorsements.render_endorsement(tx, EndorsementSubject.parse(rule.subject), l10n, url))
-        notes += endorsements.render_cautions(tx, vote, l10n)
+        notes += endorsements.render_version_warnings(tx, vote, l10n)
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
         notes.append(l10n.text("Options: {options}", options=options))
     return Topic(
         f"vote-{vote.id}",
-        plain(say_question(rule, l10n)),
+        plain(describe_question(rule, l10n)),
         "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
         choose_name(profile.names, l10n.language) if profile else name_vote(vote, l10n),
         background=background,
@@ -183,7 +183,7 @@ def _find_paper(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, u
 
 def _describe_stage(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state in COUNTED_STATES:
-        return say_outcome(tx, vote, l10n)
+        return describe_outcome(tx, vote, l10n)
     if vote.opened_at:
         return l10n.say("Voting closes {at}", at=vote.closes_at)
     if vote.state is VoteState.SCHEDULED:
@@ -271,7 +271,7 @@ def render_document(
         *summarise(tx, meeting, l10n),
         *_render_topics(l10n.words("For decision"), briefing.votes, l10n, url),
         *_render_topics(l10n.words("Group reports"), briefing.reports, l10n, url),
-        *(endorsements.render_shared(tx, l10n) if briefing.reports else ()),
+        *(endorsements.render_shared_note(tx, l10n) if briefing.reports else ()),
         *_render_topics(l10n.words("Background and papers"), briefing.items, l10n, url),
     ]
     for at, lines in briefing.list_days(zone):

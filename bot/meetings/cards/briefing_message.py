@@ -141,7 +141,7 @@ def render_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) 
     if silent := [group.name_in(l10n.language) for group in without if group not in shared]:
         body.append(l10n.text("No updates yet: {groups}", Style.MUTED, groups=_join_groups(silent, l10n)))
     title = l10n.words("Updates for {meeting}", meeting=meeting)
-    return l10n.card(title, *body, *endorsements.render_shared(tx, l10n))
+    return l10n.card(title, *body, *endorsements.render_shared_note(tx, l10n))
 
 
 def _join_groups(names: Sequence[str], l10n: Localizer) -> str:

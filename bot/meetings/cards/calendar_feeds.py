@@ -87,7 +87,7 @@ def _list_votes(tx: Transaction, member: Member, l10n: Localizer, url: str) -> I
     for vote, _, _ in list_own_votes(tx, member, MOST_VOTES):
         if vote.opened_at is None:
             continue
-        question = plain(questions.say_question(vote.rule, l10n))
+        question = plain(questions.describe_question(vote.rule, l10n))
         extended = list_extensions(tx, vote)
         yield Event(
             f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",

@@ -17,7 +17,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Style
 from bot.votes.cards.closing_buttons import build_closing_buttons
-from bot.votes.cards.entered_ballots import offer_entering
+from bot.votes.cards.entered_ballots import build_enter_ballot_buttons
 
 LONGEST_NAME = 45
 """Characters of an item's title in a button."""
@@ -62,4 +62,4 @@ def build_question_buttons(tx: Transaction, actor: Actor, item: Item, l10n: Loca
         yield l10n.button("Ask the room", "ask-room", str(item.id), form=True)
         for vote in tx.votes.of_meeting(item.meeting_id):
             yield from build_closing_buttons(tx, vote, l10n)
-    yield from offer_entering(tx, list_open_votes(tx), actor, l10n)
+    yield from build_enter_ballot_buttons(tx, list_open_votes(tx), actor, l10n)

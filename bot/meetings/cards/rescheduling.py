@@ -50,7 +50,7 @@ def render_open_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     elements: list[Element] = []
     votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
     for vote in (vote for vote in votes if not read_consensus_call(tx, vote).objections):
-        elements.append(l10n.paragraph(*questions.say_question(vote.rule, l10n)))
+        elements.append(l10n.paragraph(*questions.describe_question(vote.rule, l10n)))
         elements += _render_kept_close(vote, meeting, l10n)
     return elements
 

@@ -18,7 +18,7 @@ from bot.notifications.options import Audience
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Text
-from bot.votes.cards.questions import render_vote_line, say_numbered_question
+from bot.votes.cards.questions import describe_numbered_question, render_vote_line
 
 MOST_RESULTS = 8
 """In one message, so that its button can name them all."""
@@ -38,7 +38,7 @@ def _render_result(vote: Vote, l10n: Localizer) -> Text:
         return render_vote_line(
             vote, l10n.say("The proposal will be endorsed once the result is final."), l10n
         )
-    return l10n.paragraph(*say_numbered_question(vote, l10n))
+    return l10n.paragraph(*describe_numbered_question(vote, l10n))
 
 
 class FinalResultsNotice(Notification):

@@ -31,7 +31,7 @@ from bot.minutes.cards.steps import find_next_step
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, plain
-from bot.votes.cards.questions import say_numbered_question
+from bot.votes.cards.questions import describe_numbered_question
 
 MOST_PROPOSALS = 5
 """Proposals that are tasks of their own. The others share one."""
@@ -160,7 +160,7 @@ def _list_votes_to_open(
     if not due:
         return
     title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due))
-    questions = join_names([plain(say_numbered_question(vote, l10n)) for vote in due], l10n, 2)
+    questions = join_names([plain(describe_numbered_question(vote, l10n)) for vote in due], l10n, 2)
     see = l10n.button("View draft", *find_draft_command(tx, due[0]))
     yield Task(TaskKind.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
 

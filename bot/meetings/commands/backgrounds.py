@@ -34,8 +34,8 @@ from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Button, Form, Link, Several, Strong, Style, Text, plain
 from bot.votes.cards.backgrounds import render_background
-from bot.votes.cards.questions import say_question
-from bot.votes.lookup import authorise_vote, find_visible_vote
+from bot.votes.cards.questions import describe_question
+from bot.votes.lookup import authorise_vote, require_visible_vote
 
 router = Router()
 
@@ -206,7 +206,7 @@ def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
             meeting = find_meeting(ctx.with_values(meeting=number))
             return about, meeting.id, ctx.l10n.title(meeting)
         case BackgroundSubject.VOTE:
-            return _check_vote(ctx, find_visible_vote(ctx.with_values(vote=number), NotAllowed))
+            return _check_vote(ctx, require_visible_vote(ctx.with_values(vote=number), NotAllowed))
         case BackgroundSubject.ITEM:
             return _check_item(ctx, find_item(ctx, number, ctx.tx.meetings.current_or_next()))
 
@@ -223,7 +223,7 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
                 "voters see the same text."
             ),
         ).offer("Details", "vote", str(vote.id))
-    return BackgroundSubject.VOTE, vote.id, plain(say_question(vote.rule, ctx.l10n))
+    return BackgroundSubject.VOTE, vote.id, plain(describe_question(vote.rule, ctx.l10n))
 
 
 def _check_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:

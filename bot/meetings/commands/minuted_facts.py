@@ -24,7 +24,7 @@ from bot.minutes.commands.minutes import MEETING, find_minuted_meeting, find_min
 from bot.minutes.commands.saving import require_editable
 from bot.minutes.unsent import find_unsent
 from bot.requests import Reply
-from bot.votes.cards.minutes_news import say_corrections
+from bot.votes.cards.minutes_news import describe_corrections
 
 router = Router()
 
@@ -73,7 +73,7 @@ def discard_corrections(ctx: Context) -> Reply:
     ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
     ctx.confirm(
         ctx.l10n.words("Discard corrections?"),
-        ctx.l10n.paragraph(*say_corrections(corrections, ctx.l10n)) if corrections else None,
+        ctx.l10n.paragraph(*describe_corrections(corrections, ctx.l10n)) if corrections else None,
         ctx.l10n.text(
             "The corrections will be undone everywhere, including in the lists of decisions and action items."
         ),

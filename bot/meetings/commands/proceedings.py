@@ -41,10 +41,16 @@ from bot.minutes.item_notes import write_notes
 from bot.requests import Reply
 from bot.views import Form, Strong
 from bot.votes.cards.drafts import render_secrecy_warning
-from bot.votes.commands.motions import OPTIONS, QUESTION, SECRET, find_room_profile, read_rule
+from bot.votes.commands.motions import (
+    OPTIONS_PARAM,
+    QUESTION_PARAM,
+    SECRET_PARAM,
+    find_room_profile,
+    read_rule,
+)
 from bot.votes.drafting import create_draft, plan_draft
 from bot.votes.opening import open_vote
-from bot.votes.two_thirds import TWO_THIRDS
+from bot.votes.two_thirds import TWO_THIRDS_PARAM
 
 router = Router()
 
@@ -167,7 +173,7 @@ def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     has = {
         "options": any(map(takes_options, profiles)),
         "secret": any(map(is_secret, profiles)),
-        TWO_THIRDS.name: ctx.tx.community.is_club,
+        TWO_THIRDS_PARAM.name: ctx.tx.community.is_club,
     }
     inputs = (field for field in form.inputs if has.get(field.name, True) or values.get(field.name))
     folded = (name for name in form.folded if has.get(name, True))
@@ -190,11 +196,11 @@ def _require_room(ctx: Context) -> None:
     example="ask the room 1 “Shall we take a break?”",
     params=(
         replace(ITEM, optional=True),
-        replace(QUESTION, hint="Participants answer on their phones."),
-        OPTIONS,
-        SECRET,
+        replace(QUESTION_PARAM, hint="Participants answer on their phones."),
+        OPTIONS_PARAM,
+        SECRET_PARAM,
         Param("closes", Takes.LINE, "Voting period", optional=True, keyword="closes", options=_list_lengths),
-        TWO_THIRDS,
+        TWO_THIRDS_PARAM,
     ),
     submit="Preview",
     form=_build_question_form,
@@ -229,7 +235,7 @@ def _list_values(ctx: Context, item: Item, rule: Rule) -> dict[str, str]:
         "options": "\n".join(choose_name(option.names, ctx.language) for option in options),
         "secret": "secret" if ctx.text("secret") else "",
         "closes": ctx.text("closes"),
-        TWO_THIRDS.name: ctx.text(TWO_THIRDS.name),
+        TWO_THIRDS_PARAM.name: ctx.text(TWO_THIRDS_PARAM.name),
     }
 
 

@@ -18,7 +18,7 @@ from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Style, Table, Text, join_list, join_sentences, plain
 from bot.votes.cards import results
 from bot.votes.cards.questions import name_vote
-from bot.votes.cards.winners import say_seat_changes
+from bot.votes.cards.winners import describe_seat_changes
 
 
 def list_election_votes(tx: Transaction, meeting: Meeting, election: Election) -> list[Vote]:
@@ -66,15 +66,15 @@ def _say_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.result is None:
         return l10n.minutes.say("It is open until {at}.", at=vote.closes_at)
     if find_disclosure(tx, vote) is Disclosure.NOTHING:
-        return results.say_count(tx, vote, l10n)
+        return results.describe_count(tx, vote, l10n)
     turnout = tx.ballots.count_turnout(vote.id)
     return join_sentences(
-        *results.say_turnout(turnout, l10n),
-        results.say_entered(tx, vote, l10n),
+        *results.describe_turnout_sentences(turnout, l10n),
+        results.describe_entered_count(tx, vote, l10n),
         say_vote_quorum(vote, turnout.eligible, l10n),
         say_majority(vote.rule, l10n),
-        *say_seat_changes(tx, vote, l10n),
-        results.say_challenge(tx, vote, l10n),
+        *describe_seat_changes(tx, vote, l10n),
+        results.describe_challenge(tx, vote, l10n),
     )
 
 

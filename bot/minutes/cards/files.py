@@ -23,7 +23,7 @@ from bot.minutes.cards.parts import list_minuted_items, list_other_reports
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Link, Strong, Style, Text, plain
-from bot.votes.cards.questions import say_question
+from bot.votes.cards.questions import describe_question
 from bot.votes.cards.version_files import render_version_file
 
 MOST_OF_UPDATES = 10
@@ -59,7 +59,7 @@ def _list_topics(
     listed = {locate_background(minuted.item) for minuted in items}
     for vote in list_minuted_votes(tx, meeting):
         if (BackgroundSubject.VOTE, vote.id) not in listed:
-            yield plain(say_question(vote.rule, l10n)), link_files(BackgroundSubject.VOTE, vote.id)
+            yield plain(describe_question(vote.rule, l10n)), link_files(BackgroundSubject.VOTE, vote.id)
     for report in list_other_reports(tx, meeting):
         title = l10n.minutes.words("Report of {group}", group=tx.groups.get(report.group_id))
         yield title, _link_report_files(tx, report, l10n, url)

@@ -22,7 +22,7 @@ def name_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
         case SourceKind.ACTIONS:
             return l10n.minutes.words("Still open from earlier meetings")
         case SourceKind.VOTE:
-            return plain(questions.say_question(read_vote(tx, item.source.id).rule, l10n))
+            return plain(questions.describe_question(read_vote(tx, item.source.id).rule, l10n))
         case SourceKind.GROUP:
             group = tx.groups.get(item.source.id)
             report = tx.updates.find_report(group.id, item.meeting_id)

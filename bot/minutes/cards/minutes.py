@@ -260,7 +260,9 @@ def render_published(tx: Transaction, minutes: Minutes, l10n: Localizer, *way: E
 
 def render_notice(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
     """The message in the community's channels."""
-    return render_published(tx, minutes, l10n, endorsements.link_minutes(minutes.meeting_id, l10n, url))
+    return render_published(
+        tx, minutes, l10n, endorsements.render_minutes_link(minutes.meeting_id, l10n, url)
+    )
 
 
 def render_summary(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
@@ -279,7 +281,7 @@ def render_summary(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str)
         l10n.fields([fingerprint]) if minutes.number and shows_verification_codes(tx) else None,
         *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
         *call_link,
-        endorsements.link_minutes(minutes.meeting_id, l10n, url),
+        endorsements.render_minutes_link(minutes.meeting_id, l10n, url),
     )
 
 

@@ -11,7 +11,7 @@ from bot.facts.meeting_quorum import SessionCount, count_quorum
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, join_sentences
-from bot.votes.cards.rule_words import BASES, name_share, say_conditions
+from bot.votes.cards.rule_descriptions import THRESHOLD_BASE_PHRASES, describe_conditions, name_share
 
 
 def say_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
@@ -78,11 +78,11 @@ def say_majority(rule: Rule, l10n: Localizer) -> Spans:
     threshold = rule.threshold
     if rule.kind is not Kind.MOTION or rule.straw or threshold == MAJORITY:
         return ()
-    base = BASES[threshold.base]
+    base = THRESHOLD_BASE_PHRASES[threshold.base]
     if threshold.unanimous:
         required = l10n.minutes.say("Required majority: unanimity, counting {base}.", base=base)
     else:
         required = l10n.minutes.say(
             "Required majority: {share} of {base}.", share=name_share(threshold.share), base=base
         )
-    return join_sentences(required, *say_conditions(threshold, l10n))
+    return join_sentences(required, *describe_conditions(threshold, l10n))

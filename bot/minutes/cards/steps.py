@@ -26,9 +26,9 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
-from bot.votes.cards.endorsements import link_minutes
-from bot.votes.cards.minutes_news import say_corrections
-from bot.votes.cards.results import render_outage
+from bot.votes.cards.endorsements import render_minutes_link
+from bot.votes.cards.minutes_news import describe_corrections
+from bot.votes.cards.results import render_outage_note
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +79,7 @@ def _build_correcting_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -
         if facts.has_changed_result(tx, minutes)
         else l10n.words("The corrections have not been sent yet")
     )
-    names = say_corrections(find_unsent(tx, minutes).corrections, l10n)
+    names = describe_corrections(find_unsent(tx, minutes).corrections, l10n)
     discard = l10n.button("Discard corrections", "discard-corrections", str(minutes.meeting_id))
     others = (discard,) if facts.has_unsent_corrections(tx, minutes) else ()
     return NextStep(title, names, build_sending_button(minutes.meeting_id, l10n), others=others)
@@ -97,8 +97,8 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
         )
     texts = (
         *consensus.render_objections(tx, vote, l10n),
-        *consensus.render_unasked(tx, vote, call, l10n),
-        consensus.render_stopped_clock(call, l10n),
+        *consensus.render_unreached_objectors(tx, vote, call, l10n),
+        consensus.render_paused_countdown(call, l10n),
     )
     about = join_sentences(*(text.spans for text in texts))
     if not call.blocking:
@@ -125,7 +125,7 @@ def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -
         )
     advice = l10n.say("The minutes have been agreed. Once published, they cannot be changed.")
     calls = list_minutes_calls(tx, expect(tx.minutes.get(meeting.id)))
-    warnings = (text.spans for call in calls[-1:] for text in render_outage(tx, call, l10n))
+    warnings = (text.spans for call in calls[-1:] for text in render_outage_note(tx, call, l10n))
     return NextStep(l10n.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
 
 
@@ -191,7 +191,7 @@ def render_unsent(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) 
             "Only the secretariat and the chair can read this version, because it was not sent for review "
             "or some of its text was later removed."
         )
-        return l10n.card(title, why, link_minutes(minutes.meeting_id, l10n, url))
+        return l10n.card(title, why, render_minutes_link(minutes.meeting_id, l10n, url))
     return l10n.card(
         title,
         l10n.text("The minutes are still a draft. You can read them once they have been sent for review."),

@@ -18,7 +18,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, Text, join_sentences, plain
 from bot.votes.cards import consensus, endorsements, history, results
-from bot.votes.cards.questions import name_vote, say_question
+from bot.votes.cards.questions import describe_question, name_vote
 
 
 def list_plain_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
@@ -36,7 +36,7 @@ def render_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Ele
 
 
 def write_question(vote: Vote, l10n: Localizer) -> str:
-    return plain(say_question(vote.rule, l10n))
+    return plain(describe_question(vote.rule, l10n))
 
 
 def name_topic(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
@@ -53,7 +53,7 @@ def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     question = write_question(vote, l10n)
     if not _seeks_endorsement(vote):
         return question
-    usual = endorsements.list_own_questions(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
+    usual = endorsements.list_generated_questions(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
     is_usual = dict(vote.rule.question).get(l10n.language) in usual
     return name_topic(tx, vote, l10n) if is_usual else question
 
@@ -91,7 +91,7 @@ def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Elemen
         if isinstance(figures, Contest):
             body.append(_render_options(vote, figures, l10n))
     if vote.rule.subject:
-        subject = endorsements.say_subject(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
+        subject = endorsements.describe_subject(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
         body.append(l10n.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
     return keep_voters((*body, *render_history(tx, vote, l10n)), l10n)
@@ -133,7 +133,7 @@ def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     word = _name_outcome(vote, l10n)
     figures = find_shown_figures(tx, vote)
     if not word or figures is None or isinstance(figures, Contest):
-        return results.say_outcome(tx, vote, l10n)
+        return results.describe_outcome(tx, vote, l10n)
     outcome = l10n.minutes.say(
         "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
         outcome=Strong(word),
@@ -141,7 +141,7 @@ def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         no=figures.no,
         abstain=figures.abstain,
     )
-    return join_sentences(outcome, results.say_entered(tx, vote, l10n))
+    return join_sentences(outcome, results.describe_entered_count(tx, vote, l10n))
 
 
 def _name_outcome(vote: Vote, l10n: Localizer) -> str:
@@ -154,7 +154,7 @@ def _name_outcome(vote: Vote, l10n: Localizer) -> str:
 
 def _say_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     figures = find_shown_figures(tx, vote) if _has_count(vote) else None
-    return join_sentences(*results.say_turnout(figures, l10n)) if figures else ()
+    return join_sentences(*results.describe_turnout_sentences(figures, l10n)) if figures else ()
 
 
 def _say_quorum(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:

@@ -32,7 +32,7 @@ from bot.minutes.texts import Kind, Original, digest_text, tidy_lines
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Paragraph, Style
-from bot.votes.cards.endorsements import link_minutes
+from bot.votes.cards.endorsements import render_minutes_link
 
 router = Router()
 
@@ -183,7 +183,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     mark = YES if _is_replaced_elsewhere(editing, _read_part(ctx)) else ""
     intro = (
         ctx.muted("Your changes apply to the text, not the tables. To undo all corrections, enter just “-”."),
-        link_minutes(editing.meeting.id, ctx.l10n, ctx.url),
+        render_minutes_link(editing.meeting.id, ctx.l10n, ctx.url),
         *editing.render_round(),
     )
     params = (*_KEYS, TRANSLATION) if len(ctx.tx.community.languages) > 1 else _KEYS

@@ -52,10 +52,10 @@ from bot.notifications.reach import Reach
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Style, Text
-from bot.votes.cards.consensus import build_own_buttons
-from bot.votes.cards.minutes_news import say_corrections
-from bot.votes.cards.questions import say_numbered_question
-from bot.votes.finality import make_final
+from bot.votes.cards.consensus import build_reader_buttons
+from bot.votes.cards.minutes_news import describe_corrections
+from bot.votes.cards.questions import describe_numbered_question
+from bot.votes.finality import certify_result
 from bot.votes.opening import open_vote
 from bot.votes.reach import find_vote_reach
 
@@ -103,7 +103,7 @@ def _offer_objecting(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
     for call in list_minutes_calls(ctx.tx, minutes)[-1:]:
         is_called = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
         if is_called:
-            return build_own_buttons(ctx.tx, call, ctx.member, ctx.l10n)
+            return build_reader_buttons(ctx.tx, call, ctx.member, ctx.l10n)
     return ()
 
 
@@ -258,7 +258,7 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     answered = objections.list_ticked(ctx, unanswered)
     minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id, answered)
     question = ctx.l10n.words("Send the corrections?")
-    names = ctx.l10n.paragraph(*say_corrections(minutes.latest.changes, ctx.l10n))
+    names = ctx.l10n.paragraph(*describe_corrections(minutes.latest.changes, ctx.l10n))
     warnings = render_replaced(read_content(minutes.latest.content), ctx.l10n)
     yes = ctx.l10n.words("Send corrections")
     if are_minutes_unsent(ctx.tx, minutes.meeting_id):
@@ -374,7 +374,7 @@ def _publish(ctx: Context) -> Reply:
         ctx.tx.votes.lock(vote.id)
     pending = list_votes_to_make_final(ctx.tx, agreed)
     for vote in pending:
-        make_final(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
+        certify_result(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
     if find_publication_obstacle(ctx.tx, agreed, by_hand=True):
         raise build_waiting_refusal(ctx, agreed)
     has_unsent = has_unsent_corrections(ctx.tx, agreed)
@@ -389,7 +389,7 @@ def _publish(ctx: Context) -> Reply:
         *(
             ctx.l10n.text(
                 "The result of the following vote will also become final: {vote}",
-                vote=say_numbered_question(vote, ctx.l10n),
+                vote=describe_numbered_question(vote, ctx.l10n),
             )
             for vote in pending
         ),

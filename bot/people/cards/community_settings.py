@@ -15,7 +15,7 @@ from bot.groups.cards.call_series import name_days
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text, join_sentences
-from bot.votes.cards.rule_words import describe_quorum
+from bot.votes.cards.rule_descriptions import describe_quorum
 
 LABELS = {
     Setting.RULE: gettext_noop("Meeting day"),

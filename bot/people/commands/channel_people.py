@@ -23,10 +23,15 @@ from bot.people.picked import introduce_person
 from bot.ports.rosters import ChannelPerson, ClubChannel
 from bot.requests import Reply
 from bot.views import Button, Form, Spans, Style, Text, join_sentences
-from bot.votes.cards.channel_people import ADD_PEOPLE, build_people_input, name_channel, render_undecided
-from bot.votes.cards.rule_words import describe_quorum
+from bot.votes.cards.channel_people import (
+    ADD_PEOPLE_COMMAND,
+    build_people_input,
+    name_channel,
+    render_non_member_count,
+)
+from bot.votes.cards.rule_descriptions import describe_quorum
 from bot.votes.drafting import preview_draft
-from bot.votes.lookup import is_private, may_change
+from bot.votes.lookup import is_private_draft, may_change_draft
 from bot.votes.opening import read_profile
 
 router = Router()
@@ -48,7 +53,7 @@ def _will_write(ctx: Context) -> bool:
 
 
 @router.command(
-    ADD_PEOPLE,
+    ADD_PEOPLE_COMMAND,
     Action.ADMINISTER,
     summary="Add the people in a channel as members",
     example="enrol-channel",
@@ -66,7 +71,7 @@ def add_people(ctx: Context) -> Reply:
     """Shows the form, or stores its answer. `draft` is the vote whose preview has led here."""
     channel = _find_channel(ctx) or _watch_this_channel(ctx)
     name = name_channel(channel.name, ctx.l10n)
-    again = ctx.button("Show names", ADD_PEOPLE, *_list_args(ctx, channel).values(), form=True)
+    again = ctx.button("Show names", ADD_PEOPLE_COMMAND, *_list_args(ctx, channel).values(), form=True)
     if channel.is_unreadable:
         ctx.tx.rosters.refresh_soon(channel.id)
         title = ctx.l10n.words("The members of {channel} could not be listed", channel=name)
@@ -114,8 +119,8 @@ def _find_draft(ctx: Context) -> Vote | None:
     vote = ctx.tx.votes.get(ctx.number("draft"))
     if vote is None or vote.state is not VoteState.DRAFT or ctx.tx.elections.of_vote(vote.id):
         return None
-    is_visible = vote.mover_id == ctx.member.id or not is_private(ctx.tx, vote)
-    return vote if is_visible and may_change(ctx.tx, ctx.actor, vote) else None
+    is_visible = vote.mover_id == ctx.member.id or not is_private_draft(ctx.tx, vote)
+    return vote if is_visible and may_change_draft(ctx.tx, ctx.actor, vote) else None
 
 
 def _offer_draft(ctx: Context) -> Button | None:
@@ -139,7 +144,7 @@ def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPers
     )
     intro = [l10n.paragraph(*join_sentences(size, _say_quorum(ctx, total)))]
     if channel.is_loading:
-        intro.append(render_undecided(channel, len(people), l10n))
+        intro.append(render_non_member_count(channel, len(people), l10n))
     elif len(people) > len(shown):
         intro.append(
             l10n.text(
@@ -151,7 +156,7 @@ def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPers
     hidden = {**_list_args(ctx, channel), SHOWN: ",".join(person.code for person in shown)}
     title = l10n.words("Add as members")
     inputs = (build_people_input(channel, shown, l10n),)
-    return Form(title, ADD_PEOPLE, inputs, title, ctx.language, tuple(hidden.items()), tuple(intro))
+    return Form(title, ADD_PEOPLE_COMMAND, inputs, title, ctx.language, tuple(hidden.items()), tuple(intro))
 
 
 def _say_quorum(ctx: Context, members: int) -> Spans:
@@ -210,14 +215,16 @@ def _confirm_adding(ctx: Context, channel: ClubChannel, added: int) -> Reply:
     notes = _warn_about_open_votes(ctx) if added else ()
     if vote := _find_draft(ctx):
         receipt = l10n.paragraph(*join_sentences((news, "."), quorum))
-        return preview_draft(ctx, vote, read_profile(ctx.tx, vote), news=(receipt, *notes))
+        return preview_draft(ctx, vote, read_profile(ctx.tx, vote), notices=(receipt, *notes))
     size = l10n.count("{count} member can vote.", "{count} members can vote.", total)
     body = (l10n.paragraph(*join_sentences(size, quorum)), *notes)
     remaining = len(list_undecided_people(ctx.tx, channel))
     if not remaining and not channel.is_loading:
         return ctx.show(news, *body, ctx.button("People", "people"))
-    more = ctx.button("Add remaining people", ADD_PEOPLE, str(channel.id), style=Style.PRIMARY, form=True)
-    return ctx.show(news, *body, render_undecided(channel, remaining, l10n), more).as_step()
+    more = ctx.button(
+        "Add remaining people", ADD_PEOPLE_COMMAND, str(channel.id), style=Style.PRIMARY, form=True
+    )
+    return ctx.show(news, *body, render_non_member_count(channel, remaining, l10n), more).as_step()
 
 
 def _warn_about_open_votes(ctx: Context) -> tuple[Text, ...]:

@@ -17,7 +17,7 @@ from bot.people.commands.claims import make_claim
 from bot.people.commands.invitations import issue_invitation, read_name_and_address
 from bot.people.enrolment import enrol, find_or_add_own
 from bot.requests import Reply
-from bot.votes.cards.channel_people import offer_adding
+from bot.votes.cards.channel_people import build_add_people_button
 
 router = Router(for_people=True)
 
@@ -98,6 +98,6 @@ def list_members(ctx: Context) -> Reply:
         else count_people(len(people), ctx.l10n),
         *render_people(ctx.tx, people, ctx.l10n, with_address=is_secretary),
         ctx.button("Invite a person", "invite") if is_secretary else None,
-        offer_adding(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not words else None,
+        build_add_people_button(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not words else None,
         ctx.button("Download list", "web", "people.xlsx") if is_secretary and not words else None,
     )

@@ -104,7 +104,7 @@ def _render_ballot(
     texts = (part for part in own.body if not isinstance(part, Actions))
     yield l10n.card(
         title,
-        l10n.paragraph(*questions.say_who_decides(tx, vote, l10n), style=Style.MUTED),
+        l10n.paragraph(*questions.describe_who_decides(tx, vote, l10n), style=Style.MUTED),
         *texts,
         *buttons,
     )

@@ -24,7 +24,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Style, plain
 from bot.votes.cards import questions, votes
-from bot.votes.cards.results import say_in_short
+from bot.votes.cards.results import describe_result_for_list
 
 T = TypeVar("T")
 Describe = Callable[[Transaction, T, Localizer], Spans]
@@ -131,18 +131,18 @@ def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
 
 
 def _describe_opened(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    return (*_name_vote(vote, l10n), " — ", *votes.say_closing(tx, vote, l10n))
+    return (*_name_vote(vote, l10n), " — ", *votes.describe_closing(tx, vote, l10n))
 
 
 def _describe_closed(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    outcome = say_in_short(tx, vote, l10n)
+    outcome = describe_result_for_list(tx, vote, l10n)
     if vote.rule.straw:
         return (_shorten(questions.name_question(vote.rule, l10n), l10n), " — ", *outcome)
     return (*_name_vote(vote, l10n), " — ", *outcome)
 
 
 def _name_vote(vote: Vote, l10n: Localizer) -> Spans:
-    return (_shorten(plain(questions.say_numbered_question(vote, l10n)), l10n),)
+    return (_shorten(plain(questions.describe_numbered_question(vote, l10n)), l10n),)
 
 
 def _describe_decision(_: Transaction, decision: Entry, l10n: Localizer) -> Spans:

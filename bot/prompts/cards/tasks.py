@@ -42,11 +42,15 @@ from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts.cards.first_tasks import list_first_tasks
 from bot.tools.cards import tools
 from bot.views import Spans, Style, join_sentences, plain
-from bot.votes.cards.questions import say_numbered_question
-from bot.votes.cards.version_choice import build_choice_buttons, name_choice, render_latest
-from bot.votes.officers import list_challenged, list_judges
+from bot.votes.cards.questions import describe_numbered_question
+from bot.votes.cards.version_choice import (
+    build_choice_buttons,
+    build_version_choice_title,
+    render_latest_version,
+)
+from bot.votes.officers import list_challenged_votes, list_judges
 from bot.votes.switching import find_content_obstacle
-from bot.votes.version_requests import list_undecided
+from bot.votes.version_requests import list_outdated_votes
 
 MOST_CLAIMS = 5
 MOST_VOTES = 50
@@ -101,7 +105,7 @@ def _group_by_meeting(votes: Iterable[Vote]) -> dict[int | None, list[Vote]]:
 
 
 def _name_votes(votes: Iterable[Vote], l10n: Localizer) -> Spans:
-    return join_names([plain(say_numbered_question(vote, l10n)) for vote in votes], l10n, 2)
+    return join_names([plain(describe_numbered_question(vote, l10n)) for vote in votes], l10n, 2)
 
 
 def _list_short_votes(tx: Transaction, voting: Sequence[Vote], l10n: Localizer) -> Iterator[Task]:
@@ -231,13 +235,13 @@ def _build_inviting_task(tx: Transaction, absent: Sequence[Member], l10n: Locali
 
 def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Votes that would open on an earlier version, until a lead or a secretary has chosen."""
-    for vote in list_undecided(tx):
-        news = render_latest(tx, expect(find_newer_version(tx, vote)), l10n)
+    for vote in list_outdated_votes(tx):
+        news = render_latest_version(tx, expect(find_newer_version(tx, vote)), l10n)
         switch, keep = build_choice_buttons(tx, vote, l10n)
         obstacle = find_content_obstacle(tx, vote)
         yield Task(
             TaskKind.VERSIONS,
-            name_choice(tx, vote, l10n),
+            build_version_choice_title(tx, vote, l10n),
             join_sentences(news.spans, l10n.explain(obstacle).spans if obstacle else ()),
             buttons=(keep,) if obstacle else (replace(switch, style=Style.NORMAL), keep),
             meeting_id=vote.meeting_id,
@@ -246,7 +250,7 @@ def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Challenged results. They hold up the minutes, so the secretariat sees who has to decide."""
-    for vote in list_challenged(tx):
+    for vote in list_challenged_votes(tx):
         line = l10n.words("The result of vote {number} has been challenged", number=vote.id)
         if judges := list_judges(tx, vote):
             about = l10n.say("{person} will decide on the challenge.", person=judges[0].name)

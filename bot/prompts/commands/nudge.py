@@ -26,7 +26,7 @@ from bot.prompts.planning import list_reminders
 from bot.requests import Reply
 from bot.views import plain
 from bot.votes.lead_reminders import offer_lead_reminder
-from bot.votes.lookup import find_vote
+from bot.votes.lookup import require_vote
 
 router = Router()
 
@@ -89,7 +89,7 @@ def nudge(ctx: Context) -> Reply:
 
 
 def _calculate_nudge(ctx: Context) -> Nudge:
-    vote_id = find_vote(ctx).id if "vote" in ctx.values else None
+    vote_id = require_vote(ctx).id if "vote" in ctx.values else None
     about = "vote" if vote_id else ctx.text("about")
     if about and about not in REMINDERS:
         raise Refusal("“{word}” is not a valid option for this command.", word=about).offer(

@@ -21,30 +21,35 @@ from bot.prompts.planning import list_reminders
 from bot.requests import Reply
 from bot.views import Strong, Text
 from bot.votes.cards.questions import name_question
-from bot.votes.choosers import choose_vote
-from bot.votes.commands.poll_answers import POLL, describe_poll, find_open_poll, list_latest_polls
-from bot.votes.commands.quick_polls import check_may_ask
-from bot.votes.group_notices import list_told
-from bot.votes.lead_reminders import BY_LEAD, check_lead_can_remind
-from bot.votes.lookup import find_vote
+from bot.votes.commands.poll_answers import (
+    POLL_PARAM,
+    build_poll_menu_entry,
+    find_open_poll,
+    list_latest_polls,
+)
+from bot.votes.commands.quick_polls import check_may_poll_group
+from bot.votes.group_notices import list_notified_ids
+from bot.votes.lead_reminders import LEAD_REMINDER_KEY_PREFIX, check_lead_can_remind
+from bot.votes.lookup import require_vote
 from bot.votes.poll_notices import PollOpened, PollReminder
 from bot.votes.poll_posting import check_daily_limit
-from bot.votes.poll_rights import check_may_remind, may_remind
-from bot.votes.reminders import VoteReminder, list_in_session
+from bot.votes.poll_rights import check_may_remind, may_remind_of_poll
+from bot.votes.reminders import VoteReminder, list_vote_session_attendees
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
 
 def _list_remindable(ctx: Context) -> list[tuple[str, str]]:
     polls = (poll for poll in list_latest_polls(ctx) if poll.is_open(ctx.now))
-    return [describe_poll(poll) for poll in polls if may_remind(ctx.tx, poll, ctx.member)]
+    return [build_poll_menu_entry(poll) for poll in polls if may_remind_of_poll(ctx.tx, poll, ctx.member)]
 
 
 def _find_poll(ctx: Context) -> QuickPoll:
     ctx.tx.quick_polls.lock(ctx.number("poll"))
     poll = find_open_poll(ctx)
     check_may_remind(ctx.tx, poll, ctx.member)
-    check_may_ask(ctx, ctx.tx.groups.get(expect(poll.group_id)))
+    check_may_poll_group(ctx, ctx.tx.groups.get(expect(poll.group_id)))
     return poll
 
 
@@ -53,7 +58,7 @@ def _find_poll(ctx: Context) -> QuickPoll:
     Action.BASICS,
     summary="Remind people who have not answered your poll",
     example="remindpoll 3",
-    params=(replace(POLL, options=_list_remindable),),
+    params=(replace(POLL_PARAM, options=_list_remindable),),
     title="Send reminders",
     hidden=True,
     never_asks=True,
@@ -92,7 +97,7 @@ def _list_silent(ctx: Context, poll: QuickPoll) -> set[int]:
 
 
 def _find_vote(ctx: Context) -> Vote:
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=vote.group_id))
     locked = lock_vote(ctx.tx, vote.id)
     check_lead_can_remind(ctx.tx, locked)
@@ -105,7 +110,7 @@ def _find_vote(ctx: Context) -> Vote:
     Action.OPEN_GROUP_VOTE,
     summary="Remind people who have not voted yet in your group’s vote",
     example="remindvote 12",
-    params=(choose_vote(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),),
+    params=(build_vote_param(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),),
     title="Send reminders",
     hidden=True,
     never_asks=True,
@@ -114,10 +119,10 @@ def _find_vote(ctx: Context) -> Vote:
 def remind_of_vote(ctx: Context) -> Reply:
     """These are the reminders of the secretariat's `nudge`, under keys that show who has sent them."""
     vote = _find_vote(ctx)
-    asked = list_told(ctx.tx, vote.id) - {ctx.member.id}
+    asked = list_notified_ids(ctx.tx, vote.id) - {ctx.member.id}
     reminders = [one for one in list_reminders(ctx.tx, VoteReminder, vote.id) if one.member_id in asked]
     people = {expect(reminder.member_id) for reminder in reminders}
-    awake = list_in_session(ctx.tx, vote.id)
+    awake = list_vote_session_attendees(ctx.tx, vote.id)
     reach = find_reach(
         ctx.tx,
         VoteReminder,
@@ -137,7 +142,9 @@ def remind_of_vote(ctx: Context) -> Reply:
         return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, details)
     readers = _say_readers(ctx, reach, is_secret=is_secret)
     _confirm(ctx, ctx.l10n.paragraph(Strong(name_question(vote.rule, ctx.l10n))), readers)
-    ctx.tx.deliveries.plan([replace(one, key=join_key(BY_LEAD, one.key)) for one in reminders])
+    ctx.tx.deliveries.plan(
+        [replace(one, key=join_key(LEAD_REMINDER_KEY_PREFIX, one.key)) for one in reminders]
+    )
     return ctx.show(ctx.l10n.words("Reminders sent"), readers, details)
 
 

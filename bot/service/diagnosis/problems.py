@@ -22,7 +22,7 @@ from bot.people.unreachable import select_unreached
 from bot.ports import Transaction
 from bot.ports.outgoing import RESTORED_REASON, ConnectionQueue
 from bot.ports.votes import Seals
-from bot.votes.restoring import COPY_FOUND
+from bot.votes.restoring import COPY_FOUND_LOG_KIND
 
 MAX_NORMAL_WAIT = timedelta(minutes=15)
 """When everything works, no timer or message waits this long."""
@@ -219,7 +219,7 @@ def _find_refused_timers(tx: Transaction) -> Iterator[Problem]:
 
 def _find_database_rollbacks(tx: Transaction) -> Iterator[Problem]:
     """Yields a problem for each recent discovery that the database was replaced with an older copy."""
-    for event in tx.log.list_since(tx.now - REPORTING_PERIOD, COPY_FOUND):
+    for event in tx.log.list_since(tx.now - REPORTING_PERIOD, COPY_FOUND_LOG_KIND):
         since, until = (datetime.fromisoformat(event.payload[name]) for name in ("since", "until"))
         yield Problem(
             "copy",

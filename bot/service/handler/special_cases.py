@@ -16,8 +16,8 @@ from bot.reading.intents import Intent, read_as_press
 from bot.requests import Reply
 from bot.views import Button, Element
 from bot.votes.cards.ballots import render_ballot_options
-from bot.votes.cards.questions import say_question
-from bot.votes.lookup import may_see
+from bot.votes.cards.questions import describe_question
+from bot.votes.lookup import may_see_vote
 
 HOME_COMMAND = "home"
 """Shows the start page. It runs if a request names no command."""
@@ -83,9 +83,9 @@ def render_vote_intro(ctx: Context, words: Mapping[str, str]) -> tuple[Element, 
     Returns nothing if `words` names no vote that the sender may see.
     """
     vote = ctx.tx.votes.get(stamps.parse_vote_number(words.get("vote", "")))
-    if vote is None or not may_see(ctx.tx, ctx.actor, vote):
+    if vote is None or not may_see_vote(ctx.tx, ctx.actor, vote):
         return ()
-    question = ctx.l10n.paragraph(*say_question(vote.rule, ctx.l10n))
+    question = ctx.l10n.paragraph(*describe_question(vote.rule, ctx.l10n))
     return (question, *render_ballot_options(ctx.tx, vote, ctx.l10n))
 
 

@@ -26,8 +26,8 @@ from bot.reading.line import Line
 from bot.requests import Args, Reply, Request
 from bot.service.parser.typed_lines import read_line
 from bot.votes.choices import build_ballot_reader
-from bot.votes.reading.replies import find_answered_vote, is_awaited, read_reply
-from bot.votes.remarks import find_discussed, find_place
+from bot.votes.reading.replies import find_answered_vote, is_ballot_pending, read_vote_or_poll_reply
+from bot.votes.remarks import find_discussed_subject, find_message_place
 
 _MAX_BALLOT_WORDS = 5
 """A longer overheard line is meant for the other people, and is no ballot."""
@@ -47,7 +47,7 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
         if intent.command not in ("update", "preview-update"):
             intent = Intent("preview-update", Args.from_names({"text": typed}))
         return replace(intent, is_certain=True, alternatives=())
-    place = find_place(ctx)
+    place = find_message_place(ctx)
     has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
     if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY)):
         return replace(intent, is_certain=True, alternatives=())
@@ -82,7 +82,7 @@ def is_under_update(tx: Transaction, request: Request) -> bool:
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> ParseResult | None:
     """Parses an overheard message as a ballot, a remark or an edit of one. Returns None for anything else."""
-    place = find_place(ctx)
+    place = find_message_place(ctx)
     if remark := ctx.tx.remarks.find_by_message(place) if place else None:
         # The message is already stored as a remark. Emptying or deleting it withdraws the remark.
         if _is_empty(typed, ctx):
@@ -93,7 +93,9 @@ def read_overheard(typed: str, ctx: Context, registry: Registry) -> ParseResult 
             )
         return _build_share_intent(typed)
     line = Line(typed, Fitter(ctx, registry))
-    meaning = (None if line.is_question_or_remark else read_reply(typed, ctx)) or _read_ballot(line)
+    meaning = (None if line.is_question_or_remark else read_vote_or_poll_reply(typed, ctx)) or _read_ballot(
+        line
+    )
     return meaning or (_build_share_intent(typed) if not _is_empty(typed, ctx) and _is_remark(line) else None)
 
 
@@ -110,7 +112,7 @@ def _build_share_intent(typed: str) -> Intent:
 
 def _read_ballot(line: Line) -> ParseResult | None:
     """Parses “vote 12 yes” anywhere, or “yes” under a vote from somebody who has not voted yet."""
-    is_answer = not line.numbers and is_awaited(find_answered_vote(line.ctx), line.ctx)
+    is_answer = not line.numbers and is_ballot_pending(find_answered_vote(line.ctx), line.ctx)
     if len(line.words) > _MAX_BALLOT_WORDS or not (is_answer or (line.mentions_voting and line.vote_number)):
         return None
     meaning = _try_to_read(line.text, line.ctx, line.fitter.registry)
@@ -126,7 +128,7 @@ def _is_remark(line: Line) -> bool:
     Under a vote, a bare choice such as “yes” is no remark, because it may answer anything.
     """
     ctx = line.ctx
-    kind, number = split_key(find_discussed(ctx) if ctx.request.message else "")
+    kind, number = split_key(find_discussed_subject(ctx) if ctx.request.message else "")
     vote = ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
     if vote is None or not accepts_comments(vote):
         return kind == Key.UPDATE

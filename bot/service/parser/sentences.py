@@ -244,7 +244,7 @@ def _guess_ballot(message: Message) -> ParseResult | None:
     guess = message.guess
     if guess.numbers_are_dates:
         return None
-    ballot = ballots.guess_vote(message.line, guess.certain, may_be_news=guess.may_be_news)
+    ballot = ballots.guess_vote(message.line, guess.certain, may_be_update=guess.may_be_news)
     ends_with_number = message.text.rstrip()[-1:].isdecimal()  # “reopen 1” need not be about vote 1
     is_doubtful = isinstance(ballot, Intent) and ends_with_number and not message.line.mentions_voting
     return None if is_doubtful and guess.is_withheld else ballot

@@ -36,7 +36,7 @@ from bot.service.parser.subcommands import read_subcommand
 from bot.service.parser.unknown_commands import refuse_forbidden_guess
 from bot.votes.reading.polls import preview_doubtful_poll, read_poll_line
 from bot.votes.reading.questions import read_new_question
-from bot.votes.reading.replies import read_reply
+from bot.votes.reading.replies import read_vote_or_poll_reply
 
 _CODE_PATTERNS = {
     "start-code": START_LINE,
@@ -116,7 +116,7 @@ def _read_reply_to_vote(message: Message) -> ParseResult | None:
     replies_to_bot = bool(message.ctx.request.answers)
     if not replies_to_bot or message.line.is_question_or_remark:
         return None
-    return read_reply(message.text, message.ctx)
+    return read_vote_or_poll_reply(message.text, message.ctx)
 
 
 def _read_pasted_code(text: str) -> Intent | None:

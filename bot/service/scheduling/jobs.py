@@ -41,7 +41,7 @@ from bot.service.messages.redrawing import Redrawer
 from bot.service.scheduling.account_checks import AccountChecker
 from bot.service.scheduling.planner import Planner
 from bot.tools.webhook_calls import WebhookCaller
-from bot.votes.closing import VOTE_TIMERS, hasten_closes, list_complete_votes
+from bot.votes.closing import VOTE_TIMERS, list_fully_voted_ids, schedule_immediate_close
 
 log = logging.getLogger("plenary.duties")
 
@@ -162,11 +162,11 @@ class ScheduledJobs:
     async def _hasten_complete_votes(self) -> None:
         """Brings forward the closing timer of votes that end once everybody has voted."""
         try:
-            complete = await self.store.read(list_complete_votes)  # on a snapshot, so that no ballot waits
+            complete = await self.store.read(list_fully_voted_ids)  # on a snapshot, so that no ballot waits
             if complete:
-                await self.store.run(lambda tx: hasten_closes(tx, complete))
+                await self.store.run(lambda tx: schedule_immediate_close(tx, complete))
         except Exception as error:  # noqa: BLE001 - the timers must still fire
-            log_failure(log, "duty failed", error, duty=list_complete_votes.__qualname__)
+            log_failure(log, "duty failed", error, duty=list_fully_voted_ids.__qualname__)
 
     async def _fire_next(self) -> bool:
         """Fires the oldest due timer. Returns False if none is due."""

@@ -1,4 +1,7 @@
-"""The background, the papers and the files of a vote or an agenda item."""
+"""Renders the background of a vote or an agenda item: an explanatory text, papers and files.
+
+A paper is a link to a document elsewhere, whereas a file is stored by Plenary.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +14,8 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Link, Text
 
-MOST_BRIEF = 3
-"""Papers and files in a message that must fit a phone."""
+MAX_EXCERPT_ATTACHMENTS = 3
+"""How many papers and files an excerpt lists, so that the message fits on a phone."""
 
 
 def render_background(background: Background, l10n: Localizer, url: str) -> list[Element]:
@@ -21,7 +24,7 @@ def render_background(background: Background, l10n: Localizer, url: str) -> list
 
 
 def render_papers(papers: Iterable[Paper], l10n: Localizer) -> list[Text]:
-    """A link for each paper. One with a title also shows its host."""
+    """Renders a link for each paper. If a title replaces the URL, the host is shown next to it."""
     return [
         l10n.paragraph(Link(paper.title, paper.url), f" ({paper.host})")
         if paper.title
@@ -30,28 +33,38 @@ def render_papers(papers: Iterable[Paper], l10n: Localizer) -> list[Text]:
     ]
 
 
-def render_whole(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
+def render_full_background(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
     return render_background(tx.backgrounds.get(BackgroundSubject.VOTE, vote.id), l10n, url)
 
 
-def render_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
-    """The beginning of a vote's background, and a link to the rest."""
+def render_background_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[Element]:
+    """Renders the beginning of a vote's background, with a link to the rest unless the vote is a draft."""
     background = tx.backgrounds.get(BackgroundSubject.VOTE, vote.id)
     if not background:
         return []
     text = l10n.prose(background.text)
-    papers = [*render_papers(background.papers, l10n), *render_file_links(background.files, l10n, url)]
+    attachments = [*render_papers(background.papers, l10n), *render_file_links(background.files, l10n, url)]
     excerpt = text.cut(lines=3, characters=300)
-    elements: list[Element] = [*([excerpt] if background.text else []), *papers[:MOST_BRIEF]]
-    if (excerpt != text or len(papers) > MOST_BRIEF) and vote.state is not VoteState.DRAFT:
+    elements: list[Element] = [
+        *([excerpt] if background.text else []),
+        *attachments[:MAX_EXCERPT_ATTACHMENTS],
+    ]
+    if (excerpt != text or len(attachments) > MAX_EXCERPT_ATTACHMENTS) and vote.state is not VoteState.DRAFT:
         elements.append(l10n.paragraph(Link(l10n.words("Read more"), f"{url}/votes/{vote.id}")))
     return elements
 
 
-def warn_of_lost_files(tx: Transaction, draft: Vote, l10n: Localizer) -> list[Text]:
-    """Names the files that go with a discarded draft. The vote that it repeats keeps its own."""
+def render_lost_files_warning(tx: Transaction, draft: Vote, l10n: Localizer) -> list[Text]:
+    """Lists the files that will be deleted if this draft is discarded.
+
+    Files that are also attached elsewhere are kept, such as those of the vote that the draft repeats.
+    """
     files = tx.backgrounds.get(BackgroundSubject.VOTE, draft.id).files
-    lost = [file for file in files if file.is_kept_or_waiting and len(tx.files.list_subjects(file.id)) == 1]
+    lost_files = [
+        file for file in files if file.is_kept_or_waiting and len(tx.files.list_subjects(file.id)) == 1
+    ]
     return (
-        [l10n.text("These files will be deleted: {names}", names=join_file_names(lost, l10n))] if lost else []
+        [l10n.text("These files will be deleted: {names}", names=join_file_names(lost_files, l10n))]
+        if lost_files
+        else []
     )

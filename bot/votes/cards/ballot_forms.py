@@ -1,4 +1,9 @@
-"""Forms to fill in one ballot or several."""
+"""Builds the forms in which a member fills in one ballot or several.
+
+A member votes for a unit (an organisation, a seat or a person), with the rank of delegate or alternate. A
+choice is a short text of option keys, such as "yes", "a=c" (both) or "c>a=b" (a ranking). Each form carries
+the stamps of its votes: random codes that keep it from being used for another vote with the same number.
+"""
 
 from __future__ import annotations
 
@@ -20,21 +25,21 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.votes import CastingFacts
 from bot.votes.cards import backgrounds, endorsements, remark_forms
-from bot.votes.cards.ballots import name_choice, name_options, name_with_letter, render_seat_count
-from bot.votes.cards.questions import name_vote, say_numbered_question, say_question
+from bot.votes.cards.ballots import name_choice, name_option_with_letter, name_options, render_seat_count
+from bot.votes.cards.questions import describe_numbered_question, describe_question, name_vote
 from bot.votes.cards.remarks import add_label
-from bot.votes.cards.rule_words import say_straw, say_voting_for
+from bot.votes.cards.rule_descriptions import describe_straw_poll, describe_voting_for
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
 
-BALLOT, REASON = "vote", "reason"
-"""The names of a vote's inputs begin with these words and end with its number."""
-LOOK = "look"
-"""The field of a form whose choices are shown in words before they are cast."""
+BALLOT_FIELD_PREFIX, REASON_FIELD = "vote", "reason"
+"""An input's name is one of these followed by the vote's number, such as "vote12" or "reason12"."""
+PREVIEW_FIELD = "look"
+"""If a submitted form has this field, its choices are shown for confirmation before they are cast."""
 
 
 @dataclass(frozen=True, slots=True)
-class Filled:
-    """A choice in a form that is not cast yet."""
+class FilledBallot:
+    """A ballot that has been filled in, but not cast yet."""
 
     vote: Vote
     unit: Unit
@@ -45,22 +50,26 @@ class Filled:
 def build_ballot_form(
     tx: Transaction, ballots: Sequence[tuple[Vote, Unit, Rank]], l10n: Localizer, url: str
 ) -> views.Form:
-    """A form for one ballot or several, each a vote with the member's unit and rank."""
-    alone = len(ballots) == 1
-    title = name_vote(ballots[0][0], l10n) if alone else l10n.words("Your votes")
+    """Builds one form for all `ballots`. Each is a vote with the unit and rank that the member has in it."""
+    is_single_vote = len(ballots) == 1
+    title = name_vote(ballots[0][0], l10n) if is_single_vote else l10n.words("Your votes")
     intro: list[views.Element] = []
     inputs: list[views.Input] = []
     for vote, unit, rank in ballots:
-        intro += _render_intro(vote, unit, l10n) if alone else ()
-        for count in render_seat_count(tx, vote, l10n):
-            numbered = l10n.text("{vote}. {question}", vote=name_vote(vote, l10n), question=count.spans)
-            intro.append(count if alone else numbered)
+        intro += _render_intro(vote, unit, l10n) if is_single_vote else ()
+        for seat_count in render_seat_count(tx, vote, l10n):
+            labelled_seat_count = l10n.text(
+                "{vote}. {question}", vote=name_vote(vote, l10n), question=seat_count.spans
+            )
+            intro.append(seat_count if is_single_vote else labelled_seat_count)
         intro += endorsements.render_subject(tx, vote, l10n, url)
-        intro += backgrounds.render_excerpt(tx, vote, l10n, url) if alone else ()
+        intro += backgrounds.render_background_excerpt(tx, vote, l10n, url) if is_single_vote else ()
         intro += render_withdrawn(tx, vote, l10n)
-        current = _find_current_choice(tx, vote, unit, rank)
-        inputs += _build_inputs(mark_withdrawn(tx, vote, l10n), unit, current, l10n, alone=alone)
-    if not alone:
+        current_choice = _find_current_choice(tx, vote, unit, rank)
+        inputs += _build_inputs(
+            mark_withdrawn(tx, vote, l10n), unit, current_choice, l10n, is_single_vote=is_single_vote
+        )
+    if not is_single_vote:
         intro.append(l10n.text("You can leave questions blank and vote on them later."))
     return views.Form(
         title,
@@ -74,8 +83,8 @@ def build_ballot_form(
     )
 
 
-def name_look(form: views.Form, l10n: Localizer) -> str:
-    """The label of the button that shows a ranking in words; empty for forms without a ranking."""
+def name_preview_button(form: views.Form, l10n: Localizer) -> str:
+    """Returns the label of the button that previews a ballot form, or "" if the form has no ranking."""
     rankings = [field for field in form.inputs if isinstance(field, views.Ranking)]
     if form.command != "cast" or not rankings:
         return ""
@@ -84,73 +93,82 @@ def name_look(form: views.Form, l10n: Localizer) -> str:
 
 
 def build_confirmation_form(
-    ballots: Sequence[Filled], fields: Mapping[str, str], l10n: Localizer
+    ballots: Sequence[FilledBallot], fields: Mapping[str, str], l10n: Localizer
 ) -> views.Form:
-    """The choices of a form in words. Sending this form casts them."""
-    alone = len(ballots) == 1
+    """Builds the preview of filled-in ballots. Submitting it casts them.
+
+    It has no inputs, and carries the `fields` of the original form as its arguments.
+    """
+    is_single_vote = len(ballots) == 1
     intro: list[views.Element] = []
     for ballot in ballots:
         rule = ballot.vote.rule
-        question = say_question(rule, l10n)
-        intro.append(l10n.paragraph(*question, style=views.Style.NORMAL if alone else views.Style.HEADING))
-        intro.append(l10n.paragraph(*say_voting_for(rule, ballot.unit, l10n)))
+        question = describe_question(rule, l10n)
+        intro.append(
+            l10n.paragraph(*question, style=views.Style.NORMAL if is_single_vote else views.Style.HEADING)
+        )
+        intro.append(l10n.paragraph(*describe_voting_for(rule, ballot.unit, l10n)))
         intro.append(l10n.fields(_describe_choice(rule, ballot.choice, l10n)))
-        if shared := _name_shared_rank(rule, ballot.choice, l10n):
+        if tied_options := _name_tied_options(rule, ballot.choice, l10n):
             intro.append(
                 l10n.text(
                     "You gave {options} the same rank. "
                     "In this vote, that rank and any ranks below it will not be counted.",
                     views.Style.NOTICE,
-                    options=shared,
+                    options=tied_options,
                 )
             )
         intro += render_reason(ballot.reason, l10n)
-    orders = alone and ballots[0].vote.rule.kind.ballot_form is BallotForm.ORDER
+    is_single_ranking = is_single_vote and ballots[0].vote.rule.kind.ballot_form is BallotForm.ORDER
     return views.Form(
-        l10n.words("Your ranking") if orders else l10n.words("Your votes"),
+        l10n.words("Your ranking") if is_single_ranking else l10n.words("Your votes"),
         "cast",
         (),
         l10n.words("Submit vote"),
         l10n.language,
-        args=tuple((name, value) for name, value in fields.items() if name != LOOK),
+        args=tuple((name, value) for name, value in fields.items() if name != PREVIEW_FIELD),
         intro=(*intro, l10n.text("You have not voted yet.", views.Style.NOTICE)),
     )
 
 
 def _describe_choice(rule: Rule, choice: str, l10n: Localizer) -> Iterator[tuple[str, views.Spans]]:
-    """The choice as labels with options. A ranking has a line for each rank and names what has none."""
+    """Yields the choice as pairs of label and value.
+
+    A ranking has one pair for each rank, followed by the options that have no rank.
+    """
     if rule.kind.ballot_form is not BallotForm.ORDER or choice == ABSTAIN:
         yield l10n.words("Your vote"), (name_choice(rule, choice, l10n),)
         return
     ranking = read_ranking(choice)
-    for rank, place in enumerate(ranking.places, 1):
-        yield str(rank), (name_options(rule, place, l10n),)
+    for rank, keys in enumerate(ranking.places, 1):
+        yield str(rank), (name_options(rule, keys, l10n),)
     if ranking.no_opinion:
         yield l10n.words("No opinion"), (name_options(rule, sorted(ranking.no_opinion), l10n),)
-    ranked = {key for place in ranking.places for key in place} | ranking.no_opinion
-    if unranked := [option.key for option in rule.options if option.key not in ranked]:
-        yield l10n.words("Not ranked"), (name_options(rule, unranked, l10n),)
+    ranked_keys = {key for keys in ranking.places for key in keys} | ranking.no_opinion
+    if unranked_keys := [option.key for option in rule.options if option.key not in ranked_keys]:
+        yield l10n.words("Not ranked"), (name_options(rule, unranked_keys, l10n),)
 
 
-def _name_shared_rank(rule: Rule, choice: str, l10n: Localizer) -> str:
-    """The first options that share a rank. In Scottish STV, a ranking counts only up to them."""
+def _name_tied_options(rule: Rule, choice: str, l10n: Localizer) -> str:
+    """Returns the first options that share a rank in a Scottish STV ballot, and otherwise "".
+
+    That method ignores a shared rank and all ranks below it.
+    """
     if rule.kind is not Kind.STV_SCOTTISH:
         return ""
-    return next(
-        (name_options(rule, place, l10n) for place in read_ranking(choice).places if len(place) > 1), ""
-    )
+    return next((name_options(rule, keys, l10n) for keys in read_ranking(choice).places if len(keys) > 1), "")
 
 
 def build_veto_form(facts: CastingFacts, l10n: Localizer) -> views.Form:
-    """Asks for the reason that a veto needs."""
+    """Builds the form that asks for a reason, in a vote where voting against is a veto."""
     vote, rule = facts.vote, facts.vote.rule
     intro = (
-        l10n.paragraph(*say_question(rule, l10n)),
-        l10n.paragraph(*say_voting_for(rule, expect(facts.unit), l10n)),
+        l10n.paragraph(*describe_question(rule, l10n)),
+        l10n.paragraph(*describe_voting_for(rule, expect(facts.unit), l10n)),
         l10n.paragraph(_explain_veto(l10n), style=views.Style.NOTICE),
         l10n.text("You have not voted yet."),
     )
-    reason = views.Paragraph(REASON, l10n.words("Reason"))
+    reason = views.Paragraph(REASON_FIELD, l10n.words("Reason"))
     args = (
         ("vote", str(vote.id)),
         ("choice", NO),
@@ -171,47 +189,54 @@ def _explain_veto(l10n: Localizer) -> str:
 def _render_intro(vote: Vote, unit: Unit, l10n: Localizer) -> list[views.Element]:
     example = l10n.write_command("vote", vote.id, l10n.name("choice", ABSTAIN))
     return [
-        l10n.paragraph(*say_question(vote.rule, l10n)),
-        *(l10n.paragraph(*words) for words in say_straw(vote.rule, l10n)),
-        l10n.paragraph(*say_voting_for(vote.rule, unit, l10n)),
+        l10n.paragraph(*describe_question(vote.rule, l10n)),
+        *(l10n.paragraph(*words) for words in describe_straw_poll(vote.rule, l10n)),
+        l10n.paragraph(*describe_voting_for(vote.rule, unit, l10n)),
         l10n.text("To abstain, type {command}.", views.Style.MUTED, command=example),
     ]
 
 
-def _build_inputs(vote: Vote, unit: Unit, current: str, l10n: Localizer, *, alone: bool) -> list[views.Input]:
-    field, form = f"{BALLOT}{vote.id}", vote.rule.kind.ballot_form
-    label = l10n.words("Your vote") if alone else views.plain(say_numbered_question(vote, l10n))
-    optional = not alone
-    options = tuple((o.key, name_with_letter(vote.rule, o.key, l10n.language)) for o in vote.rule.options)
-    match form:
+def _build_inputs(
+    vote: Vote, unit: Unit, current_choice: str, l10n: Localizer, *, is_single_vote: bool
+) -> list[views.Input]:
+    """Builds the input for one vote's choice, and one for a reason where the vote needs or allows it."""
+    field, ballot_form = f"{BALLOT_FIELD_PREFIX}{vote.id}", vote.rule.kind.ballot_form
+    label = l10n.words("Your vote") if is_single_vote else views.plain(describe_numbered_question(vote, l10n))
+    optional = not is_single_vote
+    options = tuple(
+        (o.key, name_option_with_letter(vote.rule, o.key, l10n.language)) for o in vote.rule.options
+    )
+    match ballot_form:
         case BallotForm.ONE:
             choice_input: views.Input = views.Choice(
-                field, label, _add_abstention(vote, options, l10n), current, "", optional
+                field, label, _add_abstention(vote, options, l10n), current_choice, "", optional
             )
         case BallotForm.ANY:
             hint = l10n.words("Choose as many as you like.")
             choice_input = views.Several(
-                field, label, options, tuple(filter(None, current.split("="))), hint, optional
+                field, label, options, tuple(filter(None, current_choice.split("="))), hint, optional
             )
         case _:
-            label = _ask_for_ranking(vote, unit, l10n) if alone else label
-            choice_input = _build_ranking_input(vote, unit, field, label, current, l10n, optional=optional)
+            label = _build_ranking_label(vote, unit, l10n) if is_single_vote else label
+            choice_input = _build_ranking_input(
+                vote, unit, field, label, current_choice, l10n, optional=optional
+            )
     inputs: list[views.Input] = [choice_input]
     if vote.rule.threshold.veto:
         hint = _explain_veto(l10n)
-        inputs.append(views.Line(f"{REASON}{vote.id}", l10n.words("Reason"), "", hint, optional=True))
-    elif alone and takes_reasons(vote.rule):
-        inputs.append(replace(remark_forms.build_reason_field(l10n), name=f"{REASON}{vote.id}"))
+        inputs.append(views.Line(f"{REASON_FIELD}{vote.id}", l10n.words("Reason"), "", hint, optional=True))
+    elif is_single_vote and takes_reasons(vote.rule):
+        inputs.append(replace(remark_forms.build_reason_field(l10n), name=f"{REASON_FIELD}{vote.id}"))
     return inputs
 
 
 def render_reason(markdown: str, l10n: Localizer) -> tuple[views.Prose, ...]:
-    """The reason for a ballot after its label, if there is one."""
+    """Renders the reason for a ballot with its label, or nothing if it is empty."""
     reason = l10n.prose(markdown)
     return (add_label(reason, RemarkKind.REASON, l10n),) if reason.lines else ()
 
 
-def _ask_for_ranking(vote: Vote, unit: Unit, l10n: Localizer) -> str:
+def _build_ranking_label(vote: Vote, unit: Unit, l10n: Localizer) -> str:
     if vote.rule.personal:
         return l10n.words("How do you rank the options?")
     return l10n.words("How does {organisation} rank the options?", organisation=unit.name)
@@ -220,17 +245,18 @@ def _ask_for_ranking(vote: Vote, unit: Unit, l10n: Localizer) -> str:
 def _add_abstention(
     vote: Vote, options: tuple[tuple[str, str], ...], l10n: Localizer
 ) -> tuple[tuple[str, str], ...]:
-    """The options with an abstention; a motion has one already."""
+    """Appends “Abstain” to the options, except in a motion, which has that option already."""
     if vote.rule.kind is Kind.MOTION:
         return options
     return (*options, (ABSTAIN, l10n.name("choice", ABSTAIN).capitalize()))
 
 
 def _build_ranking_input(
-    vote: Vote, unit: Unit, name: str, label: str, current: str, l10n: Localizer, *, optional: bool
+    vote: Vote, unit: Unit, name: str, label: str, current_choice: str, l10n: Localizer, *, optional: bool
 ) -> views.Ranking:
-    ranking = read_ranking(current or ABSTAIN)
-    ranked = ((key, str(at)) for at, place in enumerate(ranking.places, 1) for key in place)
+    """Builds a ranking input. Each unit sees the options in a different order, so that none is favoured."""
+    ranking = read_ranking(current_choice or ABSTAIN)
+    ranks = ((key, str(rank)) for rank, keys in enumerate(ranking.places, 1) for key in keys)
     hint = (
         l10n.words(
             "Use 1 for your first choice, and give each option a different rank. "
@@ -246,9 +272,10 @@ def _build_ranking_input(
         name,
         label,
         tuple(
-            (k, name_with_letter(vote.rule, k, l10n.language)) for k in shuffle_options(vote.rule, unit.id)
+            (k, name_option_with_letter(vote.rule, k, l10n.language))
+            for k in shuffle_options(vote.rule, unit.id)
         ),
-        (*ranked, *((key, views.NO_OPINION) for key in sorted(ranking.no_opinion))),
+        (*ranks, *((key, views.NO_OPINION) for key in sorted(ranking.no_opinion))),
         hint,
         optional,
         # Other methods ignore “no opinion”, but a member who chose it sees it again.
@@ -257,10 +284,10 @@ def _build_ranking_input(
 
 
 def _find_current_choice(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) -> str:
-    """The current choice to show in the form; empty if it is secret or the form cannot show it."""
+    """Returns the choice to preselect, or "" if there is none, it is secret, or the form cannot show it."""
     if vote.rule.secrecy is not Secrecy.OPEN:
         return ""
-    own = find_own_ballot(tx, vote, unit, rank)
-    if own is None or (own.choice == ABSTAIN and vote.rule.kind.ballot_form is not BallotForm.ONE):
+    ballot = find_own_ballot(tx, vote, unit, rank)
+    if ballot is None or (ballot.choice == ABSTAIN and vote.rule.kind.ballot_form is not BallotForm.ONE):
         return ""
-    return own.choice
+    return ballot.choice

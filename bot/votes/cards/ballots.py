@@ -1,4 +1,9 @@
-"""Names of options, and choices in words, as buttons and as commands to type."""
+"""Renders a vote's options as text, as buttons and as an example command to type.
+
+A motion is a vote with the options yes, no and abstain. In other votes, each option has a letter as its key.
+A choice is a short text of these keys, such as "yes", "a=c" (both) or "c>a=b" (a ranking). A consensus call
+has no ballots (`BallotForm.NOTHING`), so members can only object.
+"""
 
 from __future__ import annotations
 
@@ -15,11 +20,11 @@ from bot.facts.elections import list_withdrawn_option_keys
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Spans, Strong, Style, Text, Typed, join_sentences
-from bot.votes.cards.rule_words import say_one_vote
-from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn, say_withdrawn
+from bot.votes.cards.rule_descriptions import describe_one_vote_each
+from bot.votes.cards.withdrawals import describe_withdrawn, mark_withdrawn, render_withdrawn
 
-MOST_BUTTONS = 6
-"""Up to this number, options are buttons in the message; otherwise there is a form."""
+MAX_OPTION_BUTTONS = 6
+"""A vote with more options than this has a form, instead of a button for each option."""
 
 
 def name_option(rule: Rule, key: str, language: str) -> str:
@@ -30,14 +35,17 @@ def name_options(rule: Rule, keys: Iterable[str], l10n: Localizer) -> str:
     return ", ".join(name_option(rule, key, l10n.language) for key in keys)
 
 
-def name_with_letter(rule: Rule, key: str, language: str) -> str:
-    """The option with its letter; the options of a motion have none."""
+def name_option_with_letter(rule: Rule, key: str, language: str) -> str:
+    """Returns an option's name after its letter, as in “A. Dakar”.
+
+    The options of a motion have no letters.
+    """
     label = name_option(rule, key, language)
     return label if rule.kind is Kind.MOTION else f"{key.upper()}. {label}"
 
 
 def render_options(vote: Vote, l10n: Localizer) -> list[Element]:
-    """The options with their letters. A motion has buttons instead."""
+    """Lists the options with their letters. A motion needs no list, because its buttons show them."""
     if vote.rule.kind is Kind.MOTION or not vote.rule.options:
         return []
     pairs = tuple((o.key.upper(), name_option(vote.rule, o.key, l10n.language)) for o in vote.rule.options)
@@ -45,7 +53,7 @@ def render_options(vote: Vote, l10n: Localizer) -> list[Element]:
 
 
 def render_ballot_options(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """The options of an open vote with their letters, and who has withdrawn."""
+    """Lists the options of an open vote, with the number of seats and any withdrawn candidates."""
     return [
         *render_seat_count(tx, vote, l10n),
         *render_options(mark_withdrawn(tx, vote, l10n), l10n),
@@ -54,47 +62,53 @@ def render_ballot_options(tx: Transaction, vote: Vote, l10n: Localizer) -> list[
 
 
 def render_seat_count(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
-    """How many people a vote elects, if it elects several. A run-off has the same question for fewer."""
+    """Says how many people a vote elects, if it belongs to an election and elects several.
+
+    The question does not show this, because a run-off asks the same question for fewer seats.
+    """
     if vote.rule.seats == 1 or tx.elections.of_vote(vote.id) is None:
         return []
     return [l10n.paragraph(Strong(l10n.words("{number} people will be elected.", number=vote.rule.seats)))]
 
 
 def _has_option_buttons(rule: Rule) -> bool:
+    """Whether one press is enough to vote, so that each option gets a button and no form is needed."""
     return rule.is_choice_of_two or (
-        rule.kind.ballot_form is BallotForm.ONE and len(rule.options) <= MOST_BUTTONS
+        rule.kind.ballot_form is BallotForm.ONE and len(rule.options) <= MAX_OPTION_BUTTONS
     )
 
 
 def render_option_line(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
-    """The options of a vote that takes a form, on one line. Other votes have a button for each option."""
+    """Lists the options on one line unless they have buttons, and says which candidates have withdrawn."""
     if _has_option_buttons(vote.rule):
         return render_withdrawn(tx, vote, l10n)
-    if withdrawn := list_withdrawn_option_keys(tx, vote):
-        standing = name_options(vote.rule, (o.key for o in vote.rule.options if o.key not in withdrawn), l10n)
-        names = (f"{standing}.",) if standing else ()
-        return [l10n.paragraph(*join_sentences(names, say_withdrawn(tx, vote, l10n)))]
+    if withdrawn_keys := list_withdrawn_option_keys(tx, vote):
+        remaining_names = name_options(
+            vote.rule, (o.key for o in vote.rule.options if o.key not in withdrawn_keys), l10n
+        )
+        names = (f"{remaining_names}.",) if remaining_names else ()
+        return [l10n.paragraph(*join_sentences(names, describe_withdrawn(tx, vote, l10n)))]
     labels = (name_option(vote.rule, option.key, l10n.language) for option in vote.rule.options)
     return [l10n.paragraph(" · ".join(labels))] if vote.rule.options else []
 
 
 def name_choice(rule: Rule, choice: str, l10n: Localizer) -> str:
-    """A choice in words: “Yes”, “Dakar, Nairobi”, “Dakar > Nairobi = Panama”."""
+    """Returns a choice as people read it: “Yes”, “Dakar, Nairobi” or “Dakar > Nairobi = Panama”."""
     if choice == ABSTAIN:
         return l10n.name("choice", ABSTAIN).capitalize()
     if rule.kind.ballot_form is BallotForm.ONE:
         return name_option(rule, choice, l10n.language)
     ranking = read_ranking(choice)
-    joined = ", " if rule.kind.ballot_form is BallotForm.ANY else " = "
-    places = (joined.join(name_option(rule, k, l10n.language) for k in place) for place in ranking.places)
-    order = " > ".join(places)
+    separator = ", " if rule.kind.ballot_form is BallotForm.ANY else " = "
+    ranks = (separator.join(name_option(rule, k, l10n.language) for k in keys) for keys in ranking.places)
+    order = " > ".join(ranks)
     if not ranking.no_opinion:
         return order
-    without = name_options(rule, sorted(ranking.no_opinion), l10n)
-    return l10n.words("{order} (no opinion: {options})", order=order, options=without)
+    no_opinion_names = name_options(rule, sorted(ranking.no_opinion), l10n)
+    return l10n.words("{order} (no opinion: {options})", order=order, options=no_opinion_names)
 
 
-def _write_example_choice(rule: Rule, l10n: Localizer) -> str:
+def _format_example_choice(rule: Rule, l10n: Localizer) -> str:
     if rule.kind is Kind.MOTION:
         return name_option(rule, rule.options[0].key, l10n.language).lower()
     letters = [option.key.upper() for option in rule.options[:3]]
@@ -108,24 +122,30 @@ def _write_example_choice(rule: Rule, l10n: Localizer) -> str:
 
 
 def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Actions:
-    """The buttons to vote. They contain the option's number, never the choice in words."""
-    rule, number = vote.rule, format_stamped_number(vote)
+    """Builds the buttons to vote, or to object in a consensus call.
+
+    An option's button carries its number as the argument, never its text.
+    """
+    rule, stamped_number = vote.rule, format_stamped_number(vote)
     if rule.kind.ballot_form is BallotForm.NOTHING:
-        return Actions((*offer_suggestion(tx, vote, l10n), build_object_button(vote, l10n)))
+        return Actions((*build_suggestion_buttons(tx, vote, l10n), build_object_button(vote, l10n)))
     if _has_option_buttons(rule):
         buttons = tuple(
-            Button(choose_name(option.names, l10n.language), "vote", (number, str(at)))
-            for at, option in enumerate(mark_withdrawn(tx, vote, l10n).rule.options, 1)
+            Button(choose_name(option.names, l10n.language), "vote", (stamped_number, str(option_number)))
+            for option_number, option in enumerate(mark_withdrawn(tx, vote, l10n).rule.options, 1)
         )
         return Actions(
-            buttons if rule.kind is Kind.MOTION else (*buttons, _build_abstain_button(number, l10n))
+            buttons if rule.kind is Kind.MOTION else (*buttons, _build_abstain_button(stamped_number, l10n))
         )
-    fill = Button(_name_fill_button(rule, l10n), "fill", (number,), Style.PRIMARY, form=True)
-    return Actions((fill, _build_abstain_button(number, l10n)))
+    form_button = Button(_name_form_button(rule, l10n), "fill", (stamped_number,), Style.PRIMARY, form=True)
+    return Actions((form_button, _build_abstain_button(stamped_number, l10n)))
 
 
-def offer_suggestion(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
-    """The button that comes before *Object* in a call about minutes. A typo needs only a comment."""
+def build_suggestion_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, ...]:
+    """Builds *Suggest a correction* for a consensus call about minutes, and nothing for other votes.
+
+    It precedes *Object*, because a comment is enough for a typo.
+    """
     if tx.minutes.find_by_consensus_call(vote.id) is None:
         return ()
     return (l10n.button("Suggest a correction", "comment", format_stamped_number(vote), form=True),)
@@ -135,31 +155,33 @@ def build_object_button(vote: Vote, l10n: Localizer) -> Button:
     return l10n.button("Object", "object", format_stamped_number(vote), style=Style.DANGER, form=True)
 
 
-def _name_fill_button(rule: Rule, l10n: Localizer) -> str:
+def _name_form_button(rule: Rule, l10n: Localizer) -> str:
     if rule.kind.ballot_form is BallotForm.ORDER:
         return l10n.words("Rank {count} options", count=len(rule.options))
     return l10n.words("Choose")
 
 
-def _build_abstain_button(number: str, l10n: Localizer) -> Button:
-    return Button(l10n.name("choice", ABSTAIN).capitalize(), "vote", (number, ABSTAIN))
+def _build_abstain_button(stamped_number: str, l10n: Localizer) -> Button:
+    return Button(l10n.name("choice", ABSTAIN).capitalize(), "vote", (stamped_number, ABSTAIN))
 
 
-def say_how_to_type(vote: Vote, l10n: Localizer) -> Spans:
+def describe_how_to_type(vote: Vote, l10n: Localizer) -> Spans:
+    """Explains how to vote or object by typing a command. For a veto, it also shows how to add the reason."""
     rule = vote.rule
-    typing = l10n.say("Or type {command}.", command=Typed(write_example_ballot(vote, l10n)))
+    hint = l10n.say("Or type {command}.", command=Typed(format_example_command(vote, l10n)))
     if rule.kind.ballot_form is BallotForm.NOTHING:
-        return typing
-    words = (*say_one_vote(rule, l10n), " ", *typing)
+        return hint
+    spans = (*describe_one_vote_each(rule, l10n), " ", *hint)
     if not rule.threshold.veto:
-        return words
+        return spans
     names = (("verb", "vote"), ("choice", NO), ("keyword", "because"))
     verb, against, because = (l10n.name(context, key) for context, key in names)
     command = f"{verb} {vote.id} {against} {because} …"
-    return (*words, " ", *l10n.say("To vote against, type {command}.", command=Typed(command)))
+    return (*spans, " ", *l10n.say("To vote against, type {command}.", command=Typed(command)))
 
 
-def write_example_ballot(vote: Vote, l10n: Localizer) -> str:
+def format_example_command(vote: Vote, l10n: Localizer) -> str:
+    """Returns a command that casts a ballot or objects, such as "vote 12 yes" or "object 12 …"."""
     if vote.rule.kind.ballot_form is BallotForm.NOTHING:
         return f"{l10n.name('verb', 'object')} {vote.id} …"
-    return f"{l10n.name('verb', 'vote')} {vote.id} {_write_example_choice(vote.rule, l10n)}"
+    return f"{l10n.name('verb', 'vote')} {vote.id} {_format_example_choice(vote.rule, l10n)}"

@@ -1,4 +1,8 @@
-"""Offers a club's secretary to add the people in a channel, who cannot vote until they are members."""
+"""Renders the offer to a club's secretary to add the people in a chat channel as members.
+
+A club is a community whose members are people, not organisations. The people in its channels cannot vote
+until they are members. A person is "undecided" until a secretary has added them or left them out.
+"""
 
 from __future__ import annotations
 
@@ -18,20 +22,27 @@ from bot.ports.rosters import ChannelPerson, ClubChannel
 from bot.requests import Request
 from bot.views import Button, Several, Text
 
-ADD_PEOPLE = "enrol-channel"
+ADD_PEOPLE_COMMAND = "enrol-channel"
 
 
 def name_channel(name: str, l10n: Localizer) -> str:
     return name or l10n.words("the channel")
 
 
-def offer_adding(tx: Transaction, request: Request, l10n: Localizer) -> Button | None:
-    """The button for the channel of the request, or for another one with people to add."""
-    here = (
+def build_add_people_button(tx: Transaction, request: Request, l10n: Localizer) -> Button | None:
+    """Builds the button for the request's channel, or else for another channel with people to add.
+
+    Returns None if there is nobody to add.
+    """
+    conversation = (
         tx.conversations.get(request.conversation) if can_add_members_from(tx, request.conversation) else None
     )
-    if here:
-        channel = next((one for one in list_club_channels(tx) if one.id == here.id), None)
+    if conversation:
+        channel = next(
+            (club_channel for club_channel in list_club_channels(tx) if club_channel.id == conversation.id),
+            None,
+        )
+        # Offer this channel unless it is known to have nobody left to add.
         if (
             channel is None
             or channel.is_loading
@@ -39,10 +50,10 @@ def offer_adding(tx: Transaction, request: Request, l10n: Localizer) -> Button |
             or list_undecided_people(tx, channel)
         ):
             name = channel.name if channel else ""
-            return _build_button(here.id, name or _read_channel_name(request), l10n)
+            return _build_button(conversation.id, name or _read_channel_name(request), l10n)
     if found := find_channel_with_people_to_add(tx):
-        other, _ = found
-        return _build_button(other.id, other.name, l10n)
+        other_channel, _ = found
+        return _build_button(other_channel.id, other_channel.name, l10n)
     return None
 
 
@@ -53,10 +64,11 @@ def _read_channel_name(request: Request) -> str:
 
 def _build_button(channel_id: int, name: str, l10n: Localizer) -> Button:
     label = l10n.words("Add people from {channel}", channel=name_channel(name, l10n))
-    return Button(label, ADD_PEOPLE, (str(channel_id),), form=True)
+    return Button(label, ADD_PEOPLE_COMMAND, (str(channel_id),), form=True)
 
 
-def render_undecided(channel: ClubChannel, count: int, l10n: Localizer) -> Text:
+def render_non_member_count(channel: ClubChannel, count: int, l10n: Localizer) -> Text:
+    """Says how many people in the channel are not members yet, or that their list is still loading."""
     name = name_channel(channel.name, l10n)
     if channel.is_loading:
         return l10n.text(
@@ -71,13 +83,16 @@ def render_undecided(channel: ClubChannel, count: int, l10n: Localizer) -> Text:
 
 
 def build_people_input(channel: ClubChannel, people: Sequence[ChannelPerson], l10n: Localizer) -> Several:
-    """Everybody is selected. People with the same name are shown with their mail address."""
-    names = Counter(person.hints.name for person in people)
+    """Builds a list of the people in which everybody is selected.
+
+    People who share a name are shown with their email address.
+    """
+    name_counts = Counter(person.hints.name for person in people)
     options = []
     for person in people:
         name = person.hints.name or person.key.user
-        needs_address = names[name] != 1 and person.hints.mail
-        options.append((person.code, f"{name} ({person.hints.mail})" if needs_address else name))
+        needs_email = name_counts[name] != 1 and person.hints.mail
+        options.append((person.code, f"{name} ({person.hints.mail})" if needs_email else name))
     return Several(
         "people",
         l10n.words("People in {channel}", channel=name_channel(channel.name, l10n)),

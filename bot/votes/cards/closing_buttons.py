@@ -1,4 +1,4 @@
-"""The button that ends a vote in the room."""
+"""Builds the button that ends a vote early during a meeting."""
 
 from __future__ import annotations
 
@@ -12,7 +12,10 @@ from bot.views import Button
 
 
 def build_closing_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Button]:
-    """The button that ends a vote in the room, for those who may."""
+    """Yields a button to close the vote now or with a minute's notice, if either is possible.
+
+    Its second argument is the reason for closing. The caller must check that the reader may close the vote.
+    """
     if is_show_of_hands_complete(tx, vote):
         label = l10n.words("Close vote {number}", number=vote.id)
         yield Button(label, "close", (str(vote.id), l10n.words("Everybody has voted.")))

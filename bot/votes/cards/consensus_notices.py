@@ -1,4 +1,9 @@
-"""The private messages about a consensus call."""
+"""The private messages about a consensus call and its objections.
+
+A consensus call is a vote without ballots, which is agreed unless a voter on its roll (its list of voters)
+objects. An objection to minutes lapses, and so counts as withdrawn, if the objector does not respond to the
+corrections.
+"""
 
 from __future__ import annotations
 
@@ -17,19 +22,19 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Style
 from bot.votes.cards import questions
 from bot.votes.cards.consensus import (
-    build_own_buttons,
+    build_reader_buttons,
     build_retract_button,
-    may_withdraw,
+    may_withdraw_objection,
     quote_objection,
-    render_clock,
+    render_countdown,
     render_minutes_call,
-    render_resumed_clock,
-    render_speaker,
-    render_stopped_clock,
+    render_paused_countdown,
+    render_resumed_countdown,
+    render_right_to_object,
 )
 from bot.votes.cards.minutes_news import add_corrections
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_invited_vote
-from bot.votes.reminders import list_in_session
+from bot.votes.reminders import list_vote_session_attendees
 
 
 class ConsensusCallOpened(ExpiringVoteNotice):
@@ -51,12 +56,12 @@ class ConsensusCallOpened(ExpiringVoteNotice):
             card = render_minutes_call(tx, vote, minutes.meeting_id, title, ctx.reader, l10n)
             return add_corrections(card, meeting, minutes.list_opening_changes(vote.id), l10n)
         call = facts.read_consensus_call(tx, vote)
-        buttons = build_own_buttons(tx, vote, ctx.reader, l10n)
+        buttons = build_reader_buttons(tx, vote, ctx.reader, l10n)
         if call.objections:
-            return _render_message(tx, vote, l10n, ctx.url, render_clock(call, l10n), *buttons)
+            return _render_message(tx, vote, l10n, ctx.url, render_countdown(call, l10n), *buttons)
         body: tuple[Element, ...] = (
-            render_clock(call, l10n),
-            *render_speaker(tx, vote, ctx.reader, l10n),
+            render_countdown(call, l10n),
+            *render_right_to_object(tx, vote, ctx.reader, l10n),
             Actions(buttons),
             l10n.text("If you agree, you do not need to do anything.", Style.MUTED),
         )
@@ -67,16 +72,22 @@ class ConsensusCallOpened(ExpiringVoteNotice):
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
-        return list_in_session(tx, subject_id)
+        return list_vote_session_attendees(tx, subject_id)
 
 
 class ObjectionNotice(ExpiringVoteNotice):
-    """News about an objection, for the people on the roll and those who can put the call to a vote."""
+    """The base of messages about an objection.
+
+    They go to the people on the roll, and to those who can put the call to a vote.
+    """
 
     timing = Timing.IN_WORKING_HOURS
 
     step_number: int | None
-    """its place in the history of the vote, from 1; None in old messages, where it means the latest"""
+    """The position of the reported step in the vote's history, from 1.
+
+    None in old messages, where it means the latest step.
+    """
 
 
 class ObjectionRaised(ObjectionNotice):
@@ -85,29 +96,30 @@ class ObjectionRaised(ObjectionNotice):
     name = "objected"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """Shows one objection, so that later ones do not change everybody's message."""
+        """Shows only this objection, so that later ones do not change everybody's message."""
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
         if vote is None:
             return None
-        state = facts.read_consensus_call(tx, vote)
-        until_then = tx.vote_history.steps(vote.id)[: self.step_number]
-        raised = list_objections(until_then)[-1:]
-        standing = [one for one in raised if one in state.objections]
+        call = facts.read_consensus_call(tx, vote)
+        steps_until_then = tx.vote_history.steps(vote.id)[: self.step_number]
+        # This message is about the objection that was the latest at that step.
+        raised = list_objections(steps_until_then)[-1:]
+        still_open = [step for step in raised if step in call.objections]
         buttons = [l10n.button("Details", "vote", str(vote.id))]
-        if not standing:
-            news = _name_end(l10n, has_lapsed=any(one in state.lapsed for one in raised))
-            return questions.render_news(vote, news, l10n, *buttons)
-        if may_withdraw(tx, vote, state, ctx.reader):
+        if not still_open:
+            headline = _describe_objection_end(l10n, has_lapsed=any(step in call.lapsed for step in raised))
+            return questions.render_vote_update(vote, headline, l10n, *buttons)
+        if may_withdraw_objection(tx, vote, call, ctx.reader):
             buttons.insert(0, build_retract_button(vote, l10n))
         if ctx.reader.id in facts.list_possible_movers(tx, vote):
             buttons.insert(
                 0, l10n.button("Put proposal to a vote", "move", str(vote.id), style=Style.PRIMARY)
             )
-        objection = quote_objection(tx, vote, standing[0], l10n)
-        clock = render_stopped_clock(state, l10n)
-        card = _render_message(tx, vote, l10n, ctx.url, objection, clock, *buttons)
+        objection = quote_objection(tx, vote, still_open[0], l10n)
+        countdown = render_paused_countdown(call, l10n)
+        card = _render_message(tx, vote, l10n, ctx.url, objection, countdown, *buttons)
         if tx.minutes.find_by_consensus_call(vote.id):
             return replace(card, title=l10n.words("Someone has objected to the minutes"))
         return card
@@ -124,18 +136,18 @@ class ObjectionWithdrawn(ObjectionNotice):
         vote = facts.find_open_vote(ctx.tx, self.vote_id)
         if vote is None:
             return None
-        until_then = ctx.tx.vote_history.steps(vote.id)[: self.step_number]
-        return questions.render_news(
+        steps_until_then = ctx.tx.vote_history.steps(vote.id)[: self.step_number]
+        return questions.render_vote_update(
             vote,
-            _name_end(l10n, has_lapsed=is_lapse(until_then[-1])),
+            _describe_objection_end(l10n, has_lapsed=is_lapse(steps_until_then[-1])),
             l10n,
-            render_resumed_clock(ctx.tx, vote, l10n),
-            *build_own_buttons(ctx.tx, vote, ctx.reader, l10n),
+            render_resumed_countdown(ctx.tx, vote, l10n),
+            *build_reader_buttons(ctx.tx, vote, ctx.reader, l10n),
             l10n.button("Details", "vote", str(vote.id)),
         )
 
 
-def _name_end(l10n: Localizer, *, has_lapsed: bool) -> str:
+def _describe_objection_end(l10n: Localizer, *, has_lapsed: bool) -> str:
     if has_lapsed:
         return l10n.words(
             "An objection is considered resolved because the objector did not respond to the corrections."
@@ -144,6 +156,6 @@ def _name_end(l10n: Localizer, *, has_lapsed: bool) -> str:
 
 
 def _render_message(tx: Transaction, vote: Vote, l10n: Localizer, url: str, *body: Element | Button) -> Card:
-    asked = questions.render_question(tx, vote, l10n, url)
-    card = l10n.card(questions.name_vote_with_group(tx, vote, l10n), *asked, *body)
+    question = questions.render_question(tx, vote, l10n, url)
+    card = l10n.card(questions.name_vote_with_group(tx, vote, l10n), *question, *body)
     return questions.put_question_first(card, vote, l10n)

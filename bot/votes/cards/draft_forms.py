@@ -1,4 +1,8 @@
-"""Forms to start a vote or a quick poll, and their inputs."""
+"""Builds the forms that start a vote or a poll.
+
+A vote decides something, under one of the community's profiles (named sets of voting rules). A poll is
+informal, and has no draft. In all functions, `values` has the initial values of the inputs by name.
+"""
 
 from __future__ import annotations
 
@@ -13,67 +17,72 @@ from bot.domain.votes.quick_polls import DEFAULT_POLL_DURATION
 from bot.phrases import Localizer
 from bot.views import Choice, Form, Input, Line, Paragraph, Several, Style, plain
 
-Pairs = Sequence[tuple[str, str]]
-"""Values with their labels."""
-ENDORSING = ("on", "until", "withdrawing")
+LabelledValues = Sequence[tuple[str, str]]
+"""Pairs of a value and its label."""
+ENDORSEMENT_FIELDS = ("on", "until", "withdrawing")
+"""The inputs for a vote in which the community endorses a document, or withdraws its endorsement."""
 
 
 @dataclass(frozen=True, slots=True)
-class Choices:
-    """What the rules of a community let the reader choose for a vote."""
+class VoteFormChoices:
+    """What the community's profiles let the reader choose when they start a vote."""
 
-    deciders: Pairs
-    """empty for a draft, which keeps its group"""
-    rules: Pairs
+    deciders: LabelledValues
+    """The groups that can be asked to decide. Empty for an existing draft, which keeps its group."""
+    rules: LabelledValues
+    """The profiles that the form lists."""
     has_options: bool
+    """Whether a vote can have options other than yes and no."""
     has_secrecy: bool
     has_two_thirds: bool
-    subjects: Pairs | None
-    """what can be endorsed; None if no rules endorse"""
+    subjects: LabelledValues | None
+    """The documents that can be endorsed, or None if no profile endorses."""
 
 
-def build_vote_form(choices: Choices, values: Mapping[str, str], l10n: Localizer) -> Form:
-    """The form of a vote. It leaves out what the rules do not have, unless that has a value already."""
-    short = [_build_question(values, l10n)]
+def build_vote_form(choices: VoteFormChoices, values: Mapping[str, str], l10n: Localizer) -> Form:
+    """Builds the form for a vote. Inputs that no profile supports are left out, unless they have a value."""
+    main_inputs = [_build_question(values, l10n)]
     if choices.has_options or values.get("options"):
-        short.append(_build_options(values, l10n))
+        main_inputs.append(_build_options(values, l10n))
     if choices.deciders:
-        short.append(_build_group(l10n.words("Who decides?"), choices.deciders, values))
+        main_inputs.append(_build_group(l10n.words("Who decides?"), choices.deciders, values))
     if choices.has_secrecy or values.get("secret"):
-        short.append(_build_box("secret", l10n.words("Secret"), values))
-    more = [
-        _build_closes(
+        main_inputs.append(_build_checkbox("secret", l10n.words("Secret"), values))
+    extra_inputs = [
+        _build_deadline(
             l10n.words("Leave blank to use the default deadline for this type of vote."), values, l10n
         ),
         _build_choice("profile", l10n.words("Rules"), choices.rules, values),
     ]
     if choices.has_two_thirds or values.get("two_thirds"):
-        more.append(_build_box("two_thirds", l10n.words("Two-thirds majority required"), values))
+        extra_inputs.append(_build_checkbox("two_thirds", l10n.words("Two-thirds majority required"), values))
     if choices.has_options or values.get("seats"):
-        more.append(Line("seats", l10n.words("Number of winners"), values.get("seats", ""), optional=True))
-    if choices.subjects is not None or any(map(values.get, ENDORSING)):
-        more += _build_endorsement(choices.subjects or (), values, l10n)
+        extra_inputs.append(
+            Line("seats", l10n.words("Number of winners"), values.get("seats", ""), optional=True)
+        )
+    if choices.subjects is not None or any(map(values.get, ENDORSEMENT_FIELDS)):
+        extra_inputs += _build_endorsement_inputs(choices.subjects or (), values, l10n)
     return Form(
         l10n.words("Start a vote"),
         "motion",
-        (*short, *more),
+        (*main_inputs, *extra_inputs),
         l10n.words("Preview"),
         l10n.language,
-        folded=tuple(field.name for field in more if not values.get(field.name)),
+        folded=tuple(field.name for field in extra_inputs if not values.get(field.name)),
     )
 
 
 def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Localizer) -> Form:
-    """Asks the people of a group, without a draft."""
-    asked = [(group.slug, group.title_in(l10n.language)) for group in groups]
+    """Builds the form for a poll among the people of one of these groups."""
+    group_options = [(group.slug, group.title_in(l10n.language)) for group in groups]
     return Form(
         l10n.words("New poll"),
         "askgroup",
         (
-            _build_group(l10n.words("Group to ask"), asked, values),
+            _build_group(l10n.words("Group to ask"), group_options, values),
             _build_question(values, l10n),
             _build_options(values, l10n),
-            _build_closes(
+            _build_deadline(
                 plain(
                     l10n.say(
                         "If you leave this blank, the poll will stay open for {time}.",
@@ -83,10 +92,10 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
                 values,
                 l10n,
             ),
-            _build_box("several", l10n.words("Allow multiple answers"), values),
+            _build_checkbox("several", l10n.words("Allow multiple answers"), values),
             Line("limit", l10n.words("Maximum answers per person"), values.get("limit", ""), optional=True),
-            _build_box("anonymous", l10n.words("Hide voters’ names"), values),
-            _build_box("additions", l10n.words("Allow anyone to add options"), values),
+            _build_checkbox("anonymous", l10n.words("Hide voters’ names"), values),
+            _build_checkbox("additions", l10n.words("Allow anyone to add options"), values),
         ),
         l10n.words("Ask question"),
         l10n.language,
@@ -104,9 +113,8 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
 
 def _build_question(values: Mapping[str, str], l10n: Localizer) -> Input:
     question = values.get("question", "")
-    limit = max(
-        MAX_QUESTION_LENGTH, len(question)
-    )  # a typed question comes whole, so that it can be shortened
+    # A typed question that is too long is shown in full, so that its author can shorten it.
+    limit = max(MAX_QUESTION_LENGTH, len(question))
     return Paragraph("question", l10n.words("Question"), question, limit=limit)
 
 
@@ -115,51 +123,65 @@ def _build_options(values: Mapping[str, str], l10n: Localizer) -> Input:
     return Paragraph("options", l10n.words("Options"), values.get("options", ""), hint, optional=True)
 
 
-def _build_closes(hint: str, values: Mapping[str, str], l10n: Localizer) -> Input:
+def _build_deadline(hint: str, values: Mapping[str, str], l10n: Localizer) -> Input:
     return Line("closes", l10n.words("Closes"), values.get("closes", ""), hint, True, "moment")
 
 
-def _build_group(label: str, groups: Pairs, values: Mapping[str, str]) -> Input:
-    """If there is only one group, it is already chosen."""
-    chosen = values.get("group") or (groups[0][0] if len(groups) == 1 else "")
-    return Choice("group", label, tuple(groups), chosen if chosen in dict(groups) else "")
+def _build_group(label: str, groups: LabelledValues, values: Mapping[str, str]) -> Input:
+    """Builds the choice of a group. If there is only one, it is preselected."""
+    slug = values.get("group") or (groups[0][0] if len(groups) == 1 else "")
+    return Choice("group", label, tuple(groups), slug if slug in dict(groups) else "")
 
 
-def _build_box(name: str, label: str, values: Mapping[str, str]) -> Input:
+def _build_checkbox(name: str, label: str, values: Mapping[str, str]) -> Input:
     ticked = (name,) if values.get(name) else ()
     return Several(name, label, ((name, label),), ticked, optional=True)
 
 
-def _build_choice(name: str, label: str, options: Pairs, values: Mapping[str, str]) -> Input:
-    """An optional choice. Typed words that name no option stay, and the command reads or refuses them."""
-    typed = values.get(name, "")
-    known = [key for key, words in options if key == typed or fold_text(words) == fold_text(typed)]
-    if typed and not known:
-        options = ((typed, typed), *options)
+def _build_choice(name: str, label: str, options: LabelledValues, values: Mapping[str, str]) -> Input:
+    """Builds an optional choice, or a text input if there are no options.
+
+    A typed value that matches no option is added as one, and the command later accepts or refuses it.
+    """
+    value = values.get(name, "")
+    matching_keys = [
+        key for key, option_label in options if key == value or fold_text(option_label) == fold_text(value)
+    ]
+    if value and not matching_keys:
+        options = ((value, value), *options)
     if not options:
         return Line(name, label, optional=True)
-    return Choice(name, label, tuple(options), known[0] if known else typed, optional=True)
+    return Choice(name, label, tuple(options), matching_keys[0] if matching_keys else value, optional=True)
 
 
-def _build_endorsement(subjects: Pairs, values: Mapping[str, str], l10n: Localizer) -> Sequence[Input]:
+def _build_endorsement_inputs(
+    subjects: LabelledValues, values: Mapping[str, str], l10n: Localizer
+) -> Sequence[Input]:
     return (
         _build_choice("on", l10n.words("Document to endorse"), subjects, values),
         Line("until", l10n.words("Endorsed until"), values.get("until", ""), optional=True, holds="day"),
-        _build_box("withdrawing", l10n.words("Withdraw endorsement"), values),
+        _build_checkbox("withdrawing", l10n.words("Withdraw endorsement"), values),
     )
 
 
-def build_message_form(question: str, link: str, ways: Sequence[tuple[str, str]], l10n: Localizer) -> Form:
-    """Asks how to put a message to a vote. The message is the question, and the link leads back to it."""
-    room = MAX_QUESTION_LENGTH - len(link) - 1
-    text = question if len(question) <= room else l10n.excerpt(question, room - len(" …"))
+def build_put_to_vote_form(
+    question: str, link: str, vote_types: Sequence[tuple[str, str]], l10n: Localizer
+) -> Form:
+    """Builds the form that turns a chat message into a poll or a vote.
+
+    `question` is the message's text, and `link` leads back to it. `vote_types` has the value and label of
+    each way to ask: a poll in the conversation, or a formal vote in a group.
+    """
+    # The command appends a space and the link to the question.
+    max_length = MAX_QUESTION_LENGTH - len(link) - 1
+    text = question if len(question) <= max_length else l10n.excerpt(question, max_length - len(" …"))
     options = "\n".join(l10n.name("choice", key).capitalize() for key in (YES, NO))
     return Form(
         l10n.words("Put to a vote"),
         "putvote",
         (
-            Paragraph("question", l10n.words("Question"), text, limit=max(room, len(text))),
-            Choice("asked", l10n.words("Type of vote"), tuple(ways), ways[0][0]),
+            Paragraph("question", l10n.words("Question"), text, limit=max(max_length, len(text))),
+            Choice("asked", l10n.words("Type of vote"), tuple(vote_types), vote_types[0][0]),
             Paragraph(
                 "options",
                 l10n.words("Options"),

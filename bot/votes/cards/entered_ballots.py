@@ -1,4 +1,8 @@
-"""The button with which a club's secretary enters a ballot in the room, and the notice to its member."""
+"""The button with which a secretary enters a member's ballot, and the message to that member.
+
+In a club (a community of people, not organisations), a secretary can enter the ballot of a member who is
+present at a meeting. The member can replace it by voting themselves.
+"""
 
 from __future__ import annotations
 
@@ -18,16 +22,21 @@ from bot.ports import Transaction
 from bot.views import Button, Card, Element
 from bot.votes.cards.ballots import build_ballot_buttons
 from bot.votes.cards.notice_bases import ExpiringVoteNotice
-from bot.votes.cards.own_ballots import say_entered_choice
-from bot.votes.cards.questions import build_details_button, render_news
+from bot.votes.cards.own_ballots import describe_entered_ballot
+from bot.votes.cards.questions import build_details_button, render_vote_update
 
 
-def offer_entering(tx: Transaction, votes: Iterable[Vote], actor: Actor, l10n: Localizer) -> list[Button]:
-    """One button for all of these votes. If several of them take a ballot, its form asks for the vote."""
-    possible = [vote for vote in votes if _can_enter(tx, vote, actor)]
-    if not possible:
+def build_enter_ballot_buttons(
+    tx: Transaction, votes: Iterable[Vote], actor: Actor, l10n: Localizer
+) -> list[Button]:
+    """Builds one *Enter a ballot* button for all these votes, or none if the actor cannot enter any.
+
+    If several votes are possible, the button's form asks which one is meant.
+    """
+    possible_votes = [vote for vote in votes if _can_enter(tx, vote, actor)]
+    if not possible_votes:
         return []
-    args = [format_stamped_number(possible[0])] if len(possible) == 1 else []
+    args = [format_stamped_number(possible_votes[0])] if len(possible_votes) == 1 else []
     return [l10n.button("Enter a ballot", "ballot", *args, form=True)]
 
 
@@ -53,22 +62,31 @@ class BallotEntered(ExpiringVoteNotice):
         if vote is None:
             return None
         body = self._render_ballot(ctx.tx, vote, l10n)
-        return render_news(vote, self._write_title(l10n), l10n, *body, build_details_button(vote, l10n))
+        return render_vote_update(
+            vote, self._build_title(l10n), l10n, *body, build_details_button(vote, l10n)
+        )
 
     def render_for_invited(self, ctx: RenderContext) -> Card | None:
-        return render_invited_teaser(ctx, self._write_title(ctx.l10n), f"/votes/{self.vote_id}")
+        return render_invited_teaser(ctx, self._build_title(ctx.l10n), f"/votes/{self.vote_id}")
 
-    def _write_title(self, l10n: Localizer) -> str:
+    def _build_title(self, l10n: Localizer) -> str:
         return l10n.words("A ballot was entered for you in vote {number}", number=self.vote_id)
 
     def _render_ballot(self, tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element | Button]:
-        ballot = next((one for one in tx.ballots.of_unit(vote.id, self.unit_id) if one.is_recorded), None)
+        ballot = next(
+            (
+                unit_ballot
+                for unit_ballot in tx.ballots.of_unit(vote.id, self.unit_id)
+                if unit_ballot.is_recorded
+            ),
+            None,
+        )
         if ballot is None:
             return [l10n.text("Your own vote has replaced the ballot that was entered for you.")]
-        entered = l10n.paragraph(*say_entered_choice(vote, ballot, l10n))
+        entered_choice = l10n.paragraph(*describe_entered_ballot(vote, ballot, l10n))
         if not facts.is_open(tx, vote):
-            return [entered, l10n.text("If this is a mistake, contact the chair or the secretariat.")]
-        replace = l10n.text(
+            return [entered_choice, l10n.text("If this is a mistake, contact the chair or the secretariat.")]
+        replace_hint = l10n.text(
             "If you vote by {at}, your own ballot will replace the one entered for you.", at=vote.closes_at
         )
-        return [entered, replace, *build_ballot_buttons(tx, vote, l10n).buttons]
+        return [entered_choice, replace_hint, *build_ballot_buttons(tx, vote, l10n).buttons]

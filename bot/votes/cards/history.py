@@ -1,4 +1,9 @@
-"""The life of a vote in words: its state after the close, and all steps."""
+"""Renders a vote's history, and its state once it is closed, cancelled or suspended.
+
+The history is a list of steps, such as "opened" or "challenged". After the close, a result may still need a
+tie to be broken, can be challenged, and is then certified (made final). A vote is suspended if it was open in
+a backup that has been restored. A unit is one voter: an organisation, a seat or a person.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +23,7 @@ from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts
 from bot.votes.cards.ballots import name_option
 
-_STEPS = {
+_STEP_LABELS = {
     history.StepKind.DRAFTED: gettext_noop("drafted"),
     history.StepKind.SCHEDULED: gettext_noop("scheduled to open with the meeting"),
     history.StepKind.OPENED: gettext_noop("opened"),
@@ -50,20 +55,22 @@ _STEPS = {
 
 
 def render_state(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
-    words = _say_state(tx, vote, l10n)
-    stands = (l10n.paragraph(*words),) if words else ()
-    return (*stands, *render_reruns(tx, vote, l10n))
+    """Says whether a result is final or why the vote was cancelled, and mentions any reruns."""
+    state = _describe_state(tx, vote, l10n)
+    paragraphs = (l10n.paragraph(*state),) if state else ()
+    return (*paragraphs, *render_reruns(tx, vote, l10n))
 
 
 def render_reruns(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
+    """Mentions the vote that this one follows from, and its own rerun unless that is still a draft."""
     origin = render_origin(tx, vote, l10n)
-    after = tx.vote_history.find_rerun_id(vote.id)
-    if after is None or read_vote(tx, after).state is VoteState.DRAFT:
+    rerun_id = tx.vote_history.find_rerun_id(vote.id)
+    if rerun_id is None or read_vote(tx, rerun_id).state is VoteState.DRAFT:
         return origin
-    return (*origin, l10n.text("This vote was rerun as vote {number}.", Style.MUTED, number=after))
+    return (*origin, l10n.text("This vote was rerun as vote {number}.", Style.MUTED, number=rerun_id))
 
 
-def render_erasure(vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
+def render_erased_name_note(vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
     if not vote.has_erased_name:
         return ()
     return (
@@ -74,106 +81,120 @@ def render_erasure(vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
 
 
 def render_origin(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
-    """The earlier vote or consensus call that a vote follows from."""
-    before = tx.vote_history.find_original_id(vote.id)
-    if before is None:
+    """Mentions the earlier vote or consensus call that this vote follows from, if any."""
+    origin_id = tx.vote_history.find_original_id(vote.id)
+    if origin_id is None:
         return ()
-    if read_vote(tx, before).result is Result.PUT_TO_VOTE:
+    if read_vote(tx, origin_id).result is Result.PUT_TO_VOTE:
         return (l10n.text("This question was put to a vote because someone objected.", Style.MUTED),)
-    return (l10n.text("This is a rerun of vote {number}.", Style.MUTED, number=before),)
+    return (l10n.text("This is a rerun of vote {number}.", Style.MUTED, number=origin_id),)
 
 
-def _say_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+def _describe_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     steps = tx.vote_history.steps(vote.id)
     if vote.state is VoteState.VOID:
-        return _say_why_void(steps, l10n)
+        return _describe_why_cancelled(steps, l10n)
     if vote.state is VoteState.CERTIFIED:
         at = max(step.at for step in steps if step.kind is history.StepKind.CERTIFIED)
         return l10n.say("The result became final on {at}.", at=at)
-    decides_until, until = history.find_chair_deadline(vote), history.find_challenge_deadline(vote, steps)
+    chair_deadline, challenge_deadline = (
+        history.find_chair_deadline(vote),
+        history.find_challenge_deadline(vote, steps),
+    )
     match history.determine_certification_state(vote, steps, tx.now):
         case history.CertificationState.NOT_NEEDED:
             return ()
-        case history.CertificationState.UNSETTLED if decides_until and history.awaits_chair(vote):
+        case history.CertificationState.UNSETTLED if chair_deadline and history.awaits_chair(vote):
             return l10n.say(
-                "The chair must decide by {at}, or the proposal will be rejected.", at=decides_until
+                "The chair must decide by {at}, or the proposal will be rejected.", at=chair_deadline
             )
-        case history.CertificationState.UNSETTLED if decides_until:
-            return _say_lot(tx, vote, decides_until, l10n)
+        case history.CertificationState.UNSETTLED if chair_deadline:
+            return _describe_pending_draw(tx, vote, chair_deadline, l10n)
         case history.CertificationState.CHALLENGED:
             return l10n.say(
                 "The result has been challenged. It cannot become final until the challenge has been decided."
             )
-        case history.CertificationState.CHALLENGEABLE if until:
+        case history.CertificationState.CHALLENGEABLE if challenge_deadline:
             return l10n.say(
-                "The result can be challenged until {at}. After that, it will become final.", at=until
+                "The result can be challenged until {at}. After that, it will become final.",
+                at=challenge_deadline,
             )
         case _:
             return l10n.say("The result is not final yet.")
 
 
-def _say_why_void(steps: Sequence[history.Step], l10n: Localizer) -> Spans:
-    ended = history.find_last_step(steps, history.VOIDING_STEPS)
-    if ended is None or ended.member_id is None:
+def _describe_why_cancelled(steps: Sequence[history.Step], l10n: Localizer) -> Spans:
+    """Gives the reason for a cancellation. Empty if Plenary cancelled the vote automatically."""
+    step = history.find_last_step(steps, history.VOIDING_STEPS)
+    if step is None or step.member_id is None:
         return ()
-    if ended.kind is history.StepKind.UPHELD:
-        return l10n.say("A challenge to the result was upheld. Reason: {reason}", reason=ended.reason)
-    return l10n.say("Reason: {reason}", reason=ended.reason)
+    if step.kind is history.StepKind.UPHELD:
+        return l10n.say("A challenge to the result was upheld. Reason: {reason}", reason=step.reason)
+    return l10n.say("Reason: {reason}", reason=step.reason)
 
 
-def _say_lot(tx: Transaction, vote: Vote, until: datetime, l10n: Localizer) -> Spans:
-    """Who is tied. The number stays secret, and so does the count, which would reveal it."""
-    counts = calculate_figures(tx, vote)
-    tied = counts.drawn_options if isinstance(counts, Contest) else ()
-    names = ", ".join(sorted(name_option(vote.rule, key, l10n.language) for key in tied))
+def _describe_pending_draw(tx: Transaction, vote: Vote, deadline: datetime, l10n: Localizer) -> Spans:
+    """Says which options are tied, and that the chair must enter a number for the random draw.
+
+    The number that was set at the opening stays secret. So does the count, which would reveal it.
+    """
+    figures = calculate_figures(tx, vote)
+    tied_keys = figures.drawn_options if isinstance(figures, Contest) else ()
+    names = ", ".join(sorted(name_option(vote.rule, key, l10n.language) for key in tied_keys))
     return l10n.say(
         "The tie between {options} will be broken by a random draw. The chair must enter a number by {at}. "
         "The draw will combine that number with another that was set when the vote opened.",
         options=names,
-        at=until,
+        at=deadline,
     )
 
 
-def find_lot_commitment(tx: Transaction, vote: Vote) -> Code | None:
+def find_draw_commitment(tx: Transaction, vote: Vote) -> Code | None:
+    """Returns a short hash of the secret number for the vote's random draw, or None if it has no draw.
+
+    It is shown while the vote is open, so that members can later check that the number was not changed.
+    """
     lot = tx.vote_history.find_draw_numbers(vote.id)
     return Code(hash_commitment(vote.code, lot.committed)[:16]) if lot else None
 
 
 def render_steps(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """All steps, for those who may see who took them."""
-    names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
-    steps = (_render_step(tx, vote, step, names, l10n) for step in tx.vote_history.steps(vote.id))
+    """Renders the whole history. It names who took each step, so it is only for readers who may see that."""
+    unit_names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
+    steps = (_render_step(tx, vote, step, unit_names, l10n) for step in tx.vote_history.steps(vote.id))
     return [l10n.text("Vote history", Style.HEADING), *steps]
 
 
 def _render_step(
-    tx: Transaction, vote: Vote, step: history.Step, names: dict[str, str], l10n: Localizer
+    tx: Transaction, vote: Vote, step: history.Step, unit_names: dict[str, str], l10n: Localizer
 ) -> Text:
-    who: Spans = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
+    actor: Spans = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
     if step.member_id is None and step.kind in (history.StepKind.OPENED, history.StepKind.CERTIFIED):
-        who = l10n.say("by Plenary")
-    if vote.rule.personal and who == (names.get(step.unit),):
-        who = ()  # the step itself names them
-    what = l10n.words(_STEPS[step.kind], unit=names.get(step.unit, step.unit))
+        actor = l10n.say("by Plenary")
+    if vote.rule.personal and actor == (unit_names.get(step.unit),):
+        actor = ()  # the step itself names them
+    label = l10n.words(_STEP_LABELS[step.kind], unit=unit_names.get(step.unit, step.unit))
     if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
-        what = l10n.words("votes counted late because of an outage")
+        label = l10n.words("votes counted late because of an outage")
     if is_lapse(step):
-        what = l10n.words("objection from {unit} considered resolved (no response)", unit=names[step.unit])
-    why = (step.reason,) if step.reason else ()
+        label = l10n.words(
+            "objection from {unit} considered resolved (no response)", unit=unit_names[step.unit]
+        )
+    reason = (step.reason,) if step.reason else ()
     if is_outage_extension(step):
-        why = (l10n.words("after an outage"),)
-    return l10n.paragraph(*join_facts((Moment(step.at),), (what,), who, why))
+        reason = (l10n.words("after an outage"),)
+    return l10n.paragraph(*join_facts((Moment(step.at),), (label,), actor, reason))
 
 
 def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     return [
-        render_restored(tx, l10n),
+        render_restore_notice(tx, l10n),
         l10n.text("Voting is paused until someone with permission to open this vote resumes or cancels it."),
         *render_reruns(tx, vote, l10n),
     ]
 
 
-def render_restored(tx: Transaction, l10n: Localizer) -> Text:
+def render_restore_notice(tx: Transaction, l10n: Localizer) -> Text:
     backed_up_at = expect(tx.epochs.get_current().backed_up_at)
     return l10n.text(
         "Plenary was restored from a backup made on {at}. Any votes cast after that time were lost.",
@@ -183,12 +204,15 @@ def render_restored(tx: Transaction, l10n: Localizer) -> Text:
 
 
 def render_vetoes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
+    """Lists the vetoes with their reasons, in a vote where voting against is a veto."""
     if not vote.rule.threshold.veto:
         return []
-    against = {b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO}
+    opponents_by_unit = {
+        b.unit: b.member_id for b in find_counted_ballots(tx, vote).values() if b.choice == NO
+    }
     return [
         l10n.text(
             "Vetoed by {organisation}: “{reason}”", organisation=name_unit(tx, vote, unit), reason=reason
         )
-        for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), against).items()
+        for unit, reason in history.list_vetoes(tx.vote_history.steps(vote.id), opponents_by_unit).items()
     ]

@@ -1,4 +1,4 @@
-"""News in a consensus call about minutes: their corrections, and comments on them."""
+"""Reports corrections to minutes, and comments on them, during the consensus call that approves them."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.views import Card, Spans, Style, join_sentences, plain
 from bot.votes.cards import remarks
 
-_CHANGES = {
+_CHANGE_LABELS = {
     CorrectionKind.TITLE: gettext_noop("the title"),
     CorrectionKind.REPORT: gettext_noop("a group’s report"),
     CorrectionKind.DISCUSSION: gettext_noop("the discussion"),
@@ -38,20 +38,25 @@ _CHANGES = {
 }
 
 
-def say_corrections(corrections: Sequence[Correction], l10n: Localizer) -> Spans:
-    """“Item 2: the discussion. The list of participants.” It quotes nothing, because words may be struck."""
+def describe_corrections(corrections: Sequence[Correction], l10n: Localizer) -> Spans:
+    """Lists what was corrected, as in “Item 2: the discussion. The list of participants”.
+
+    It quotes nothing, because text may be struck from the minutes.
+    """
     sentences: list[Spans] = []
-    for item, own in groupby(corrections, attrgetter("item")):
-        names = [l10n.words(_CHANGES[correction.change]) for correction in own]
-        if item:
-            sentences.append(l10n.say("Item {number}: {changes}.", number=item, changes=", ".join(names)))
+    for item_number, item_corrections in groupby(corrections, attrgetter("item")):
+        names = [l10n.words(_CHANGE_LABELS[correction.change]) for correction in item_corrections]
+        if item_number:
+            sentences.append(
+                l10n.say("Item {number}: {changes}.", number=item_number, changes=", ".join(names))
+            )
         else:
             sentences += [(f"{name[0].upper()}{name[1:]}.",) for name in names]
     return join_sentences(*sentences)
 
 
 def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correction], l10n: Localizer) -> Card:
-    """Makes the corrections the news of a message, if there are any."""
+    """Returns the card with the corrections as its title and first paragraph, if there are any."""
     if not corrections:
         return card
     title = l10n.count(
@@ -60,8 +65,8 @@ def add_corrections(card: Card, meeting: Meeting, corrections: Sequence[Correcti
         len(corrections),
         month=l10n.month(to_local(meeting.starts_at, meeting.zone)),
     )
-    names = l10n.paragraph(*say_corrections(corrections, l10n))
-    return replace(card, title=plain(title), body=(names, *card.body))
+    summary = l10n.paragraph(*describe_corrections(corrections, l10n))
+    return replace(card, title=plain(title), body=(summary, *card.body))
 
 
 class MinutesCommented(Notification):
@@ -85,7 +90,7 @@ class MinutesCommented(Notification):
         meeting = read_meeting(tx, minutes.meeting_id)
         return l10n.card(
             l10n.words("{person} commented on the minutes", person=tx.people.member(remark.member_id).name),
-            remarks.render_text(remark, l10n),
+            remarks.render_remark_text(remark, l10n),
             l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
             l10n.button("Correct minutes", "edit-minutes", str(meeting.id)),
             l10n.button("Read the minutes", "web", f"notes/{meeting.id}"),

@@ -1,4 +1,4 @@
-"""The base classes of private messages about a vote."""
+"""The base classes of private messages about a vote, and the cards that they share."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element
 from bot.votes.cards import history, votes
-from bot.votes.cards.consensus import render_stopped_clock
+from bot.votes.cards.consensus import render_paused_countdown
 from bot.votes.cards.questions import build_details_button, name_question, name_vote
 from bot.votes.cards.result_bars import render_final_bars
-from bot.votes.cards.results import say_outcome
+from bot.votes.cards.results import describe_outcome
 
-_ASKED = "asked"
-"""How the outbox stores that a reader has to act, while others are only informed."""
+_ASKED_MARKER = "asked"
+"""The value that the outbox stores for `OfficerRequest.is_asked` when it is true."""
 
 
 class VoteNotice(Notification):
@@ -32,51 +32,57 @@ class VoteNotice(Notification):
 
 
 class ExpiringVoteNotice(VoteNotice):
-    """A message that shows the state of its vote once it has nothing else to say."""
+    """A message that shows the current state of its vote once its own content is out of date."""
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return render_vote_state(ctx, self.vote_id)
 
 
 class OfficerRequest(Notification):
-    """Asks an officer to act in a vote. Others may get the same message without its buttons."""
+    """Asks an officer (a chair, lead or secretary) to act in a vote.
+
+    Others may get the same message without its buttons.
+    """
 
     vote_id: int
     is_asked: bool
-    """False if the reader is only informed"""
+    """Whether the reader is asked to act. If not, they are only informed."""
 
     @property
     def asks_reader(self) -> bool:
         return self.is_asked
 
     def dump(self) -> tuple[int, str]:
-        return self.vote_id, _ASKED if self.is_asked else ""
+        return self.vote_id, _ASKED_MARKER if self.is_asked else ""
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
-        return cls(subject_id, is_asked=data == _ASKED)
+        return cls(subject_id, is_asked=data == _ASKED_MARKER)
 
 
 def render_invited_vote(ctx: RenderContext, vote_id: int) -> Card:
-    """Says only which kind of vote has opened, for somebody who must accept their invitation first."""
+    """Says only which kind of vote has opened, for a reader who must accept their invitation first."""
     name = name_vote(facts.read_vote(ctx.tx, vote_id), ctx.l10n)
     return render_invited_teaser(ctx, ctx.l10n.words("{vote} is open", vote=name), f"/votes/{vote_id}")
 
 
 def render_vote_state(ctx: RenderContext, vote_id: int) -> Card | None:
-    """The question and the state of a vote, once a message about it has nothing else to say."""
+    """Renders a vote's question and current state, to replace a message that is out of date."""
     l10n = ctx.l10n
     vote = ctx.tx.votes.get(vote_id)
     if vote is None:
         return None
     details = build_details_button(vote, l10n) if vote.opened_at else None
-    return l10n.card(name_question(vote.rule, l10n), *_render_fate(ctx.tx, vote, l10n), details)
+    return l10n.card(name_question(vote.rule, l10n), *_render_state_summary(ctx.tx, vote, l10n), details)
 
 
-def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """It has no turnout, so that a ballot does not change everybody's message."""
+def _render_state_summary(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """Summarises the vote's state.
+
+    It omits the turnout, so that a ballot does not change everybody's message.
+    """
     if vote.state in COUNTED_STATES:
-        return [l10n.paragraph(*say_outcome(tx, vote, l10n)), *render_final_bars(tx, vote, l10n)]
+        return [l10n.paragraph(*describe_outcome(tx, vote, l10n)), *render_final_bars(tx, vote, l10n)]
     if vote.state is VoteState.VOID:
         return [l10n.text("Cancelled.")]
     if vote.state is VoteState.SUSPENDED:
@@ -85,6 +91,6 @@ def _render_fate(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
         return votes.render_unopened(vote, l10n)
     call = facts.read_consensus_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
     if call and call.objections:
-        return [render_stopped_clock(call, l10n)]
+        return [render_paused_countdown(call, l10n)]
     ends_at = call.ends_at if call else vote.closes_at
     return [l10n.text("You do not need to do anything now. The vote closes on {at}.", at=ends_at)]

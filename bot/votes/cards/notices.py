@@ -1,4 +1,8 @@
-"""Private messages that tell voters and authors what has happened in a vote."""
+"""Private messages that tell voters and authors what has happened in a vote.
+
+A unit is one voter, usually an organisation. Its delegate and its alternate can both vote for it, but the
+alternate's ballot only counts if the delegate casts none. A vote's mover is the member who proposed it.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Strong, Style
 from bot.votes.cards import history, own_ballots, questions
 from bot.votes.cards.ballots import build_ballot_buttons
-from bot.votes.cards.consensus import render_second_deadline
+from bot.votes.cards.consensus import render_outage_extension
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, VoteNotice, render_vote_state
 from bot.votes.cards.remarks import name_author, quote_doubt
 from bot.votes.cards.withdrawals import render_withdrawn
@@ -34,29 +38,30 @@ class AlternateVoted(VoteNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
-        acting = facts.find_casting_unit(tx, vote, ctx.reader.id) if vote else None
-        if vote is None or acting is None:
+        unit_and_rank = facts.find_casting_unit(tx, vote, ctx.reader.id) if vote else None
+        if vote is None or unit_and_rank is None:
             return None
-        organisation = Strong(acting[0].name)
-        own = facts.find_own_ballot(tx, vote, *acting)
+        organisation = Strong(unit_and_rank[0].name)
+        ballot = facts.find_own_ballot(tx, vote, *unit_and_rank)
         body: tuple[Element | Button, ...]
-        if own and own.member_id == ctx.reader.id:
-            counts = l10n.text(
+        if ballot and ballot.member_id == ctx.reader.id:
+            own_vote_counts = l10n.text(
                 "The alternate for {organisation} has also voted, but your vote is the one that counts.",
                 organisation=organisation,
             )
-            body = (counts, l10n.button("Change", "change", format_stamped_number(vote)))
+            body = (own_vote_counts, l10n.button("Change", "change", format_stamped_number(vote)))
         else:
-            replaces = l10n.text(
+            replace_hint = l10n.text(
                 "The alternate for {organisation} has voted. "
                 "If you vote by {at}, your vote will replace theirs.",
                 organisation=organisation,
                 at=vote.closes_at,
             )
-            body = (replaces, build_ballot_buttons(tx, vote, l10n))
+            body = (replace_hint, build_ballot_buttons(tx, vote, l10n))
         title = l10n.words("Your alternate has voted in vote {number}", number=vote.id)
-        question = questions.render_question(tx, vote, l10n, ctx.url)[1:]
-        return questions.render_news(vote, title, l10n, *question, *body)
+        # The first element is the question, which is already the card's title.
+        question_context = questions.render_question(tx, vote, l10n, ctx.url)[1:]
+        return questions.render_vote_update(vote, title, l10n, *question_context, *body)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return render_answered_request(ctx, self.vote_id, self.unit_id)
@@ -69,7 +74,7 @@ class VoteExtended(ExpiringVoteNotice):
     timing = Timing.IN_WORKING_HOURS
 
     extension_number: int | None
-    """counted from 1; None in old messages, which show the latest extension"""
+    """Which extension this message is about, from 1. None in old messages, which show the latest."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -80,22 +85,28 @@ class VoteExtended(ExpiringVoteNotice):
             return None
         step = steps[(self.extension_number or 0) - 1]
         if is_outage_extension(step):
-            return render_second_deadline(tx, vote, ctx.reader, l10n)
+            return render_outage_extension(tx, vote, ctx.reader, l10n)
         if facts.read_consensus_call(tx, vote).objections:
             return None
-        acting = tx.voters.find_unit_of(vote, ctx.reader.id)
-        silent = acting is not None and facts.find_silent_unit(tx, vote, acting[0].id) is not None
-        see = l10n.button("Details", "vote", str(vote.id))
-        return questions.render_news(
+        unit_and_rank = tx.voters.find_unit_of(vote, ctx.reader.id)
+        has_not_voted = (
+            unit_and_rank is not None and facts.find_silent_unit(tx, vote, unit_and_rank[0].id) is not None
+        )
+        details_button = l10n.button("Details", "vote", str(vote.id))
+        return questions.render_vote_update(
             vote,
             l10n.words("Vote {number} has been extended", number=vote.id),
             l10n,
             l10n.text("The new deadline is {at}.", at=vote.closes_at),
             l10n.text("Reason: {reason}", Style.MUTED, reason=step.reason),
             *questions.render_question(tx, vote, l10n, ctx.url)[1:],
-            *(own_ballots.render_own_ballot(tx, vote, *acting, ctx.reader, l10n) if acting else ()),
+            *(
+                own_ballots.render_own_ballot(tx, vote, *unit_and_rank, ctx.reader, l10n)
+                if unit_and_rank
+                else ()
+            ),
             *render_withdrawn(tx, vote, l10n),
-            *(build_ballot_buttons(tx, vote, l10n).buttons if silent else (see,)),
+            *(build_ballot_buttons(tx, vote, l10n).buttons if has_not_voted else (details_button,)),
         )
 
 
@@ -112,12 +123,12 @@ class VoteClosedInOutage(VoteNotice):
             return None
         title = l10n.words("Vote {number} closed while Plenary was unavailable", number=vote.id)
         line = l10n.text("Voting closed on {at}. No vote was received from you.", at=vote.ended_at)
-        see = l10n.button("View result", "result", str(vote.id))
-        return questions.render_news(vote, title, l10n, line, see)
+        result_button = l10n.button("View result", "result", str(vote.id))
+        return questions.render_vote_update(vote, title, l10n, line, result_button)
 
 
 class ChallengeDecided(VoteNotice):
-    """Tells the people concerned whether a challenge of a result was accepted."""
+    """Tells the people concerned whether a challenge to a result was upheld."""
 
     name = "ruled"
 
@@ -127,14 +138,14 @@ class ChallengeDecided(VoteNotice):
         if vote is None:
             return None
         step = expect(find_last_step(ctx.tx.vote_history.steps(vote.id), RULING_STEPS))
-        upheld = step.kind is StepKind.UPHELD
+        is_upheld = step.kind is StepKind.UPHELD
         title = (
             l10n.words("Vote {number} was cancelled after a successful challenge", number=vote.id)
-            if upheld
+            if is_upheld
             else l10n.words("The challenge to vote {number} was rejected", number=vote.id)
         )
-        # The state of a cancelled vote gives the reason.
-        reason = () if upheld else (l10n.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
+        # If the vote was cancelled, `render_with_state` already shows the reason.
+        reason = () if is_upheld else (l10n.text("Reason: {reason}", Style.NOTICE, reason=step.reason),)
         button = l10n.button("Details", "vote", str(vote.id))
         return render_with_state(ctx.tx, vote, l10n, title, *reason, button)
 
@@ -158,7 +169,7 @@ class VoteCancelled(VoteNotice):
 
 
 class VoteResumed(Notification):
-    """Asks the voters to check their ballots when a vote goes on after a restore."""
+    """Asks the voters to check their ballots when a vote resumes after a backup was restored."""
 
     name = "resumed"
 
@@ -175,7 +186,7 @@ class VoteResumed(Notification):
         button = l10n.button("Details", "vote", str(vote.id), style=Style.PRIMARY)
         title = l10n.words("Vote {number} has resumed. Check your ballot", number=vote.id)
         return render_with_state(
-            ctx.tx, vote, l10n, title, history.render_restored(ctx.tx, l10n), hint, button
+            ctx.tx, vote, l10n, title, history.render_restore_notice(ctx.tx, l10n), hint, button
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -205,7 +216,8 @@ class BallotRecorded(ExpiringVoteNotice):
 def render_with_state(
     tx: Transaction, vote: Vote, l10n: Localizer, title: str, *body: Element | Button
 ) -> Card:
-    return questions.render_news(vote, title, l10n, *body, *history.render_state(tx, vote, l10n))
+    """Renders a private message about a vote, followed by its state, such as whether the result is final."""
+    return questions.render_vote_update(vote, title, l10n, *body, *history.render_state(tx, vote, l10n))
 
 
 class VoteQuestionUnclear(ExpiringVoteNotice):
@@ -224,9 +236,9 @@ class VoteQuestionUnclear(ExpiringVoteNotice):
             return None
         buttons = [l10n.button("Write a reply", "comment", format_stamped_number(vote), form=True)]
         if vote.state in LIVE_STATES and facts.find_opener_id(tx, vote) == ctx.reader.id:
-            cancel = l10n.words("Cancel vote")
-            buttons.append(Button(cancel, "void", (str(vote.id),), Style.DANGER, form=True))
-        return questions.render_news(
+            cancel_label = l10n.words("Cancel vote")
+            buttons.append(Button(cancel_label, "void", (str(vote.id),), Style.DANGER, form=True))
+        return questions.render_vote_update(
             vote,
             l10n.words("The question in vote {number} has been flagged as unclear", number=vote.id),
             l10n,

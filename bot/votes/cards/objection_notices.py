@@ -1,4 +1,9 @@
-"""The private messages about an objection to minutes that corrections should settle."""
+"""The private messages about an objection to minutes that a secretary has answered with corrections.
+
+Minutes are approved by a consensus call, which fails if an objection remains. After the corrections, the
+objector is asked whether these resolve the objection, and is reminded once. If they stay silent, the
+objection lapses: it counts as withdrawn. `bot.votes.objections` sends these messages.
+"""
 
 from __future__ import annotations
 
@@ -20,12 +25,12 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Card, Spans, Style, join_sentences
 from bot.votes.cards import consensus, questions
-from bot.votes.cards.minutes_news import say_corrections
+from bot.votes.cards.minutes_news import describe_corrections
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_vote_state
 
 
-def wake_call(tx: Transaction, vote_id: int, at: datetime) -> None:
-    """Makes `follow_objections` run at this time, or earlier."""
+def schedule_objection_check(tx: Transaction, vote_id: int, at: datetime) -> None:
+    """Sets the timer that runs `process_due_objections` to this time, unless it is due earlier already."""
     tx.timers.ensure_due_by(Key.VOTE.of(vote_id, "objections"), TimerKind.VOTE_OBJECTIONS, vote_id, at)
 
 
@@ -39,13 +44,17 @@ class ObjectorQuestion(ExpiringVoteNotice):
     )
 
     step_number: int
-    """the place of the secretary's step in the history of the vote, from 1"""
+    """The position, from 1, of the step in the vote's history in which the secretary answered the
+    objection.
+    """
 
     def find_answer(self, tx: Transaction, vote: Vote) -> AnsweredObjection | None:
+        """Returns the answered objection that this message is about, with its current state."""
         answers = facts.read_consensus_call(tx, vote).answers
         return next((answer for answer in answers if answer.step_number == self.step_number), None)
 
-    def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+    def describe_update(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+        """Says who has corrected the minutes. Subclasses add to this."""
         person = ctx.tx.people.member(expect(answer.step.member_id)).name
         return ctx.l10n.say("{person} has corrected the minutes.", person=person)
 
@@ -65,7 +74,9 @@ class ObjectorQuestion(ExpiringVoteNotice):
             l10n.text("“{reason}”", reason=answer.objection.reason)
             if is_own
             else consensus.quote_objection(tx, vote, answer.objection, l10n),
-            l10n.paragraph(*join_sentences(self.say_news(ctx, answer), _say_deadline(ctx, answer))),
+            l10n.paragraph(
+                *join_sentences(self.describe_update(ctx, answer), _describe_deadline(ctx, answer))
+            ),
             l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
             l10n.button("Read the minutes", "web", f"notes/{meeting.id}", style=Style.PRIMARY),
             *consensus.build_reaction_buttons(vote, l10n),
@@ -77,24 +88,28 @@ class ObjectorQuestion(ExpiringVoteNotice):
         answer = self.find_answer(ctx.tx, vote)
         if answer is None or answer.reaction is None or not facts.is_open(ctx.tx, vote):
             return render_vote_state(ctx, self.vote_id)
-        return questions.render_news(
+        return questions.render_vote_update(
             vote,
-            l10n.words(_REACTIONS[answer.reaction]),
+            l10n.words(_REACTION_HEADLINES[answer.reaction]),
             l10n,
-            *consensus.build_own_buttons(ctx.tx, vote, ctx.reader, l10n),
+            *consensus.build_reader_buttons(ctx.tx, vote, ctx.reader, l10n),
             questions.build_details_button(vote, l10n),
         )
 
 
-_REACTIONS = {
+_REACTION_HEADLINES = {
     Reaction.KEPT: gettext_noop("The corrections have not resolved the objection."),
     Reaction.WITHDRAWN: gettext_noop("The objection has been resolved."),
     Reaction.LAPSED: gettext_noop("No response was received, so the objection is considered resolved."),
 }
 
 
-def _say_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
-    """There is no deadline for somebody who can only find the question on a page."""
+def _describe_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+    """Says when the objection will lapse.
+
+    Empty if no deadline is set and the reader can only find the question on a web page, which does not start
+    one.
+    """
     address = find_private_address(ctx.tx, ctx.reader, mails=ctx.has_mail_server)
     if answer.lapses_at is None and not (address and is_notifying(address.connection)):
         return ()
@@ -105,45 +120,46 @@ def _say_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
 
 
 class ObjectorAsked(ObjectorQuestion):
-    """The first question. The time for an answer begins when it is delivered."""
+    """The first message to the objector. Their time to respond begins when it is delivered."""
 
     name = "objection-answered"
     audience = Audience(if_away=IfAway.HOLD)
     to_do = ToDo.LISTED
 
     version: int
-    """of the corrected minutes"""
+    """The version number of the corrected minutes."""
 
-    def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+    def describe_update(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
         versions = expect(ctx.tx.minutes.find_by_consensus_call(self.vote_id)).versions
-        changes = next((one.changes for one in versions if one.number == self.version), [])
-        return join_sentences(super().say_news(ctx, answer), say_corrections(changes, ctx.l10n))
+        changes = next((version.changes for version in versions if version.number == self.version), [])
+        return join_sentences(super().describe_update(ctx, answer), describe_corrections(changes, ctx.l10n))
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
         answer = self.find_answer(tx, facts.read_vote(tx, self.vote_id))
         return answer.lapses_at if answer and answer.lapses_at else deadline
 
     def note_delivery(self, tx: Transaction) -> None:
+        """Starts the time to respond, when the first of these messages is delivered."""
         vote = facts.lock_vote(tx, self.vote_id)
         answer = self.find_answer(tx, vote)
         if vote.state is VoteState.OPEN and answer and answer.reaction is None and not answer.delivered_at:
             tx.vote_history.add_step(vote.id, StepKind.ASKED, unit=answer.objection.unit)
-            wake_call(tx, vote.id, tx.now)
+            schedule_objection_check(tx, vote.id, tx.now)
 
 
 class ObjectorReminded(ObjectorQuestion):
-    """The one reminder, a day before the objection lapses."""
+    """The only reminder, a day before the objection lapses."""
 
     name = "objection-lapsing"
 
-    def say_news(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
+    def describe_update(self, ctx: RenderContext, answer: AnsweredObjection) -> Spans:
         return join_sentences(
-            ctx.l10n.say("This is the only reminder you will receive."), super().say_news(ctx, answer)
+            ctx.l10n.say("This is the only reminder you will receive."), super().describe_update(ctx, answer)
         )
 
 
 class ObjectionStands(ExpiringVoteNotice):
-    """Tells the secretariat that an objector keeps an objection, or that the minutes fail in a day."""
+    """Tells the secretariat that an objector still objects, or that the minutes will fail in a day."""
 
     name = "objection-stands"
     timing = Timing.IN_WORKING_HOURS
@@ -162,8 +178,8 @@ class ObjectionStands(ExpiringVoteNotice):
         return l10n.card(
             l10n.words("Somebody still objects to the minutes"),
             *(consensus.quote_objection(tx, vote, objection, l10n) for objection in call.blocking),
-            *consensus.render_unasked(tx, vote, call, l10n),
-            consensus.render_stopped_clock(call, l10n),
+            *consensus.render_unreached_objectors(tx, vote, call, l10n),
+            consensus.render_paused_countdown(call, l10n),
             l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
             l10n.button("Correct minutes", "edit-minutes", str(meeting.id)),
             l10n.button("Put proposal to a vote", "move", str(vote.id)),

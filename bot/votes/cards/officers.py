@@ -1,4 +1,8 @@
-"""Private messages that ask chairs, leads and the secretariat to act in a vote."""
+"""Private messages that ask officers (chairs, leads and the secretariat) to act in a vote.
+
+A vote's openers are those who may open a vote of its kind, and its judges decide on challenges to its result.
+`bot.votes.officers` lists them. Most messages check the reader's role again when they are rendered.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,7 @@ from bot.views import Actions, Button, Card, Element, Style, Text
 from bot.votes.cards import history, votes
 from bot.votes.cards.notice_bases import ExpiringVoteNotice, OfficerRequest, VoteNotice, render_vote_state
 from bot.votes.cards.notices import render_with_state
-from bot.votes.cards.questions import name_question, render_news
+from bot.votes.cards.questions import name_question, render_vote_update
 from bot.votes.officers import is_among, list_chairs, list_judges, list_lot_drawers, list_openers
 from bot.votes.reminders import find_last_extension, list_vote_deadlines
 
@@ -58,8 +62,8 @@ class VoteTied(OfficerRequest, ExpiringVoteNotice):
         return render_with_state(ctx.tx, vote, ctx.l10n, title, *choices)
 
 
-class VoteNeedsLot(OfficerRequest, ExpiringVoteNotice):
-    """Asks those who draw the lot for their numbers, when a lot decides a tie."""
+class VoteNeedsRandomDraw(OfficerRequest, ExpiringVoteNotice):
+    """Asks the chairs to enter a number for the random draw that breaks a tie."""
 
     name = "lot"
     to_do = ToDo.LISTED
@@ -126,17 +130,17 @@ class ResultChallenged(OfficerRequest, ExpiringVoteNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
-        waiting = list_open_challenges(tx.vote_history.steps(self.vote_id)) if vote else ()
-        if vote is None or not waiting:
+        challenges = list_open_challenges(tx.vote_history.steps(self.vote_id)) if vote else ()
+        if vote is None or not challenges:
             return None
-        ruling = (
+        ruling_buttons = (
             l10n.button("Uphold challenge", "ruling", str(vote.id), "upheld"),
             l10n.button("Reject challenge", "ruling", str(vote.id), "dismissed"),
         )
         is_asked = self.is_asked and is_among(ctx.reader, list_judges(tx, vote))
-        buttons = (*(ruling if is_asked else ()), l10n.button("View result", "result", str(vote.id)))
+        buttons = (*(ruling_buttons if is_asked else ()), l10n.button("View result", "result", str(vote.id)))
         title = l10n.words("The result of vote {number} has been challenged", number=vote.id)
-        reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in waiting]
+        reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in challenges]
         return render_with_state(tx, vote, l10n, title, *reasons, *buttons)
 
 
@@ -147,7 +151,7 @@ def _render_challenge_reason(tx: Transaction, vote: Vote, step: Step, l10n: Loca
 
 
 class VoteSuspended(OfficerRequest):
-    """Asks the openers whether a vote goes on after a restore."""
+    """Asks the openers whether to resume a vote that was open in a restored backup."""
 
     name = "suspended"
     to_do = ToDo.LISTED
@@ -172,14 +176,16 @@ class VoteSuspended(OfficerRequest):
             at=vote.closes_at,
         )
         title = l10n.words("Decide whether to resume vote {number}", number=vote.id)
-        return render_with_state(tx, vote, l10n, title, history.render_restored(tx, l10n), hint, *buttons)
+        return render_with_state(
+            tx, vote, l10n, title, history.render_restore_notice(tx, l10n), hint, *buttons
+        )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         return render_vote_state(ctx, self.vote_id)
 
 
 def _render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Element:
-    """The result without its chart."""
+    """Renders the sentence with the result, without the chart that follows it."""
     return votes.render_outcome(tx, vote, l10n)[0]
 
 
@@ -196,10 +202,10 @@ class VoteSuggested(ExpiringVoteNotice):
         vote = tx.votes.get(self.vote_id)
         if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != ctx.reader.id:
             return None
-        drafted = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
-        if drafted.member_id is None or not is_among(ctx.reader, list_openers(tx, vote)):
+        drafting_step = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
+        if drafting_step.member_id is None or not is_among(ctx.reader, list_openers(tx, vote)):
             return None
-        person = tx.people.member(drafted.member_id).name
+        person = tx.people.member(drafting_step.member_id).name
         return l10n.card(
             name_question(vote.rule, l10n),
             l10n.text(
@@ -212,8 +218,8 @@ class VoteSuggested(ExpiringVoteNotice):
         )
 
 
-LOOKED_AT = 20
-"""Number of past votes that show who usually votes."""
+PAST_VOTES_SAMPLE_SIZE = 20
+"""How many recent votes are examined to find out who usually votes."""
 
 
 class QuorumReminder(ExpiringVoteNotice, Reminder):
@@ -226,7 +232,11 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        """A show of hands is left out, because its opener is in the room and sees the count."""
+        """Yields the deadlines of the open votes that lack their quorum.
+
+        A show of hands (a short vote during a meeting) is left out, because its opener is in the room and
+        sees the count.
+        """
         for vote, deadline in list_vote_deadlines(tx):
             if not is_show_of_hands(tx, vote) and facts.count_missing_ballots(tx, vote):
                 yield deadline
@@ -238,36 +248,36 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
             yield Recipient(opener, since=find_last_extension(ctx.tx, vote))
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """Only the secretariat may know who has not voted."""
+        """Shows how many ballots are missing. Only a secretary sees the names of those who have not voted."""
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
-        if vote is None or not (missing := facts.count_missing_ballots(tx, vote)):
+        if vote is None or not (missing_count := facts.count_missing_ballots(tx, vote)):
             return None
-        cast = tx.ballots.count_turnout(vote.id).cast
-        likely = list_regular_voters(facts.list_units_without_ballot(tx, vote), _list_past_votes(tx))
-        usual = l10n.count(
+        cast_count = tx.ballots.count_turnout(vote.id).cast
+        regular_voters = list_regular_voters(facts.list_units_without_ballot(tx, vote), _list_past_votes(tx))
+        regular_voter_count = l10n.count(
             "{count} regular voter has not voted yet.",
             "{count} regular voters have not voted yet.",
-            len(likely),
+            len(regular_voters),
         )
         body: list[Element] = [
             l10n.text(
                 "Vote {number} has received {cast} of the {needed} ballots needed for a quorum. "
                 "It closes on {at}.",
-                needed=cast + missing,
+                needed=cast_count + missing_count,
                 number=vote.id,
-                cast=cast,
+                cast=cast_count,
                 at=vote.closes_at,
             ),
-            l10n.paragraph(*usual)
-            if likely
+            l10n.paragraph(*regular_voter_count)
+            if regular_voters
             else l10n.text("Contact those who have not voted yet.", Style.NOTICE),
         ]
-        if likely and "secretary" in ctx.reader.community_roles:
-            names = ", ".join(unit.name for unit in likely)
+        if regular_voters and "secretary" in ctx.reader.community_roles:
+            names = ", ".join(unit.name for unit in regular_voters)
             body.append(l10n.text("Regular voters who have not voted yet: {names}.", names=names))
-        if 0 < len(likely) < missing:
+        if 0 < len(regular_voters) < missing_count:
             body.append(
                 l10n.text(
                     "Those who usually vote are not enough to reach the quorum. "
@@ -275,21 +285,21 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
                     Style.NOTICE,
                 )
             )
-        title = self._write_title(l10n)
+        title = self._build_title(l10n)
         buttons = [l10n.button("Details", "vote", str(vote.id))]
         if is_among(ctx.reader, list_openers(tx, vote)):
             buttons.append(l10n.button("Extend vote", "extend", str(vote.id)))
-        return render_news(vote, title, l10n, *body, *buttons)
+        return render_vote_update(vote, title, l10n, *body, *buttons)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        """The vote's state replaces the count, because nothing stores what that was at the time."""
+        """Shows the vote's state in place of the count, because the count at that time is not stored."""
         state = super().render_expired(ctx)
         if state is None:
             return None
         vote = facts.read_vote(ctx.tx, self.vote_id)
-        return render_news(vote, self._write_title(ctx.l10n), ctx.l10n, *state.body)
+        return render_vote_update(vote, self._build_title(ctx.l10n), ctx.l10n, *state.body)
 
-    def _write_title(self, l10n: Localizer) -> str:
+    def _build_title(self, l10n: Localizer) -> str:
         return l10n.words(
             "Vote {number} is halfway to its deadline and has not reached quorum", number=self.vote_id
         )
@@ -302,12 +312,13 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
 
 
 def _list_past_votes(tx: Transaction) -> list[PastTurnout]:
-    closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True)
-    return [(frozenset(vote.rule.units), tx.ballots.list_units_that_voted(vote.id)) for vote in closed]
+    """Returns, for each recent vote, the ids of those who could vote and of those who did."""
+    closed_votes = tx.votes.list_in_state(states=COUNTED_STATES, limit=PAST_VOTES_SAMPLE_SIZE, latest=True)
+    return [(frozenset(vote.rule.units), tx.ballots.list_units_that_voted(vote.id)) for vote in closed_votes]
 
 
 class VoteKeyLost(OfficerRequest, VoteNotice):
-    """Tells the secretariat that a sealed vote is void, and whom to ask."""
+    """Tells the secretariat that a vote is cancelled because its encryption key is lost, and what to do."""
 
     name = "key-lost"
     audience = Audience(right=Action.ADMINISTER)
@@ -323,7 +334,7 @@ class VoteKeyLost(OfficerRequest, VoteNotice):
             "for keys, and clean-up jobs must not delete files from it. "
             "Once this is fixed, arrange for the vote to be rerun."
         )
-        return render_news(vote, title, l10n, votes.render_lost_key(l10n), remedy)
+        return render_vote_update(vote, title, l10n, votes.render_lost_key(l10n), remedy)
 
 
 class VoteNotOpened(OfficerRequest, ExpiringVoteNotice):
@@ -349,12 +360,14 @@ class VoteNotOpened(OfficerRequest, ExpiringVoteNotice):
         )
 
 
-def offer_challenge(tx: Transaction, vote: Vote, member_id: int, l10n: Localizer) -> tuple[Actions, ...]:
-    """The button for a delegate in a vote whose result can be challenged now."""
+def build_challenge_actions(
+    tx: Transaction, vote: Vote, member_id: int, l10n: Localizer
+) -> tuple[Actions, ...]:
+    """Builds the *Challenge result* button, if the member is a delegate and the time for challenges runs."""
     if not (vote.rule.certified and vote.rule.challenge):
         return ()
-    until = find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
-    acting = tx.voters.find_unit_of(vote, member_id) if until and tx.now < until else None
-    if acting is None or acting[1] is not Rank.DELEGATE:
+    deadline = find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
+    unit_and_rank = tx.voters.find_unit_of(vote, member_id) if deadline and tx.now < deadline else None
+    if unit_and_rank is None or unit_and_rank[1] is not Rank.DELEGATE:
         return ()
     return (Actions((l10n.button("Challenge result", "challenge", str(vote.id), form=True),)),)

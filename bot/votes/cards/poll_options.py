@@ -1,4 +1,7 @@
-"""The options of a quick poll: their rows, their names, and those that the reader chose."""
+"""Renders the options of a poll, and those that the reader has chosen.
+
+Options are numbered from 1. In a date poll they are times, which `poll.times_by_number` has by number.
+"""
 
 from __future__ import annotations
 
@@ -12,42 +15,45 @@ from bot.domain.votes.quick_polls import QuickPoll, Tally
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
-MOST_BUTTONS = 10
-"""A poll with more options has one menu."""
+MAX_OPTION_BUTTONS = 10
+"""A poll with more options than this has one menu, instead of a button for each option."""
 
 
 def name_options(poll: QuickPoll, l10n: Localizer, zone: str) -> Mapping[int, str]:
-    """The options by their numbers, for places that only take plain text. Dates name their zone."""
+    """Returns the options as plain text, by number. Dates are given in `zone`, and name it."""
     dates = {number: l10n.day_and_hour(at, zone) for number, at in poll.times_by_number.items()}
     return {**poll.options_by_number, **dates}
 
 
-def name_addition(tx: Transaction, option: str, member_id: int | None, l10n: Localizer) -> str:
-    """An option with the person who added it, if that is known."""
+def name_added_option(tx: Transaction, option: str, member_id: int | None, l10n: Localizer) -> str:
+    """Returns an option's text with the name of the member who added it, if that is known."""
     if member_id is None:
         return option
     return l10n.words("{option} (added by {person})", option=option, person=tx.people.member(member_id).name)
 
 
-def join_options(poll: QuickPoll, numbers: Iterable[int], between: str) -> views.Spans:
-    """These options in bold type. Each reader sees a date in their own zone."""
+def join_options(poll: QuickPoll, numbers: Iterable[int], separator: str) -> views.Spans:
+    """Joins the options with these numbers. Texts are bold, and each reader sees dates in their time zone."""
     dates = poll.times_by_number
     spans = (views.Moment(dates[n]) if n in dates else views.Strong(poll.options[n - 1]) for n in numbers)
-    return join_spans(spans, between)
+    return join_spans(spans, separator)
 
 
-def join_spans(spans: Iterable[views.Span], between: str) -> views.Spans:
-    return tuple(part for span in spans for part in (between, span))[1:]
+def join_spans(spans: Iterable[views.Span], separator: str) -> views.Spans:
+    return tuple(part for span in spans for part in (separator, span))[1:]
 
 
 def render_rows(
     tx: Transaction, poll: QuickPoll, tally: Tally | None, zone: str, l10n: Localizer
 ) -> list[views.Element]:
-    """A row for each option, and a menu if they are too many for buttons. Without a tally: no bars."""
+    """Renders a row for each option, and a menu if there are too many for buttons.
+
+    Without a `tally`, the rows have no counts or bars.
+    """
     labels = name_options(poll, l10n, zone)
-    possible = poll.list_available_options(tx.now) if poll.is_open(tx.now) else ()
-    buttons = {n: views.Button(labels[n], "answer", poll.build_answer_args(n)) for n in possible}
-    has_menu = len(labels) > MOST_BUTTONS
+    available_numbers = poll.list_available_options(tx.now) if poll.is_open(tx.now) else ()
+    buttons = {n: views.Button(labels[n], "answer", poll.build_answer_args(n)) for n in available_numbers}
+    has_menu = len(labels) > MAX_OPTION_BUTTONS
     dates = poll.times_by_number
     rows = []
     for number, text in poll.options_by_number.items():
@@ -57,33 +63,39 @@ def render_rows(
         if count and not poll.anonymous:
             names = l10n.join_some(tx.quick_polls.list_some_voter_names(poll, number), count)
         rows.append(views.OptionRow(label, count, names, None if has_menu else buttons.get(number)))
-    choose = l10n.words("Choose")
-    options = views.OptionRows(tuple(rows), tally.people if tally else 0, l10n.language, choose)
-    return [options, views.Actions(tuple(buttons.values()), choose)] if has_menu else [options]
+    choose_label = l10n.words("Choose")
+    options = views.OptionRows(tuple(rows), tally.people if tally else 0, l10n.language, choose_label)
+    return [options, views.Actions(tuple(buttons.values()), choose_label)] if has_menu else [options]
 
 
-def render_choice(
+def render_chosen_options(
     poll: QuickPoll, numbers: Sequence[int], reader: Member, l10n: Localizer
 ) -> tuple[views.Text, views.Actions]:
-    """What the reader chose, with a button to remove each option."""
+    """Says which options the reader chose, with a button to remove each. `numbers` must not be empty."""
     *others, last = numbers
-    chosen = join_options(poll, [last], "")
+    option_names = join_options(poll, [last], "")
     if others:
-        chosen = l10n.say("{names} and {name}", names=join_options(poll, others, ", "), name=chosen)
+        option_names = l10n.say(
+            "{names} and {name}", names=join_options(poll, others, ", "), name=option_names
+        )
     buttons = []
     for number in numbers:
         option = _name_briefly(poll, number, reader, l10n)
         buttons.append(
             l10n.button("Remove {option}", "unanswer", *poll.build_answer_args(number), option=option)
         )
-    return l10n.text("You chose {options}.", options=chosen), views.Actions(tuple(buttons))
+    return l10n.text("You chose {options}.", options=option_names), views.Actions(tuple(buttons))
 
 
-def render_note(
+def render_answer_note(
     poll: QuickPoll, numbers: Sequence[int], refusal: Refusal | None, reader: Member, l10n: Localizer
 ) -> views.Card:
-    """The reader's choice, below the reason why their press did not count. A press in it replaces it."""
-    choice = render_choice(poll, numbers, reader, l10n) if numbers else ()
+    """Renders the private note after a press in a poll: why it was refused, if it was, and the reader's
+    choice.
+
+    The reply to one of the note's own buttons replaces the note.
+    """
+    choice = render_chosen_options(poll, numbers, reader, l10n) if numbers else ()
     body: tuple[views.Element, ...]
     if refusal:
         title = views.plain(l10n.split_phrase(refusal.phrase)[0])
@@ -95,7 +107,7 @@ def render_note(
 
 
 def _name_briefly(poll: QuickPoll, number: int, reader: Member, l10n: Localizer) -> str:
-    """A date is in the reader's zone, without the zone's name."""
+    """Returns an option's text for a button. A date is in the reader's time zone, which is not named."""
     at = poll.times_by_number.get(number)
     if at is None:
         return poll.options[number - 1]

@@ -1,4 +1,4 @@
-"""The result of a quick poll in words, and the offer to plan a call on the date that has won."""
+"""Renders the result of a poll, and the offer to schedule a group's call on the winning date."""
 
 from __future__ import annotations
 
@@ -21,15 +21,15 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.votes.cards.poll_options import join_options, name_options
 
-MOST_CALLS = 5
-"""How many tied dates get a button."""
+MAX_CALL_BUTTONS = 5
+"""How many dates get a *Schedule call* button after a tie."""
 
 
-def render_result(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer) -> views.Text:
+def render_poll_result(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer) -> views.Text:
     if not any(tally.counts):
         return l10n.text("Nobody answered.")
     if poll.dates:
-        return l10n.paragraph(*_say_chosen_dates(poll, tally, now, l10n))
+        return l10n.paragraph(*_describe_winning_dates(poll, tally, now, l10n))
     winners = poll.list_winners(tally.counts, now)
     if len(winners) > 1:
         line = l10n.count(
@@ -50,69 +50,88 @@ def render_result(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer)
     return l10n.paragraph(*line)
 
 
-def _say_chosen_dates(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer) -> views.Spans:
+def _describe_winning_dates(poll: QuickPoll, tally: Tally, now: datetime, l10n: Localizer) -> views.Spans:
+    """Describes the result of a date poll, in which a date that has passed cannot win."""
     winners = poll.list_winners(tally.counts, now)
     if not winners:
         return l10n.say("All the dates that people chose have already passed.")
     dates = join_options(poll, winners, " / ")
     if favourites := poll.list_passed_favourites(tally.counts, now):
-        passed = l10n.count(
+        passed_note = l10n.count(
             "The most popular date ({dates}) has already passed.",
             "The most popular dates ({dates}) have already passed.",
             len(favourites),
             dates=join_options(poll, favourites, " / "),
         )
-        return views.join_sentences(passed, l10n.say("Most popular of the remaining dates: {at}.", at=dates))
+        return views.join_sentences(
+            passed_note, l10n.say("Most popular of the remaining dates: {at}.", at=dates)
+        )
+    # The question begins a sentence, so its punctuation and the no-break spaces of French are removed.
     question = split_link(poll.question)[0].strip(" \u00a0\u202f¿?.:")
     if len(winners) > 1:
         return l10n.say("{question}: there is a tie between {options}.", question=question, options=dates)
     return l10n.say("{question}: the top choice is {at}.", question=question, at=dates)
 
 
-def may_plan(tx: Transaction, poll: QuickPoll, reader: int | None) -> bool:
-    """A shared card, or one without a group, offers the call to everybody, and the command decides."""
+def may_schedule_call(tx: Transaction, poll: QuickPoll, reader_id: int | None) -> bool:
+    """Whether the poll's card offers to schedule a call. `reader_id` is None for a shared card.
+
+    A shared card, or a poll without a group, offers it to everybody, and the command checks the permission. A
+    poll of the plenary never offers it.
+    """
     if poll.group_id == tx.groups.plenary.id:
         return False
-    if reader is None or poll.group_id is None:
+    if reader_id is None or poll.group_id is None:
         return True
-    actor = MemberActor(tx, tx.people.member(reader), admitted=True)
+    actor = MemberActor(tx, tx.people.member(reader_id), admitted=True)
     return is_allowed(actor, Action.RUN_GROUP, Target(group_id=poll.group_id))
 
 
-def offer_call_after_poll(
+def build_poll_call_buttons(
     tx: Transaction, poll: QuickPoll, tally: Tally, zone: str, l10n: Localizer
 ) -> list[views.Button]:
+    """Builds the buttons that schedule a call on the winning dates of a poll."""
     names = name_options(poll, l10n, zone)
     winners = poll.list_winners(tally.counts, tx.now)
-    best = {names[number]: at for number, at in poll.times_by_number.items() if number in winners}
-    return _offer_call(tx, poll.group_id, best, l10n)
+    winning_dates = {names[number]: at for number, at in poll.times_by_number.items() if number in winners}
+    return _build_call_buttons(tx, poll.group_id, winning_dates, l10n)
 
 
-def offer_call_after_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> list[views.Actions]:
-    """Offers to plan a call if the winner of a straw poll is a day with an hour."""
+def build_vote_call_actions(tx: Transaction, vote: Vote, l10n: Localizer) -> list[views.Actions]:
+    """Builds the buttons that schedule a call, if the winner of a straw poll is a date with a time of day."""
     figures = find_shown_figures(tx, vote) if vote.rule.straw else None
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
         return []
     zone = tx.people.member(vote.mover_id).zone
-    best = {}
-    for option in (offered for offered in vote.rule.options if offered.key in figures.count.winners):
+    winning_dates = {}
+    for option in (
+        vote_option for vote_option in vote.rule.options if vote_option.key in figures.count.winners
+    ):
         name = choose_name(option.names, l10n.language)
         dates = find_dates(name, vote.drafted_at, zone, l10n.vocabulary)
+        # Only a date with a time of day contains a colon.
         if len(dates) == 1 and ":" in dates[0]:
-            best[name] = parse_instant(dates[0], BEGINNING_OF_TIME, zone)
-    buttons = _offer_call(tx, vote.group_id, best, l10n)
+            winning_dates[name] = parse_instant(dates[0], BEGINNING_OF_TIME, zone)
+    buttons = _build_call_buttons(tx, vote.group_id, winning_dates, l10n)
     return [views.Actions(tuple(buttons))] if buttons else []
 
 
-def _offer_call(
+def _build_call_buttons(
     tx: Transaction, group_id: int | None, dates: Mapping[str, datetime], l10n: Localizer
 ) -> list[views.Button]:
-    """A button for each date that is not past. After a tie, the buttons name their options."""
-    group = [] if group_id is None else [tx.groups.get(group_id).slug]
-    plan = l10n.words("Schedule call")
+    """Builds a button for each future date. `dates` has the times by option name.
+
+    After a tie, each button names its option.
+    """
+    group_args = [] if group_id is None else [tx.groups.get(group_id).slug]
+    schedule_label = l10n.words("Schedule call")
     buttons = []
     for name, at in dates.items():
-        label = l10n.words("{label}: {text}", label=plan, text=name) if len(dates) > 1 else plan
+        label = (
+            l10n.words("{label}: {text}", label=schedule_label, text=name)
+            if len(dates) > 1
+            else schedule_label
+        )
         if at > tx.now:
-            buttons.append(views.Button(label, "call", (*group, f"{at:%F %R} UTC")))
-    return buttons[:MOST_CALLS]
+            buttons.append(views.Button(label, "call", (*group_args, f"{at:%F %R} UTC")))
+    return buttons[:MAX_CALL_BUTTONS]

@@ -1,4 +1,9 @@
-"""What a quick poll looks like where it was asked."""
+"""Renders a poll: an informal question that, unlike a vote, decides nothing.
+
+A shared card, such as the one in a channel, has no `reader`. It shows buttons regardless of who may use them.
+A private card shows the reader's own answer, and only the buttons for that reader. In a date poll
+(`poll.dates`) the options are times.
+"""
 
 from __future__ import annotations
 
@@ -20,27 +25,42 @@ from bot.domain.votes.quick_polls import (
 from bot.facts.people import add_via, describe_via
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.votes.cards.poll_options import join_spans, name_addition, name_options, render_choice, render_rows
-from bot.votes.cards.poll_results import may_plan, offer_call_after_poll, render_result
-from bot.votes.cards.questions import render_link
-from bot.votes.new_votes import list_askable_groups
-from bot.votes.poll_rights import may_end_poll, may_remind, may_reopen
+from bot.votes.cards.poll_options import (
+    join_spans,
+    name_added_option,
+    name_options,
+    render_chosen_options,
+    render_rows,
+)
+from bot.votes.cards.poll_results import build_poll_call_buttons, may_schedule_call, render_poll_result
+from bot.votes.cards.questions import render_question_link
+from bot.votes.new_votes import list_pollable_groups
+from bot.votes.poll_rights import may_end_poll, may_remind_of_poll, may_reopen_poll
 
 
 def render_poll(
-    tx: Transaction, poll: QuickPoll, l10n: Localizer, reader: int | None = None, *, has_counts: bool = True
+    tx: Transaction,
+    poll: QuickPoll,
+    l10n: Localizer,
+    reader_id: int | None = None,
+    *,
+    has_counts: bool = True,
 ) -> views.Card:
-    """The question and the answers so far, or the result. A private card shows the `reader` their answer."""
+    """Renders the question with the answers so far, or with the result.
+
+    With a `reader_id` the card is private, and shows that member's answer. `has_counts=False` hides the
+    counts of an open poll.
+    """
     if poll.withdrawn_at:
-        return render_deleted(l10n)
-    member = None if reader is None else tx.people.member(reader)
+        return render_deleted_poll(l10n)
+    member = None if reader_id is None else tx.people.member(reader_id)
     if poll.is_open(tx.now):
         body = _render_open(tx, poll, tx.quick_polls.tally(poll) if has_counts else None, member, l10n)
     else:
         body = _render_closed(tx, poll, member, l10n)
-    card = l10n.card(split_link(poll.question)[0], *render_link(poll.question, l10n), *body)
-    own = _describe_own_view(tx, poll, l10n)
-    return replace(card, own=own) if own else card
+    card = l10n.card(split_link(poll.question)[0], *render_question_link(poll.question, l10n), *body)
+    own_view = _build_own_view(tx, poll, l10n)
+    return replace(card, own=own_view) if own_view else card
 
 
 def _render_open(
@@ -54,8 +74,8 @@ def _render_open(
         buttons = (l10n.button("Add an option", "addoption", str(poll.id), form=True), *buttons)
     yield views.Actions(buttons)
     if reader and (numbers := tx.quick_polls.get_answer(poll.id, reader.id)):
-        yield from render_choice(poll, numbers, reader, l10n)
-    if reminder := offer_reminder(tx, poll, reader, l10n):
+        yield from render_chosen_options(poll, numbers, reader, l10n)
+    if reminder := build_remind_buttons(tx, poll, reader, l10n):
         yield views.Actions(reminder)
 
 
@@ -64,36 +84,47 @@ def _render_closed(
 ) -> Iterator[views.Element]:
     tally = tx.quick_polls.tally(poll)
     zone = (reader or tx.people.member(poll.asker_id)).zone
-    yield render_result(poll, tally, tx.now, l10n)
+    yield render_poll_result(poll, tally, tx.now, l10n)
     yield from render_rows(tx, poll, tally, zone, l10n)
     secrecy = (_name_secrecy(poll, l10n),)
     via = (describe_via(poll.via, l10n),) if poll.via else ()
-    facts = views.join_facts(secrecy, via, _say_answers(tally.people, l10n), l10n.say("poll closed"))
+    facts = views.join_facts(
+        secrecy, via, _describe_response_count(tally.people, l10n), l10n.say("poll closed")
+    )
     yield l10n.paragraph(*facts, style=views.Style.MUTED)
-    plans = poll.dates and may_plan(tx, poll, reader.id if reader else None)
-    calls = offer_call_after_poll(tx, poll, tally, zone, l10n) if plans else ()
-    yield views.Actions((*calls, *_build_menu(tx, poll, reader, l10n)))
+    offers_call = poll.dates and may_schedule_call(tx, poll, reader.id if reader else None)
+    call_buttons = build_poll_call_buttons(tx, poll, tally, zone, l10n) if offers_call else ()
+    yield views.Actions((*call_buttons, *_build_menu(tx, poll, reader, l10n)))
 
 
-def _describe_own_view(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> views.Own | None:
-    """Everybody gets a view of their own, because a list of readers would show who has answered."""
+def _build_own_view(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> views.Own | None:
+    """Returns how readers get a personal version of the card, or None if the poll needs none.
+
+    That version shows dates in their time zone, or an answer that the shared card does not show clearly.
+    Everybody gets one, because a list of readers would reveal who has answered.
+    """
     if not (poll.dates or (poll.confirms_answers and poll.is_open(tx.now))):
         return None
     label = l10n.words("Show in my time zone") if poll.dates else ""
     return views.Own("answers", (str(poll.id), "own"), is_for_all=True, label=label)
 
 
-def render_deleted(l10n: Localizer) -> views.Card:
+def render_deleted_poll(l10n: Localizer) -> views.Card:
     return l10n.card(l10n.words("This poll was deleted"))
 
 
-def render_wording(poll: QuickPoll, l10n: Localizer) -> views.Card:
-    """The question and the options. It has no numbers, so that only a correction changes it."""
+def render_poll_without_counts(poll: QuickPoll, l10n: Localizer) -> views.Card:
+    """Renders only the question and the options, so that the card changes with an edit but not with
+    answers.
+    """
     if poll.withdrawn_at:
-        return render_deleted(l10n)
-    show = l10n.button("View poll", "answers", str(poll.id), "own")
+        return render_deleted_poll(l10n)
+    view_button = l10n.button("View poll", "answers", str(poll.id), "own")
     return l10n.card(
-        split_link(poll.question)[0], *render_link(poll.question, l10n), render_options(poll, l10n), show
+        split_link(poll.question)[0],
+        *render_question_link(poll.question, l10n),
+        render_options(poll, l10n),
+        view_button,
     )
 
 
@@ -103,49 +134,57 @@ def render_options(poll: QuickPoll, l10n: Localizer) -> views.Text:
     return l10n.paragraph(*join_spans(options, " · "))
 
 
-def render_private(tx: Transaction, poll: QuickPoll, l10n: Localizer, reader: int) -> views.Card:
-    """A group's poll has no numbers before the close, or each answer would change everybody's copy."""
-    is_request = poll.group_id is not None and reader != poll.asker_id
-    return render_poll(tx, poll, l10n, reader, has_counts=not (is_request and poll.is_open(tx.now)))
+def render_private_poll(tx: Transaction, poll: QuickPoll, l10n: Localizer, reader_id: int) -> views.Card:
+    """Renders a poll for one member.
+
+    In a group's open poll only the author sees the counts. Otherwise each answer would change everybody's
+    copy.
+    """
+    is_asked_in_group = poll.group_id is not None and reader_id != poll.asker_id
+    return render_poll(tx, poll, l10n, reader_id, has_counts=not (is_asked_in_group and poll.is_open(tx.now)))
 
 
 def render_answers(tx: Transaction, poll: QuickPoll, zone: str, l10n: Localizer) -> views.Card:
-    """Who chose what. An anonymous poll shows only the numbers."""
+    """Lists who chose each option. For an anonymous poll, it shows only the counts."""
     answers = tx.quick_polls.answers(poll.id)
     additions = tx.quick_polls.list_additions(poll.id)
     pairs: list[tuple[str, views.Spans]] = []
     for number, option in name_options(poll, l10n, zone).items():
-        people = [
+        names = [
             tx.people.member(member_id).name for member_id, numbers in answers.items() if number in numbers
         ]
-        label = name_addition(tx, option, additions.get(number), l10n)
-        pairs.append((label, (str(len(people)) if poll.anonymous else ", ".join(people) or "—",)))
+        label = name_added_option(tx, option, additions.get(number), l10n)
+        pairs.append((label, (str(len(names)) if poll.anonymous else ", ".join(names) or "—",)))
     title = split_link(poll.question)[0]
     return l10n.card(title, l10n.fields(pairs))
 
 
-def offer_reminder(
+def build_remind_buttons(
     tx: Transaction, poll: QuickPoll, reader: Member | None, l10n: Localizer
 ) -> tuple[views.Button, ...]:
-    """Only the author's own views have this button, because the menu of a shared card is full."""
-    if reader is None or not poll.is_open(tx.now) or not may_remind(tx, poll, reader):
+    """Builds the *Remind non-responders* button, if the reader may use it.
+
+    Only the author's private cards have it, because the menu of a shared card is full.
+    """
+    if reader is None or not poll.is_open(tx.now) or not may_remind_of_poll(tx, poll, reader):
         return ()
     return (l10n.button("Remind non-responders", "remindpoll", str(poll.id)),)
 
 
 def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool:
+    """Whether to offer *Repeat poll*. A date poll is never repeated, and a group must still take polls."""
     if poll.dates or poll.group_id is None:
         return not poll.dates
     group = tx.groups.get(poll.group_id)
     if reader is None:
         return group.state in ACTIVE_STATES
-    return group in list_askable_groups(tx, MemberActor(tx, reader, admitted=True))
+    return group in list_pollable_groups(tx, MemberActor(tx, reader, admitted=True))
 
 
 def _build_menu(
     tx: Transaction, poll: QuickPoll, reader: Member | None, l10n: Localizer
 ) -> tuple[views.Button, ...]:
-    """The buttons that few people need. A platform with a menu puts them there."""
+    """Builds the buttons that few people need. They are muted, so a platform with a menu puts them there."""
     number = str(poll.id)
     muted = views.Style.MUTED
     is_open = poll.is_open(tx.now)
@@ -159,7 +198,7 @@ def _build_menu(
         buttons.append(l10n.button("Withdraw my answer", "unanswer", number, style=muted))
     if not is_open and _can_repeat(tx, poll, reader):
         buttons.append(l10n.button("Repeat poll", "repoll", number, style=muted))
-    if not is_open and may_reopen(tx, poll, reader):
+    if not is_open and may_reopen_poll(tx, poll, reader):
         buttons.append(l10n.button("Reopen", "reopenpoll", number, style=muted, form=True))
     if is_open and (reader is None or reader.id == poll.asker_id):
         buttons.append(l10n.button("Edit", "editpoll", number, style=muted, form=True))
@@ -171,15 +210,15 @@ def _build_menu(
 
 
 def is_in_channel(tx: Transaction, poll: QuickPoll) -> bool:
-    """Whether a poll is posted in a channel of its group, or was asked in another one."""
+    """Whether a poll appears in any channel: one that follows its group, or the one where it was asked."""
     if poll.group_id is not None and tx.conversations.list_followers(poll.group_id):
         return True
-    asked_in = tx.conversations.get_by_id(poll.conversation_id)
-    return asked_in is not None and not asked_in.key.personal
+    conversation = tx.conversations.get_by_id(poll.conversation_id)
+    return conversation is not None and not conversation.key.personal
 
 
-def _say_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Localizer) -> views.Spans:
-    """Who asks whom. Without a channel or private messages, only people on the web see the poll."""
+def _describe_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Localizer) -> views.Spans:
+    """Says who asks which group. Without a channel or private messages, the poll is only on the web."""
     if poll.group_id is None:
         return l10n.say("Asked by {person}", person=asker)
     group = tx.groups.get(poll.group_id).name_in(l10n.language)
@@ -193,24 +232,24 @@ def _name_secrecy(poll: QuickPoll, l10n: Localizer) -> str:
     return l10n.words("Names are hidden") if poll.anonymous else l10n.words("Names are visible")
 
 
-def _say_answers(people: int, l10n: Localizer) -> views.Spans:
-    return l10n.count("{count} response", "{count} responses", people) if people else ()
+def _describe_response_count(respondents: int, l10n: Localizer) -> views.Spans:
+    return l10n.count("{count} response", "{count} responses", respondents) if respondents else ()
 
 
-def _say_how_many(poll: QuickPoll, l10n: Localizer) -> views.Spans:
+def _describe_choice_limit(poll: QuickPoll, l10n: Localizer) -> views.Spans:
     if poll.choice_limit:
         return l10n.say("Choose up to {most}", most=poll.choice_limit)
     return l10n.say("Select all that apply") if poll.several else ()
 
 
 def _render_footer(
-    tx: Transaction, poll: QuickPoll, asker: Member, people: int, l10n: Localizer
+    tx: Transaction, poll: QuickPoll, asker: Member, respondents: int, l10n: Localizer
 ) -> views.Text:
     facts = views.join_facts(
-        _say_how_many(poll, l10n),
+        _describe_choice_limit(poll, l10n),
         (_name_secrecy(poll, l10n),),
-        _say_who_asks(tx, poll, add_via(asker.name, poll.via, l10n), l10n),
-        _say_answers(people, l10n),
+        _describe_who_asks(tx, poll, add_via(asker.name, poll.via, l10n), l10n),
+        _describe_response_count(respondents, l10n),
         l10n.say("closes {at}", at=poll.closes_at),
     )
     return l10n.paragraph(*facts, style=views.Style.MUTED)

@@ -1,4 +1,9 @@
-"""Receipts, and where a ballot or a result is in the record."""
+"""Renders ballot receipts, and shows where a ballot or a result is in the record.
+
+The record is the verifiable log in which ballots are entered. A receipt is a short code, derived from a
+ballot's random nonce, with which a voter finds its entry. A witness is the record's size, root hash and
+public key after a vote has closed.
+"""
 
 from __future__ import annotations
 
@@ -15,43 +20,52 @@ from bot.ports.record import Entry
 from bot.views import Code, Element, Link, Style, Text
 from bot.votes.cards.ballots import name_choice
 
-KEY_SHOWN = 20
-"""Number of characters of the key to show: 80 bits are enough to recognise it."""
+KEY_PREFIX_LENGTH = 20
+"""How many characters of the public key are shown: 80 bits are enough to recognise it."""
 
 
 def render_receipt(ballot: Ballot, l10n: Localizer) -> tuple[Text, ...]:
+    """Renders a ballot's receipt. The oldest ballots have no nonce, and therefore no receipt."""
     if not ballot.nonce:
         return ()
     return (l10n.text("Receipt: {code}", Style.MUTED, code=Code(format_receipt(ballot.nonce))),)
 
 
 def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text, ...]:
-    """The record's root hash at the close."""
+    """Renders the record's root hash at the vote's close, if there is one yet."""
     witness = tx.record.find_witness(vote_id)
     if witness is None:
         return ()
-    root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_SHOWN])
+    root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_PREFIX_LENGTH])
     return (l10n.text("Root hash of the voting record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
 
 
 def render_record_link(tx: Transaction, vote_id: int, l10n: Localizer, url: str) -> tuple[Text, ...]:
-    """A link to check a result. It contains the record's root, so that chat platforms keep a copy."""
+    """Renders a link to verify a result.
+
+    Its URL contains the root hash, so that chat platforms keep a copy.
+    """
     witness = tx.record.find_witness(vote_id)
     if witness is None:
         return ()
-    address = f"{url}/votes/{vote_id}#record={witness.size}:{witness.root}:{witness.key[:KEY_SHOWN]}"
-    return (l10n.paragraph(Link(l10n.words("Verify result"), address), style=Style.MUTED),)
+    verify_url = (
+        f"{url}/votes/{vote_id}#record={witness.size}:{witness.root}:{witness.key[:KEY_PREFIX_LENGTH]}"
+    )
+    return (l10n.paragraph(Link(l10n.words("Verify result"), verify_url), style=Style.MUTED),)
 
 
 def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
-    beginning = parse_receipt(code)
-    entry = tx.record.find_by_nonce(beginning) if beginning else None
+    """Returns the vote and the record's entry for a typed receipt, or None if it is invalid or unknown."""
+    nonce_prefix = parse_receipt(code)
+    entry = tx.record.find_by_nonce(nonce_prefix) if nonce_prefix else None
     vote = tx.votes.get(int(split_key(entry.subject)[1])) if entry else None
     return (vote, entry) if vote and entry else None
 
 
-def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, l10n: Localizer) -> list[Element]:
-    """Where a ballot is in the record. Only its voters see its content."""
+def render_ballot_entry(
+    tx: Transaction, vote: Vote, entry: Entry, member: Member, l10n: Localizer
+) -> list[Element]:
+    """Says where a ballot is in the record. Only its own voters see its content."""
     lines: list[Element] = [
         l10n.text(
             "This ballot was cast in vote {number} and is entry {entry} in the voting record.",
@@ -59,26 +73,28 @@ def render_entry(tx: Transaction, vote: Vote, entry: Entry, member: Member, l10n
             number=vote.id,
         )
     ]
-    if not is_own(tx, vote, entry, member):
+    if not is_own_ballot(tx, vote, entry, member):
         return lines
     payload = json.loads(entry.canonical or "{}")["payload"]
     unit = tx.rolls.get_unit(vote.id, payload["unit"])
-    own = next((b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None)
+    current_ballot = next(
+        (b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None
+    )
     if unit:
         lines.append(l10n.text("This ballot was cast on behalf of {organisation}.", organisation=unit.name))
-    if own is None:
+    if current_ballot is None:
         lines.append(l10n.text("This ballot no longer counts."))
     elif vote.rule.secrecy is Secrecy.OPEN:
-        choice = name_choice(vote.rule, own.choice, l10n)
+        choice = name_choice(vote.rule, current_ballot.choice, l10n)
         lines.append(l10n.text("Recorded choice: {choice}", choice=choice))
     return lines
 
 
-def is_own(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> bool:
-    """Whether the member cast this ballot or now votes for its unit."""
+def is_own_ballot(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> bool:
+    """Whether the member cast this ballot, or currently votes for the same unit (such as an organisation)."""
     if entry.canonical is None:
         return False
-    fields, acting = json.loads(entry.canonical), tx.voters.find_unit_of(vote, member.id)
+    fields, unit_and_rank = json.loads(entry.canonical), tx.voters.find_unit_of(vote, member.id)
     return fields.get("actor") == member.id or (
-        acting is not None and acting[0].id == fields["payload"]["unit"]
+        unit_and_rank is not None and unit_and_rank[0].id == fields["payload"]["unit"]
     )

@@ -1,4 +1,4 @@
-"""Forms for comments and reasons."""
+"""Builds the forms for remarks: a comment, the reason for a ballot, or a note that a question is unclear."""
 
 from __future__ import annotations
 
@@ -12,14 +12,15 @@ from bot.views import Element, Form, Paragraph
 def build_reason_field(l10n: Localizer) -> Paragraph:
     label = l10n.words("Add a reason")
     limit = MAX_REMARK_LENGTH[RemarkKind.REASON]
-    return Paragraph("reason", label, "", _explain_reason(l10n), optional=True, limit=limit, shaped=True)
+    return Paragraph("reason", label, "", _explain_visibility(l10n), optional=True, limit=limit, shaped=True)
 
 
-def _explain_reason(l10n: Localizer) -> str:
+def _explain_visibility(l10n: Localizer) -> str:
     return l10n.words("Your text and your name will be visible to everyone who can see this vote.")
 
 
 def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str = "") -> Form:
+    """Builds the form for a new remark of this kind. `value` is the initial text."""
     command, title, label, submit = {
         RemarkKind.REASON: (
             "reason",
@@ -40,25 +41,25 @@ def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str 
             l10n.words("Ask the author"),
         ),
     }[kind]
-    doubts = kind is RemarkKind.UNCLEAR
+    is_doubt = kind is RemarkKind.UNCLEAR
     hint = (
         l10n.words(
             "Your message will be visible to everyone, and the author of the question will be notified."
         )
-        if doubts
+        if is_doubt
         else ""
     )
     field = Paragraph(
-        "text", label, value, hint or _explain_reason(l10n), limit=MAX_REMARK_LENGTH[kind], shaped=True
+        "text", label, value, hint or _explain_visibility(l10n), limit=MAX_REMARK_LENGTH[kind], shaped=True
     )
     args = (("vote", format_stamped_number(vote)),)
     return Form(title, command, (field,), submit, l10n.language, args)
 
 
-def build_rewording_form(remark: Remark, subject: Element, l10n: Localizer, value: str) -> Form:
-    """`subject` says which vote or update the remark is about."""
+def build_edit_remark_form(remark: Remark, subject: Element, l10n: Localizer, value: str) -> Form:
+    """Builds the form that edits a remark. `subject` says which vote or update the remark is about."""
     label = l10n.words("Your text")
-    hint = "" if remark.update_id else _explain_reason(l10n)
+    hint = "" if remark.update_id else _explain_visibility(l10n)
     field = Paragraph("text", label, value, hint, limit=MAX_REMARK_LENGTH[remark.kind], shaped=True)
     args = (("remark", str(remark.id)),)
     return Form(label, "reword", (field,), l10n.words("Save text"), l10n.language, args, (subject,))

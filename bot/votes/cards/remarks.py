@@ -1,4 +1,8 @@
-"""Comments and reasons as members read them, and the parts that they share with replies."""
+"""Renders remarks: comments on a vote, reasons for ballots, and doubts about the question.
+
+A doubt is a remark that flags a vote's question as unclear. For a reason, `remark.given` is the ballot that
+it explains. A reply to a group's update is stored as a remark too, and shares some of these functions.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +41,10 @@ _PREFIXES = {
 
 
 def name_author(tx: Transaction, remark: Remark) -> str:
-    """The author with their organisation. An alternate gives the organisation's reason."""
+    """Returns the author's name with their organisation.
+
+    An alternate's reason is attributed to the organisation alone.
+    """
     name = tx.people.member(remark.member_id).name
     if remark.given is None:
         organisation = name_organisation(tx, remark.organisation_id)
@@ -51,24 +58,24 @@ def name_author(tx: Transaction, remark: Remark) -> str:
 
 
 def render_remark(tx: Transaction, remark: Remark, l10n: Localizer) -> Card:
-    """The message in a thread. A reply goes with its update."""
+    """Renders a remark as a message in a thread. A reply disappears when its update is withdrawn."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
-        return render_gone(l10n)
+        return render_unavailable_reply(l10n)
     has_label = remark.is_visible and remark.kind in _LABELS
     label = l10n.text(_LABELS[remark.kind], Style.MUTED) if has_label else None
-    return l10n.card(name_author(tx, remark), label, render_text(remark, l10n))
+    return l10n.card(name_author(tx, remark), label, render_remark_text(remark, l10n))
 
 
-def render_gone(l10n: Localizer) -> Card:
+def render_unavailable_reply(l10n: Localizer) -> Card:
     return l10n.card(
         l10n.words("This post is no longer available"),
         l10n.text("This reply, or the original update, has been withdrawn or hidden."),
     )
 
 
-def render_text(remark: Remark, l10n: Localizer) -> Text | Prose:
-    """What a remark says, or why it is gone."""
+def render_remark_text(remark: Remark, l10n: Localizer) -> Text | Prose:
+    """Renders the text of a remark, or says that it was withdrawn or hidden."""
     if remark.withdrawn_at is not None or not remark.text:
         return l10n.text("Withdrawn.", Style.MUTED)
     if remark.hidden and remark.update_id:
@@ -79,12 +86,15 @@ def render_text(remark: Remark, l10n: Localizer) -> Text | Prose:
 
 
 def _render_labelled(remark: Remark, l10n: Localizer) -> Text | Prose:
-    text = render_text(remark, l10n)
+    text = render_remark_text(remark, l10n)
     return add_label(text, remark.kind, l10n) if isinstance(text, Prose) else text
 
 
 def add_label(text: Prose, kind: RemarkKind, l10n: Localizer) -> Prose:
-    """The text after the name of its kind, which gets a line of its own above a list or a table."""
+    """Prefixes the text with its kind, as in “Reason: …”. A comment gets no label.
+
+    Before a list, a table or a heading, the label has a line of its own.
+    """
     if kind not in _PREFIXES or not text.lines:
         return text
     label = Run(l10n.words(_PREFIXES[kind], reason=""))
@@ -99,6 +109,7 @@ def quote_doubt(remark: Remark, l10n: Localizer) -> str:
 
 
 def render_doubts(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, ...]:
+    """Says how many people find the question unclear, and quotes the latest doubt. Empty after the close."""
     if not accepts_comments(vote):
         return ()
     doubts = [r for r in tx.remarks.of_vote(vote.id) if r.kind is RemarkKind.UNCLEAR and r.is_visible]
@@ -116,63 +127,80 @@ def render_doubts(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Text, .
 
 
 def render_discussion(
-    tx: Transaction, vote: Vote, l10n: Localizer, actor: Actor | None = None, most: int | None = None
+    tx: Transaction, vote: Vote, l10n: Localizer, actor: Actor | None = None, limit: int | None = None
 ) -> list[tuple[Element, ...]]:
-    """All remarks, the newest first; after the close, reasons first. An `actor` gets their buttons."""
+    """Renders a vote's remarks, each as a tuple of elements, the newest first.
+
+    After the close, the reasons are listed first, in the order of the options. Reasons only appear if their
+    ballot counts. With an `actor`, each remark has the buttons that the actor may use.
+    """
     remarks = tx.remarks.of_vote(vote.id)
     if not remarks:
         return []
-    counted = facts.find_counted_ballots(tx, vote) if any(remark.given for remark in remarks) else {}
-    reasons = select_counting_reasons(remarks, counted)
+    counted_ballots = facts.find_counted_ballots(tx, vote) if any(remark.given for remark in remarks) else {}
+    reasons = select_counting_reasons(remarks, counted_ballots)
     others = [remark for remark in remarks if not remark.given and remark.withdrawn_at is None]
     if vote.state in COUNTED_STATES:
-        order = [option.key for option in vote.rule.options]
-        reasons.sort(key=lambda r: _find_place(order, counted[r.given.unit].choice) if r.given else 0)
-        ordered = [*reasons, *reversed(others)]
+        option_keys = [option.key for option in vote.rule.options]
+        reasons.sort(
+            key=lambda r: (
+                _find_option_index(option_keys, counted_ballots[r.given.unit].choice) if r.given else 0
+            )
+        )
+        sorted_remarks = [*reasons, *reversed(others)]
     else:
-        ordered = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
+        sorted_remarks = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
     return [
         (
-            l10n.paragraph(*_say_heading(tx, vote, remark, _find_choice(vote, remark, counted), l10n)),
+            l10n.paragraph(
+                *_describe_heading(tx, vote, remark, _find_choice(vote, remark, counted_ballots), l10n)
+            ),
             _render_labelled(remark, l10n),
-            *(render_buttons(remark, l10n, actor) if actor else ()),
+            *(render_remark_buttons(remark, l10n, actor) if actor else ()),
         )
-        for remark in ordered[:most]
+        for remark in sorted_remarks[:limit]
     ]
 
 
-def _find_choice(vote: Vote, remark: Remark, counted: Mapping[str, Ballot]) -> str:
-    """The choice that a reason belongs to, once the result may show it."""
-    return counted[remark.given.unit].choice if remark.given and vote.state in COUNTED_STATES else ""
+def _find_choice(vote: Vote, remark: Remark, counted_ballots: Mapping[str, Ballot]) -> str:
+    """Returns the choice that a reason explains. It is "" before the close, and for other remarks."""
+    return counted_ballots[remark.given.unit].choice if remark.given and vote.state in COUNTED_STATES else ""
 
 
-def _find_place(order: Sequence[str], choice: str) -> int:
-    return order.index(choice) if choice in order else len(order)
+def _find_option_index(option_keys: Sequence[str], choice: str) -> int:
+    """Returns the index of a choice among the options. Any other choice, such as a ranking, sorts last."""
+    return option_keys.index(choice) if choice in option_keys else len(option_keys)
 
 
-def _say_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, l10n: Localizer) -> Spans:
-    who = Strong(name_author(tx, remark))
-    when = say_time(remark, l10n)
+def _describe_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, l10n: Localizer) -> Spans:
+    """Returns the line above a remark: its author, its time and, for a reason, the `choice` if given."""
+    author = Strong(name_author(tx, remark))
+    time = describe_remark_time(remark, l10n)
     if not choice or remark.given is None:
-        return (who, " · ", *when)
-    now = name_choice(vote.rule, choice, l10n)
-    first = name_choice(vote.rule, remark.given.choice, l10n)
+        return (author, " · ", *time)
+    final_choice = name_choice(vote.rule, choice, l10n)
+    original_choice = name_choice(vote.rule, remark.given.choice, l10n)
     choices = (
-        now if now == first else l10n.words("changed from {before} to {choice}", before=first, choice=now)
+        final_choice
+        if final_choice == original_choice
+        else l10n.words("changed from {before} to {choice}", before=original_choice, choice=final_choice)
     )
-    return (who, " · ", choices, " · ", *when)
+    return (author, " · ", choices, " · ", *time)
 
 
-def say_time(remark: Remark, l10n: Localizer) -> Spans:
+def describe_remark_time(remark: Remark, l10n: Localizer) -> Spans:
     return (
         l10n.say("edited {at}", at=remark.edited_at) if remark.edited_at else l10n.say("{at}", at=remark.at)
     )
 
 
-def render_buttons(
+def render_remark_buttons(
     remark: Remark, l10n: Localizer, actor: Actor, group_id: int | None = None
 ) -> tuple[Actions, ...]:
-    """The buttons for its author, or for somebody who may hide it. A reply has the group of its update."""
+    """Renders *Edit* and *Withdraw* for the author, or *Hide* for a moderator.
+
+    For a reply, `group_id` is the group of its update. It is None for a remark on a vote.
+    """
     number = str(remark.id)
     buttons: tuple[Button, ...] = ()
     if is_allowed(actor, Action.EDIT_REMARK, Target(member_id=remark.member_id)):

@@ -1,4 +1,7 @@
-"""The figures of a vote as bars, which look like those of a poll."""
+"""Renders the figures of a vote as bars like those of a poll, and the short result above them.
+
+`Figures` are either the tally of a motion (yes, no and abstain) or a `Contest` between options.
+"""
 
 from __future__ import annotations
 
@@ -19,56 +22,61 @@ from bot.votes.cards.winners import render_winners
 
 
 def render_bars(rule: Rule, figures: Figures, l10n: Localizer) -> list[Element]:
-    """A row for each option. If people chose among options, a caption says what the bars count."""
+    """Renders a bar for each option. In a contest, a caption says what the bars count."""
     chart = results.render_chart(rule, figures, l10n)
     rows = tuple(OptionRow(label, count) for label, count in chart.bars)
     if not isinstance(figures, Contest):
         return [OptionRows(rows, figures.yes + figures.no + figures.abstain, l10n.language)]
+    # If options are compared in pairs, a full bar means beating all the others.
     total = len(rows) - 1 if figures.count.pairs else figures.cast
     return [l10n.paragraph(chart.title, style=Style.MUTED), OptionRows(rows, total, l10n.language)]
 
 
 def render_running_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
+    """Renders the bars of an open vote, if its rule shows the counts before the close."""
     return tuple(render_bars(vote.rule, calculate_figures(tx, vote), l10n)) if vote.rule.shows_tally else ()
 
 
 def _find_figures(tx: Transaction, vote: Vote) -> Figures | None:
-    """Without the people at the meeting, because reading them for each voter's message takes long."""
+    """Returns the figures of the result, or None if they may not be shown.
+
+    The meeting's attendance is left out, because reading it for each voter's message is slow.
+    """
     return find_shown_figures(tx, replace(vote, meeting_id=None))
 
 
 def render_final_bars(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """The bars of a counted vote, if its secrecy allows figures."""
+    """Renders the bars of a counted vote, unless its figures must stay secret."""
     figures = _find_figures(tx, vote)
     return [] if figures is None else render_bars(vote.rule, figures, l10n)
 
 
-def name_result(vote: Vote, l10n: Localizer) -> str:
-    """The title of a result: “Passed: Buy the lathe?”."""
+def build_result_title(vote: Vote, l10n: Localizer) -> str:
+    """Returns the outcome and the question as a title, such as “Passed: Buy the lathe?”."""
     outcome = plain(results.name_outcome(expect(vote.result), l10n)).rstrip(".").partition(":")[0].strip()
     return l10n.words("{outcome}: {question}", outcome=outcome, question=name_question(vote.rule, l10n))
 
 
-def render_below_title(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """The result of a counted vote, as far as `name_result` has not said it."""
+def render_result_body(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """Renders the result of a counted vote, without repeating what `build_result_title` says."""
     figures = _find_figures(tx, vote)
-    entered = results.say_entered(tx, vote, l10n)
+    entered_note = results.describe_entered_count(tx, vote, l10n)
     if figures is None or isinstance(figures, Contest):
-        outcome = results.say_count(tx, vote, l10n)
+        outcome = results.describe_count(tx, vote, l10n)
     elif vote.result in (Result.PASSED, Result.NOT_PASSED):
-        outcome = join_sentences(results.say_two_thirds(tx, vote, l10n), entered)
+        outcome = join_sentences(results.describe_missed_two_thirds(tx, vote, l10n), entered_note)
     else:
-        outcome = join_sentences(results.name_outcome(expect(vote.result), l10n), entered)
-    words = join_sentences(outcome, results.say_challenge(tx, vote, l10n))
+        outcome = join_sentences(results.name_outcome(expect(vote.result), l10n), entered_note)
+    summary = join_sentences(outcome, results.describe_challenge(tx, vote, l10n))
     return [
-        *([l10n.paragraph(*words)] if words else []),
-        *results.render_outage(tx, vote, l10n),
+        *([l10n.paragraph(*summary)] if summary else []),
+        *results.render_outage_note(tx, vote, l10n),
         *render_winners(tx, vote, l10n),
         *([] if figures is None else render_bars(vote.rule, figures, l10n)),
     ]
 
 
-def say_final_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+def describe_final_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     figures = _find_figures(tx, vote)
     if figures is None:
         return ()

@@ -1,4 +1,4 @@
-"""The result of a vote as a private message."""
+"""The private messages with the result of a vote."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from bot.ports import Transaction
 from bot.views import Card, Text, plain
 from bot.votes.cards import endorsements, own_ballots, questions
 from bot.votes.cards.notice_bases import VoteNotice
-from bot.votes.cards.result_bars import name_result, render_below_title
+from bot.votes.cards.result_bars import build_result_title, render_result_body
 from bot.votes.cards.winners import render_winners
 
 
 class ResultNotice(VoteNotice):
-    """The result of a vote, with the reader's own ballot."""
+    """The base of messages that show a vote's result with the reader's own ballot."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -27,22 +27,23 @@ class ResultNotice(VoteNotice):
         if vote.state not in (*COUNTED_STATES, VoteState.VOID) or vote.result is None:
             return None
         details = questions.build_details_button(vote, l10n)
-        if endorsed := endorsements.say_endorsed(tx, vote, l10n):
-            title = plain(endorsed).removesuffix(".")
-            return l10n.card(title, *own_ballots.render_own_vote(tx, vote, ctx.reader, l10n), details)
+        if endorsement_sentence := endorsements.describe_passed_endorsement(tx, vote, l10n):
+            title = plain(endorsement_sentence).removesuffix(".")
+            return l10n.card(title, *own_ballots.render_counting_ballot(tx, vote, ctx.reader, l10n), details)
         is_counted = vote.state in COUNTED_STATES
         return l10n.card(
-            name_result(vote, l10n),
-            *(render_below_title(tx, vote, l10n) if is_counted else render_winners(tx, vote, l10n)),
-            # The person who cancels a vote sees this message first, while the ballots are still hidden.
-            *(own_ballots.render_own_vote(tx, vote, ctx.reader, l10n) if is_counted else ()),
-            *endorsements.render_worth(tx, vote, l10n),
+            build_result_title(vote, l10n),
+            *(render_result_body(tx, vote, l10n) if is_counted else render_winners(tx, vote, l10n)),
+            # A cancelled vote shows no ballot: the member who cancels it sees this message first, while the
+            # ballots are still hidden.
+            *(own_ballots.render_counting_ballot(tx, vote, ctx.reader, l10n) if is_counted else ()),
+            *endorsements.render_endorsement_note(tx, vote, l10n),
             details,
         )
 
 
 class VoteResult(ResultNotice):
-    """Tells the result of a vote to the people who would not see it otherwise."""
+    """Sends the result of a vote to the people who would not see it otherwise."""
 
     name = "result"
     timing = Timing.UNLESS_WEEK_IS_FULL

@@ -1,4 +1,8 @@
-"""The result sheet, with everything needed to check a result."""
+"""Renders the result sheet, which has everything needed to check a vote's result.
+
+The roll is the list of units (organisations, seats or people) that could vote. The proofs are hashes that tie
+the result to the record, the verifiable log in which ballots are entered.
+"""
 
 from __future__ import annotations
 
@@ -14,35 +18,39 @@ from bot.ports import Transaction
 from bot.views import Card, Code, Element, Style, Table, join_sentences
 from bot.votes.cards import channel_message, count_stages, history, remarks
 from bot.votes.cards.ballots import name_choice
-from bot.votes.cards.results import say_arithmetic
-from bot.votes.cards.rule_words import name_unit_kind, say_rule, say_secrecy
+from bot.votes.cards.results import describe_arithmetic
+from bot.votes.cards.rule_descriptions import describe_rule, describe_secrecy, name_unit_kind
 
 
-def render_sheet(
+def render_result_sheet(
     tx: Transaction, vote: Vote, l10n: Localizer, url: str = "", *, has_proofs: bool = True
 ) -> Card:
-    """The result with its count, rule, roll and proofs. A `url` adds a link, because chats may cut it."""
-    announced = channel_message.render_result(tx, vote, l10n, url)
+    """Renders the result with its count, rule, roll, discussion, history and proofs.
+
+    With a `url` it links to the vote's web page, because chat platforms may cut the card short.
+    """
+    result_card = channel_message.render_result(tx, vote, l10n, url)
     body = (
-        *announced.body,
+        *result_card.body,
         *render_arithmetic(tx, vote, l10n),
         *_render_rule(vote, l10n),
         *_render_roll(tx, vote, l10n),
     )
     discussion = _render_discussion(tx, vote, l10n)
-    proofs = _render_record(tx, vote, l10n) if has_proofs else []
-    ends = (*discussion, *history.render_steps(tx, vote, l10n), *proofs)
-    return l10n.card(announced.title, *body, *ends)
+    proofs = _render_proofs(tx, vote, l10n) if has_proofs else []
+    closing_sections = (*discussion, *history.render_steps(tx, vote, l10n), *proofs)
+    return l10n.card(result_card.title, *body, *closing_sections)
 
 
 def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """Explains how the votes were counted. Empty if the figures may not be shown."""
     figures = facts.find_shown_figures(tx, vote)
     if figures is None:
         return []
     stages = count_stages.render_count(vote.rule, figures, l10n) if isinstance(figures, Contest) else []
     return [
         l10n.text("How the votes were counted", Style.HEADING),
-        l10n.paragraph(*join_sentences(*say_arithmetic(vote.rule, figures, l10n))),
+        l10n.paragraph(*join_sentences(*describe_arithmetic(vote.rule, figures, l10n))),
         *stages,
     ]
 
@@ -50,20 +58,21 @@ def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Elem
 def _render_rule(vote: Vote, l10n: Localizer) -> list[Element]:
     return [
         l10n.text("Voting rules", Style.HEADING),
-        l10n.paragraph(*say_rule(vote.rule, len(vote.rule.units), l10n)),
-        l10n.paragraph(*say_secrecy(vote.rule, l10n), style=Style.MUTED),
+        l10n.paragraph(*describe_rule(vote.rule, len(vote.rule.units), l10n)),
+        l10n.paragraph(*describe_secrecy(vote.rule, l10n), style=Style.MUTED),
     ]
 
 
 def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """Lists how each unit voted. For a secret vote or a consensus call, it lists only their names."""
     units = tx.rolls.of_vote(vote.id)
     if vote.rule.secrecy is not Secrecy.OPEN or vote.rule.kind.ballot_form is BallotForm.NOTHING:
         names = ", ".join(unit.name for unit in units)
         heading = l10n.text("Eligible voters ({count})", Style.HEADING, count=len(units))
         return [heading, l10n.paragraph(names)]
-    ballots, recused = facts.find_counted_ballots(tx, vote), tx.ballots.list_recused_units(vote.id)
+    ballots, recused_units = facts.find_counted_ballots(tx, vote), tx.ballots.list_recused_units(vote.id)
     rows = tuple(
-        ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), l10n, recused=unit.id in recused),))
+        ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), l10n, is_recused=unit.id in recused_units),))
         for unit in units
     )
     return [
@@ -72,8 +81,8 @@ def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     ]
 
 
-def _name_ballot(vote: Vote, ballot: Ballot | None, l10n: Localizer, *, recused: bool) -> str:
-    if recused:
+def _name_ballot(vote: Vote, ballot: Ballot | None, l10n: Localizer, *, is_recused: bool) -> str:
+    if is_recused:
         return l10n.words("recused (conflict of interest)")
     if ballot is None:
         return l10n.words("did not vote")
@@ -93,21 +102,21 @@ def _render_discussion(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Ele
     return [heading, *(part for remark in discussion for part in remark)] if discussion else []
 
 
-def _render_record(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """What connects the result with the record: the rule's code and the record's root hashes."""
+def _render_proofs(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
+    """Renders the rule's verification code, the record's root hashes and the numbers of any random draw."""
     size, _, root = vote.root.partition(":")
     pairs: list[tuple[str, Cell]] = [(l10n.words("Verification code for the rules"), Code(vote.code))]
     if root:
-        words = l10n.say("{root} (after {size} entries)", root=Code(root), size=size)
-        pairs.append((l10n.words("Root hash of the record when voting opened"), words))
+        root_text = l10n.say("{root} (after {size} entries)", root=Code(root), size=size)
+        pairs.append((l10n.words("Root hash of the record when voting opened"), root_text))
     if witness := tx.record.find_witness(vote.id):
-        words = l10n.say("{root} (after {size} entries)", root=Code(witness.root), size=str(witness.size))
-        pairs.append((l10n.words("Root hash of the record when voting closed"), words))
-    lot = tx.vote_history.find_draw_numbers(vote.id)
-    if lot and not awaits_random_draw(vote):
-        numbers = ", ".join(map(str, lot.numbers))
+        root_text = l10n.say("{root} (after {size} entries)", root=Code(witness.root), size=str(witness.size))
+        pairs.append((l10n.words("Root hash of the record when voting closed"), root_text))
+    draw = tx.vote_history.find_draw_numbers(vote.id)
+    if draw and not awaits_random_draw(vote):
+        numbers = ", ".join(map(str, draw.numbers))
         pairs.append((l10n.words("Numbers used in the random draw"), Code(numbers)))
         pairs.append(
-            (l10n.words("Hash shown when voting opened"), Code(hash_commitment(vote.code, lot.committed)))
+            (l10n.words("Hash shown when voting opened"), Code(hash_commitment(vote.code, draw.committed)))
         )
-    return [l10n.fields(pairs), *history.render_erasure(vote, l10n)]
+    return [l10n.fields(pairs), *history.render_erased_name_note(vote, l10n)]

@@ -1,4 +1,4 @@
-"""How many have voted in open votes, whether that is enough, and who is missing."""
+"""Renders the turnout of open votes: how many have voted, whether that is enough, and who has not."""
 
 from __future__ import annotations
 
@@ -10,43 +10,46 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Style, join_sentences, plain
 from bot.votes.cards.questions import render_vote_line
-from bot.votes.cards.rule_words import say_rule
-from bot.votes.cards.votes import say_closing, say_missing_votes, say_turnout
+from bot.votes.cards.rule_descriptions import describe_rule
+from bot.votes.cards.votes import describe_closing, describe_missing_votes, describe_turnout
 
-_NAMES_IN_TITLE = 2
+_MAX_NAMES_IN_TITLE = 2
 
 
 def render_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
     turnout = tx.ballots.count_turnout(vote.id)
     return l10n.card(
-        plain(_say_progress(tx, vote, l10n)),
-        render_vote_line(vote, say_closing(tx, vote, l10n), l10n),
-        l10n.paragraph(*say_rule(vote.rule, turnout.eligible, l10n), style=Style.MUTED),
+        plain(_describe_progress(tx, vote, l10n)),
+        render_vote_line(vote, describe_closing(tx, vote, l10n), l10n),
+        l10n.paragraph(*describe_rule(vote.rule, turnout.eligible, l10n), style=Style.MUTED),
     )
 
 
-def render_missing(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
-    """Who has not voted. Only the secretariat may see this card."""
+def render_non_voters(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
+    """Lists who has not voted. Only the secretariat may see this card."""
     names = [unit.name for unit in list_units_without_ballot(tx, vote)]
     if not names:
         return render_turnout(tx, vote, l10n)
     return l10n.card(
-        l10n.words("Not yet voted: {names}", names=l10n.join_some(names[:_NAMES_IN_TITLE], len(names))),
-        *_describe_vote(tx, vote, l10n, has_names=len(names) > _NAMES_IN_TITLE),
+        l10n.words("Not yet voted: {names}", names=l10n.join_some(names[:_MAX_NAMES_IN_TITLE], len(names))),
+        *_render_vote_progress(tx, vote, l10n, has_names=len(names) > _MAX_NAMES_IN_TITLE),
     )
 
 
 def render_turnouts(tx: Transaction, votes: Sequence[Vote], l10n: Localizer, *, has_names: bool) -> Card:
-    body = (line for vote in votes for line in _describe_vote(tx, vote, l10n, has_names=has_names))
+    """Renders the turnout of several votes. `has_names` adds who has not voted."""
+    body = (line for vote in votes for line in _render_vote_progress(tx, vote, l10n, has_names=has_names))
     return l10n.card(l10n.words("Votes so far"), *body)
 
 
-def _describe_vote(tx: Transaction, vote: Vote, l10n: Localizer, *, has_names: bool) -> list[Element]:
-    line = render_vote_line(vote, _say_progress(tx, vote, l10n), l10n)
+def _render_vote_progress(tx: Transaction, vote: Vote, l10n: Localizer, *, has_names: bool) -> list[Element]:
+    line = render_vote_line(vote, _describe_progress(tx, vote, l10n), l10n)
     names = ", ".join(unit.name for unit in list_units_without_ballot(tx, vote)) if has_names else ""
     return [line, l10n.text("Not yet voted: {names}", names=names)] if names else [line]
 
 
-def _say_progress(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+def _describe_progress(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     turnout = tx.ballots.count_turnout(vote.id)
-    return join_sentences((*say_turnout(turnout, l10n), "."), say_missing_votes(vote, turnout, l10n))
+    return join_sentences(
+        (*describe_turnout(turnout, l10n), "."), describe_missing_votes(vote, turnout, l10n)
+    )

@@ -1,4 +1,8 @@
-"""Asks which version a vote should be about, after a newer one has appeared."""
+"""Asks which version a vote should be about, after a newer one has appeared.
+
+An endorsement vote is about one version of a group's output (a document) or mandate, its `Subject`. If a
+newer version appears before the vote opens, the group's leads can switch the vote to it or keep the old one.
+"""
 
 from __future__ import annotations
 
@@ -27,11 +31,11 @@ from bot.views import Button, Card, Element, Style, Text, plain
 from bot.votes.cards.endorsements import name_subject
 from bot.votes.cards.notice_bases import VoteNotice
 from bot.votes.cards.questions import name_question
-from bot.votes.lookup import is_private
+from bot.votes.lookup import is_private_draft
 from bot.votes.switching import find_switch_obstacle
 
-SWITCH = "switch-version"
-KEEP = "keep-version"
+SWITCH_VERSION_COMMAND = "switch-version"
+KEEP_VERSION_COMMAND = "keep-version"
 
 
 class NewerVersionPublished(VoteNotice):
@@ -41,6 +45,7 @@ class NewerVersionPublished(VoteNotice):
     to_do = ToDo.ON_DESK
 
     version: int
+    """The number of the newer version. The message expires if another one follows."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -49,31 +54,39 @@ class NewerVersionPublished(VoteNotice):
         if vote is None or newer is None or newer.version != self.version:
             return None
         reader = MemberActor(tx, ctx.reader, admitted=True)
-        if not (needs_version_choice(tx, vote) and may_choose(tx, reader, vote)):
+        if not (needs_version_choice(tx, vote) and may_choose_version(tx, reader, vote)):
             return None
         return ctx.l10n.card(
-            name_choice(tx, vote, ctx.l10n),
-            _render_news(ctx, newer),
-            *render_choice(tx, reader, vote, ctx.l10n),
+            build_version_choice_title(tx, vote, ctx.l10n),
+            _render_publication(ctx, newer),
+            *render_version_choice(tx, reader, vote, ctx.l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         vote = ctx.tx.votes.get(self.vote_id)
         if vote is None or not vote.rule.subject:
             return None
-        return ctx.l10n.card(name_question(vote.rule, ctx.l10n), render_outcome(ctx.tx, vote, ctx.l10n))
+        return ctx.l10n.card(
+            name_question(vote.rule, ctx.l10n), render_version_status(ctx.tx, vote, ctx.l10n)
+        )
 
 
-def may_choose(tx: Transaction, actor: Actor, vote: Vote) -> bool:
-    """The group's leads and the secretariat choose. A private draft is left to its mover."""
-    if is_private(tx, vote):
+def may_choose_version(tx: Transaction, actor: Actor, vote: Vote) -> bool:
+    """Whether the actor may choose the version.
+
+    The group's leads and the secretariat may. For a private draft, only the member who proposed it may.
+    """
+    if is_private_draft(tx, vote):
         return vote.mover_id == actor.member_id
     group = find_subject_group(tx, EndorsementSubject.parse(vote.rule.subject))
     return is_allowed(actor, Action.RUN_GROUP, Target(group_id=group.id))
 
 
-def name_choice(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
-    """“The vote on 20 October is about version 1”. A vote that is on no agenda is named by its number."""
+def build_version_choice_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+    """Returns a title such as “The vote on 20 October refers to version 1”.
+
+    A vote that is on no agenda is named by its number.
+    """
     version = EndorsementSubject.parse(vote.rule.subject).version
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
     item = find_vote_item(list_agenda_items(tx, meeting), vote) if meeting else None
@@ -90,19 +103,20 @@ def name_choice(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     )
 
 
-def _render_news(ctx: RenderContext, newer: EndorsementSubject) -> Text:
+def _render_publication(ctx: RenderContext, newer: EndorsementSubject) -> Text:
+    """Announces the newer version, in the second person if the reader has published it."""
     l10n = ctx.l10n
     if newer.kind is SubjectKind.MANDATE:
-        return render_latest(ctx.tx, newer, l10n)
+        return render_latest_version(ctx.tx, newer, l10n)
     output = expect(ctx.tx.outputs.get(int(newer.key)))
     if output.latest.member_id != ctx.reader.id:
-        return render_latest(ctx.tx, newer, l10n)
+        return render_latest_version(ctx.tx, newer, l10n)
     return l10n.text(
         "You have just published version {version} of “{title}”.", version=newer.version, title=output.title
     )
 
 
-def render_latest(tx: Transaction, latest: EndorsementSubject, l10n: Localizer) -> Text:
+def render_latest_version(tx: Transaction, latest: EndorsementSubject, l10n: Localizer) -> Text:
     group = find_subject_group(tx, latest)
     if latest.kind is SubjectKind.MANDATE:
         return l10n.text(
@@ -117,8 +131,10 @@ def render_latest(tx: Transaction, latest: EndorsementSubject, l10n: Localizer) 
     )
 
 
-def render_choice(tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer) -> Iterator[Element | Button]:
-    """The two buttons. If the reader cannot switch, the reason replaces the first."""
+def render_version_choice(
+    tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer
+) -> Iterator[Element | Button]:
+    """Yields the buttons to switch and to keep. If the actor cannot switch, the reason replaces the first."""
     switch, keep = build_choice_buttons(tx, vote, l10n)
     if obstacle := find_switch_obstacle(tx, actor, vote):
         yield l10n.explain(obstacle)
@@ -131,13 +147,22 @@ def render_choice(tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer) ->
 
 
 def build_choice_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Button, Button]:
-    """Both carry the newer version, so that an old button decides nothing about a still newer one."""
-    own = EndorsementSubject.parse(vote.rule.subject).version
-    newer = expect(find_newer_version(tx, vote)).version
-    args = (str(vote.id), str(newer))
+    """Builds the buttons to switch to the newer version and to keep the current one.
+
+    Both carry the newer version's number, so that an old button decides nothing about an even newer one.
+    """
+    current_version = EndorsementSubject.parse(vote.rule.subject).version
+    newer_version = expect(find_newer_version(tx, vote)).version
+    args = (str(vote.id), str(newer_version))
     return (
-        l10n.button("Vote on version {version}", SWITCH, *args, style=Style.PRIMARY, version=newer),
-        l10n.button("Keep version {version}", KEEP, *args, version=own),
+        l10n.button(
+            "Vote on version {version}",
+            SWITCH_VERSION_COMMAND,
+            *args,
+            style=Style.PRIMARY,
+            version=newer_version,
+        ),
+        l10n.button("Keep version {version}", KEEP_VERSION_COMMAND, *args, version=current_version),
     )
 
 
@@ -154,8 +179,8 @@ def _warn_of_missing_file(tx: Transaction, vote: Vote, l10n: Localizer) -> Itera
         )
 
 
-def render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
-    """What has become of the question."""
+def render_version_status(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
+    """Says which version the vote is about, or why there is nothing left to choose."""
     version = EndorsementSubject.parse(vote.rule.subject).version
     if vote.opened_at is not None:
         return l10n.text(
@@ -166,5 +191,5 @@ def render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
     if not is_expected_to_open(tx, vote):
         return l10n.text("Draft {number} is no longer on any meeting’s agenda.", number=vote.id)
     if needs_version_choice(tx, vote):
-        return render_latest(tx, expect(find_newer_version(tx, vote)), l10n)
+        return render_latest_version(tx, expect(find_newer_version(tx, vote)), l10n)
     return l10n.text("The vote is on version {version}.", version=version)

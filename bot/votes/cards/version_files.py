@@ -1,4 +1,9 @@
-"""The file of a version, and the hashes that tie a vote to its files."""
+"""Renders the file of a document's version, and the hashes that tie a vote to its files.
+
+A `Subject` is one version of a group's output (a document) or mandate, which a vote can endorse. Only outputs
+have files. Members always see them, but visitors to the public pages only see the file of an endorsed
+version. A file is "kept" if Plenary has stored it.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +24,10 @@ from bot.views import Code, Element, Style, Text
 def render_version_file(
     tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str, *, is_public: bool = False
 ) -> list[Text]:
-    """The file, or else the links to files that were not kept. Visitors only get an endorsed file."""
+    """Links to the version's file, or else to the attached files that were not kept.
+
+    `is_public` is for visitors, who only get the file of an endorsed version.
+    """
     if subject.kind is not SubjectKind.OUTPUT:
         return []
     file = find_subject_file(tx, subject)
@@ -29,38 +37,41 @@ def render_version_file(
         return []
     if file.is_kept:
         return render_file_links([file], l10n, url)
-    return [render_removal(l10n)] if file.removed_at else []
+    return [render_file_removed_note(l10n)] if file.removed_at else []
 
 
-def render_removal(l10n: Localizer) -> Text:
+def render_file_removed_note(l10n: Localizer) -> Text:
     return l10n.text("The file for this version has been removed.", Style.NOTICE)
 
 
 def find_reading_url(tx: Transaction, subject: EndorsementSubject, url: str) -> str:
-    """Where members read a version of an output: its file, or else a link. It is empty without both."""
+    """Returns the URL at which members read a version of an output: its file, otherwise a link, or ""."""
     file = find_subject_file(tx, subject)
     if file and file.is_kept_or_waiting:
         return f"{url}{file.path}"
     output = tx.outputs.get(int(subject.key))
-    not_kept = (file.link for file in tx.files.list_attached(str(subject)) if file.link)
-    return expect(output).version(subject.version).url or next(not_kept, "")
+    external_links = (file.link for file in tx.files.list_attached(str(subject)) if file.link)
+    return expect(output).version(subject.version).url or next(external_links, "")
 
 
-def warn_of_public_file(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
-    """For somebody who asks for an endorsement where the board is public."""
+def render_public_file_warning(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
+    """Warns that the vote would make its file public, if it has one.
+
+    The caller must check that the community has a public board.
+    """
     file = find_voted_file(tx, vote)
-    return [render_publicity(l10n)] if file and file.is_kept and not vote.rule.withdraws else []
+    return [render_will_be_public_note(l10n)] if file and file.is_kept and not vote.rule.withdraws else []
 
 
-def render_publicity(l10n: Localizer) -> Text:
+def render_will_be_public_note(l10n: Localizer) -> Text:
     return l10n.text(
         "If this version is endorsed, its file will become public and anyone will be able to download it.",
         Style.NOTICE,
     )
 
 
-def render_hashes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
-    """The SHA-256 of each file, as it is in the vote's `vote-opened` entry."""
+def render_file_hashes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
+    """Renders the SHA-256 of each file, as it is in the vote's `vote-opened` entry in the record."""
     return [_render_hash(file, l10n) for file in list_vote_files(tx, vote)]
 
 
@@ -74,20 +85,24 @@ def _render_hash(file: StoredFile, l10n: Localizer) -> Text:
 def hide_members_files(
     tx: Transaction, vote: Vote, body: Iterable[Element], l10n: Localizer, url: str
 ) -> list[Element]:
-    """A result for visitors. It only keeps the file of an endorsed version, and that file's hash."""
-    hidden = render_hashes(tx, vote, l10n)
-    own: list[Text] = []
-    public: list[Text] = []
+    """Returns the `body` of a result for visitors, without the files and hashes that are only for members.
+
+    Only the file of an endorsed version remains, with its hash. The lines to remove are found by rendering
+    them again and comparing.
+    """
+    hidden_hashes = render_file_hashes(tx, vote, l10n)
+    member_lines: list[Text] = []
+    public_lines: list[Text] = []
     if vote.rule.subject:
         subject = EndorsementSubject.parse(vote.rule.subject)
-        own = render_version_file(tx, subject, l10n, url)
-        public = render_version_file(tx, subject, l10n, url, is_public=True)
-    if public and (voted := find_voted_file(tx, vote)):
-        hidden.remove(_render_hash(voted, l10n))
-    shown: list[Element] = []
+        member_lines = render_version_file(tx, subject, l10n, url)
+        public_lines = render_version_file(tx, subject, l10n, url, is_public=True)
+    if public_lines and (voted_file := find_voted_file(tx, vote)):
+        hidden_hashes.remove(_render_hash(voted_file, l10n))
+    visible_body: list[Element] = []
     for element in body:
-        if element in own:
-            shown += [line for line in public if line not in shown]
-        elif element not in hidden:
-            shown.append(element)
-    return shown
+        if element in member_lines:
+            visible_body += [line for line in public_lines if line not in visible_body]
+        elif element not in hidden_hashes:
+            visible_body.append(element)
+    return visible_body

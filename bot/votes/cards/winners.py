@@ -1,4 +1,9 @@
-"""Who gets a seat through the vote of an election, and why a winner gets none."""
+"""Says who gets a seat through a vote in an election, and why a winner gets none.
+
+The winners of the count do not always get the seats. A winner may have withdrawn, or their organisation may
+already hold the maximum number of seats. The next-ranked candidate then takes the seat, or it stays vacant.
+Seats are only filled once the result is final.
+"""
 
 from __future__ import annotations
 
@@ -13,18 +18,18 @@ from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, join_sentences
 from bot.votes.cards.ballots import name_option
 
-SECRET_RANKING = gettext_noop(
+SECRET_RANKING_NOTE = gettext_noop(
     "Because so few votes were cast, the ranking remains secret and there is no runner-up."
 )
 
 
 def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """Who gets a seat through this vote, and who does not. Empty if it belongs to no election."""
+    """Says who gets a seat through this vote, and who does not. Empty if it belongs to no election."""
     election = tx.elections.of_vote(vote.id)
     if election is None:
         return []
-    sentences = (*_say_struck(tx, vote, l10n), *_say_seats(tx, election, vote, l10n))
-    lines: list[Element] = [l10n.paragraph(*words) for words in sentences]
+    sentences = (*_describe_struck_candidates(tx, vote, l10n), *_describe_seats(tx, election, vote, l10n))
+    lines: list[Element] = [l10n.paragraph(*sentence) for sentence in sentences]
     if election.state is not ElectionState.VOTING:
         return lines or [l10n.text("No seat was filled by this vote.")]
     caveat = l10n.text(
@@ -35,44 +40,57 @@ def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element
     return [*lines, caveat]
 
 
-def say_seat_changes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
-    """What becomes of the seats. Empty if nobody was struck out, and they go to the winners of the count."""
-    struck = _say_struck(tx, vote, l10n)
+def describe_seat_changes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
+    """Says how the seats differ from the count.
+
+    Empty if nobody was struck out and all winners have a seat.
+    """
+    struck_sentences = _describe_struck_candidates(tx, vote, l10n)
     if all(winner.seat for winner in facts.list_winners(tx, vote)):
-        return struck
-    return [*struck, *_say_seats(tx, expect(tx.elections.of_vote(vote.id)), vote, l10n)]
+        return struck_sentences
+    return [*struck_sentences, *_describe_seats(tx, expect(tx.elections.of_vote(vote.id)), vote, l10n)]
 
 
-def _say_struck(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
-    """Who is missing from the count, and why."""
+def _describe_struck_candidates(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
+    """Names the candidates who withdrew and were left out of the count."""
     names = [Strong(name_option(vote.rule, key, l10n.language)) for key in find_withdrawals(tx, vote).keys]
     if not names:
         return []
-    gone = (l10n.say("{candidate} has withdrawn and will not take a seat.", candidate=name) for name in names)
-    how = l10n.count(
+    withdrawals = (
+        l10n.say("{candidate} has withdrawn and will not take a seat.", candidate=name) for name in names
+    )
+    count_note = l10n.count(
         "The votes were counted without this candidate.",
         "The votes were counted without these candidates.",
         len(names),
     )
-    return [join_sentences(*gone, how)]
+    return [join_sentences(*withdrawals, count_note)]
 
 
-def _say_seats(tx: Transaction, election: Election, vote: Vote, l10n: Localizer) -> list[Spans]:
+def _describe_seats(tx: Transaction, election: Election, vote: Vote, l10n: Localizer) -> list[Spans]:
+    """Says who takes each seat and who is passed over.
+
+    While voting goes on, it only names withdrawn winners.
+    """
     winners = facts.list_winners(tx, vote)
     if election.state is ElectionState.VOTING:
-        return [_say_no_seat(tx, winner, l10n) for winner in winners if facts.has_withdrawn(tx, winner)]
-    ranked = facts.list_ranked_candidates(tx, election, vote) or winners
+        return [
+            _describe_why_no_seat(tx, winner, l10n) for winner in winners if facts.has_withdrawn(tx, winner)
+        ]
+    ranking = facts.list_ranked_candidates(tx, election, vote) or winners
     # A later offer fills no seat until the runner-up accepts it.
-    reached = cut_after_last_seat([c for c in ranked if c.consent not in (Consent.ASKED, Consent.DECLINED)])
-    sentences = [say_seat(tx, candidate, l10n) for candidate in reached]
-    if without_successor := [winner for winner in winners if winner not in reached]:
-        sentences += [_say_no_seat(tx, winner, l10n) for winner in without_successor]
-        sentences += _say_vacancies(tx, election, l10n)
+    seated_or_skipped = cut_after_last_seat(
+        [c for c in ranking if c.consent not in (Consent.ASKED, Consent.DECLINED)]
+    )
+    sentences = [describe_seat_outcome(tx, candidate, l10n) for candidate in seated_or_skipped]
+    if without_successor := [winner for winner in winners if winner not in seated_or_skipped]:
+        sentences += [_describe_why_no_seat(tx, winner, l10n) for winner in without_successor]
+        sentences += _describe_vacancies(tx, election, l10n)
     return sentences
 
 
-def say_seat(tx: Transaction, candidate: Candidate, l10n: Localizer) -> Spans:
-    """Which seat a candidate takes, or why the next one comes in."""
+def describe_seat_outcome(tx: Transaction, candidate: Candidate, l10n: Localizer) -> Spans:
+    """Says which seat a candidate takes, or why the next-ranked candidate takes it instead."""
     name = Strong(facts.name_candidate(tx, candidate))
     if candidate.seat:
         seat = facts.name_seat(tx, candidate.seat, l10n)
@@ -88,7 +106,7 @@ def say_seat(tx: Transaction, candidate: Candidate, l10n: Localizer) -> Spans:
     )
 
 
-def _say_no_seat(tx: Transaction, winner: Candidate, l10n: Localizer) -> Spans:
+def _describe_why_no_seat(tx: Transaction, winner: Candidate, l10n: Localizer) -> Spans:
     name = Strong(facts.name_candidate(tx, winner))
     if facts.has_withdrawn(tx, winner):
         return l10n.say("{candidate} has withdrawn and will not take a seat.", candidate=name)
@@ -97,8 +115,10 @@ def _say_no_seat(tx: Transaction, winner: Candidate, l10n: Localizer) -> Spans:
     )
 
 
-def _say_vacancies(tx: Transaction, election: Election, l10n: Localizer) -> list[Spans]:
+def _describe_vacancies(tx: Transaction, election: Election, l10n: Localizer) -> list[Spans]:
     slugs = list_unfilled_seats(election, tx.elections.list_candidates(election.id))
     names = (facts.name_seat(tx, slug, l10n) for slug in slugs)
     vacancies = [l10n.say("The seat “{seat}” remains vacant.", seat=name) for name in names]
-    return [*vacancies, l10n.say(SECRET_RANKING)] if facts.has_secret_ranking(tx, election) else vacancies
+    return (
+        [*vacancies, l10n.say(SECRET_RANKING_NOTE)] if facts.has_secret_ranking(tx, election) else vacancies
+    )

@@ -1,4 +1,7 @@
-"""What an open ballot says about candidates who have withdrawn."""
+"""Tells the voters in an open election vote which candidates have withdrawn.
+
+A vote's options cannot change after it opens, so these candidates stay on the ballot and are only marked.
+"""
 
 from __future__ import annotations
 
@@ -16,35 +19,39 @@ from bot.views import Spans, Text
 
 
 def mark_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Vote:
-    """The vote for display, with a mark on each option whose candidate has withdrawn."""
-    withdrawn = facts.list_withdrawn_option_keys(tx, vote)
+    """Returns a copy of the vote for display, with “(withdrawn)” after each candidate who has withdrawn."""
+    withdrawn_keys = facts.list_withdrawn_option_keys(tx, vote)
 
     def mark(option: Option) -> Option:
         label = l10n.words("{name} (withdrawn)", name=choose_name(option.names, l10n.language))
         return replace(option, names=((l10n.language, label),))
 
-    options = tuple(mark(option) if option.key in withdrawn else option for option in vote.rule.options)
+    options = tuple(mark(option) if option.key in withdrawn_keys else option for option in vote.rule.options)
     return replace(vote, rule=replace(vote.rule, options=options))
 
 
 def render_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
-    words = say_withdrawn(tx, vote, l10n)
-    return [l10n.paragraph(*words)] if words else []
+    description = describe_withdrawn(tx, vote, l10n)
+    return [l10n.paragraph(*description)] if description else []
 
 
-def say_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    """Who has withdrawn, and where their votes go. Empty if nobody has."""
-    withdrawn = _list_names(tx, vote, l10n)
-    if not withdrawn:
+def describe_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Says who has withdrawn, and whether their votes will be transferred. Empty if nobody has withdrawn.
+
+    In a secret vote, a transfer needs enough ballots for the result to be shown in full. This condition is
+    only mentioned if it can be met and the quorum does not guarantee it.
+    """
+    withdrawn_names = _list_withdrawn_names(tx, vote, l10n)
+    if not withdrawn_names:
         return ()
-    rule, count, names = vote.rule, len(withdrawn), ", ".join(withdrawn)
-    is_secret, voters = rule.secrecy is not Secrecy.OPEN, len(rule.units)
-    has_next = (
+    rule, count, names = vote.rule, len(withdrawn_names), ", ".join(withdrawn_names)
+    is_secret, voter_count = rule.secrecy is not Secrecy.OPEN, len(rule.units)
+    has_next_choice = (
         rule.kind.ballot_form is BallotForm.ORDER and not rule.is_choice_of_two and count < len(rule.options)
     )
-    if not has_next or (is_secret and voters < MIN_BALLOTS_FOR_FULL_RESULT):
+    if not has_next_choice or (is_secret and voter_count < MIN_BALLOTS_FOR_FULL_RESULT):
         return l10n.count("{names} has withdrawn.", "{names} have withdrawn.", count, names=names)
-    if not is_secret or count_ballots_to_quorum(rule.quorum, voters, 0) >= MIN_BALLOTS_FOR_FULL_RESULT:
+    if not is_secret or count_ballots_to_quorum(rule.quorum, voter_count, 0) >= MIN_BALLOTS_FOR_FULL_RESULT:
         return l10n.count(
             "{names} has withdrawn. Votes for this candidate will be transferred to each "
             "voter’s next choice.",
@@ -64,10 +71,10 @@ def say_withdrawn(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     )
 
 
-def _list_names(tx: Transaction, vote: Vote, l10n: Localizer) -> list[str]:
-    if any(
-        veil.over == QUESTION_KEY for veil in vote.rule.veils
-    ):  # the question names an unopposed candidate
+def _list_withdrawn_names(tx: Transaction, vote: Vote, l10n: Localizer) -> list[str]:
+    # A veil marks a text that contains a person's name. If that is the question, the vote confirms an
+    # unopposed candidate, who is not among the options.
+    if any(veil.over == QUESTION_KEY for veil in vote.rule.veils):
         candidate = tx.elections.find_candidate_to_confirm(vote.id)
         return (
             [facts.name_candidate(tx, candidate)] if candidate and facts.has_withdrawn(tx, candidate) else []

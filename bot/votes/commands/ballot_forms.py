@@ -1,4 +1,8 @@
-"""Commands for ballots as forms: one vote, or all open votes of a member at once."""
+"""Commands to fill in and submit a ballot form, for one vote or for all of a member's open votes.
+
+`fill` shows the form, and its submit button runs `cast`. A member votes for a unit (an organisation, a seat
+or a person), with the rank of delegate or alternate.
+"""
 
 from __future__ import annotations
 
@@ -26,16 +30,17 @@ from bot.votes import eligibility
 from bot.votes.cards import ballot_forms as cards
 from bot.votes.cards.questions import name_vote
 from bot.votes.cards.withdrawals import mark_withdrawn
-from bot.votes.casting import build_staying_out_refusal, cast_ballot, check_choice, refuse_not_open
+from bot.votes.casting import build_recusal_refusal, cast_ballot, check_choice, require_open_vote
 from bot.votes.commands.ballots import confirm_ballot, render_cast_ballot
-from bot.votes.lookup import find_vote
+from bot.votes.lookup import require_vote
 
 router = Router()
 
-MOST_AT_ONCE = 20
+MAX_VOTES_PER_FORM = 20
 """Maximum number of votes in one form. The others follow in the next one."""
 
-_BALLOT = re.compile(rf"{cards.BALLOT}(\d{{1,9}})")
+_BALLOT_FIELD = re.compile(rf"{cards.BALLOT_FIELD_PREFIX}(\d{{1,9}})")
+"""Matches the name of a form field that holds a choice. The group is the vote's number."""
 
 
 @router.command(
@@ -52,29 +57,32 @@ def fill(ctx: Context) -> Reply:
     if ctx.member.organisation_id is None and ctx.actor.admitted and not ctx.is_allowed(Action.SEE):
         return eligibility.ask_for_organisation(ctx)
     ctx.authorise(Action.SEE)
-    wanted = [find_vote(ctx)] if ctx.text("vote") else list_open_votes(ctx.tx)
-    mine = [(vote, *acting) for vote in wanted if (acting := _find_unit(ctx, vote))]
-    if mine:
-        return Reply(cards.build_ballot_form(ctx.tx, mine[:MOST_AT_ONCE], ctx.l10n, ctx.url))
+    votes = [require_vote(ctx)] if ctx.text("vote") else list_open_votes(ctx.tx)
+    ballots = [(vote, *unit_and_rank) for vote in votes if (unit_and_rank := _find_unit_and_rank(ctx, vote))]
+    if ballots:
+        return Reply(cards.build_ballot_form(ctx.tx, ballots[:MAX_VOTES_PER_FORM], ctx.l10n, ctx.url))
     if ctx.text("vote"):
-        eligibility.refuse_call(wanted[0])
-        raise eligibility.build_not_voter_refusal(ctx, wanted[0])
+        eligibility.refuse_consensus_call(votes[0])
+        raise eligibility.build_not_voter_refusal(ctx, votes[0])
     raise Refusal("You have no pending votes.").offer("See votes", "votes")
 
 
-def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
-    """The unit and rank for which the member can fill in a ballot, if the vote takes one."""
+def _find_unit_and_rank(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
+    """Returns the unit and rank for which the member can fill in a ballot, or None if they cannot.
+
+    If the request names this vote, it raises a refusal when the vote is not open or the unit is recused.
+    """
     if vote.rule.kind is Kind.CONSENSUS:
         return None
-    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    if acting is None:
+    unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    if unit_and_rank is None:
         return None
-    is_recused = is_unit_recused(ctx.tx, vote, acting[0])
+    is_recused = is_unit_recused(ctx.tx, vote, unit_and_rank[0])
     if ctx.text("vote"):
-        refuse_not_open(vote, ctx.now)
+        require_open_vote(vote, ctx.now)
         if is_recused:
-            raise build_staying_out_refusal(vote, acting[0])
-    return acting if vote.state is VoteState.OPEN and not is_recused else None
+            raise build_recusal_refusal(vote, unit_and_rank[0])
+    return unit_and_rank if vote.state is VoteState.OPEN and not is_recused else None
 
 
 @router.command(
@@ -89,44 +97,54 @@ def _find_unit(ctx: Context, vote: Vote) -> tuple[Unit, Rank] | None:
     is_part_of_ballot=True,
 )
 def cast_(ctx: Context) -> Reply:
-    """Casts all ballots of a form, in the order of the votes' numbers. Each gets its own answer."""
+    """Casts all ballots of a form, in the order of the votes' numbers.
+
+    Each ballot gets its own section in the reply, so one that is refused does not stop the others.
+    """
     ctx.authorise(Action.SEE)
     choices = _read_ballots(ctx)
     if not choices:
         numbers = ctx.request.args.fields.get(STAMP_FIELD, "").split()
-        again = numbers if len(numbers) == 1 else ()  # otherwise all that wait
-        raise Refusal("You have not chosen anything yet.").offer("Try again", "fill", *again)
-    if cards.LOOK in ctx.request.args.fields:
+        retry_args = numbers if len(numbers) == 1 else ()  # no number means all open votes
+        raise Refusal("You have not chosen anything yet.").offer("Try again", "fill", *retry_args)
+    if cards.PREVIEW_FIELD in ctx.request.args.fields:
         return Reply(_build_confirmation(ctx, choices))
     if len(choices) == 1:
-        ((number, (words, reason)),) = choices.items()
-        return confirm_ballot(ctx, cast_ballot(ctx, _read_facts(ctx, number), words, reason), reason)
+        ((number, (choice_text, reason)),) = choices.items()
+        return confirm_ballot(
+            ctx, cast_ballot(ctx, _require_casting_facts(ctx, number), choice_text, reason), reason
+        )
     body: list[Element] = []
     for number in choices:
         try:
-            body += _cast(ctx, number, choices)
+            body += _cast_and_render(ctx, number, choices)
         except Refusal as refusal:
             body += _render_refusal(ctx, number, refusal)
     return ctx.done("Your votes", *body, ctx.button("See votes", "votes"))
 
 
 def _build_confirmation(ctx: Context, choices: Mapping[int, tuple[str, str]]) -> Form:
-    """The choices of a form in words, with a button that casts them. Nothing is cast yet."""
+    """Builds a form that spells out the choices, with a button that casts them. Nothing is cast yet.
+
+    `choices` has the choice and the reason for each vote number.
+    """
     ballots = []
-    refused: list[Element] = []
-    for number, (words, reason) in choices.items():
+    refusal_lines: list[Element] = []
+    for number, (choice_text, reason) in choices.items():
         try:
-            facts = _read_facts(ctx, number)
-            choice = check_choice(ctx, facts, words, reason)
-            shown = mark_withdrawn(ctx.tx, facts.vote, ctx.l10n)
-            ballots.append(cards.Filled(shown, expect(facts.unit), choice, reason))
+            facts = _require_casting_facts(ctx, number)
+            choice = check_choice(ctx, facts, choice_text, reason)
+            marked_vote = mark_withdrawn(ctx.tx, facts.vote, ctx.l10n)
+            ballots.append(cards.FilledBallot(marked_vote, expect(facts.unit), choice, reason))
         except Refusal as refusal:
             vote = ctx.tx.votes.get(number)
             if len(choices) == 1 or (vote and vote.state is VoteState.OPEN and ctx.now < vote.closes_at):
-                raise  # the reader can correct it
-            refused += (part for part in _render_refusal(ctx, number, refusal) if isinstance(part, Text))
+                raise  # the voter can correct it
+            refusal_lines += (
+                part for part in _render_refusal(ctx, number, refusal) if isinstance(part, Text)
+            )
     form = cards.build_confirmation_form(ballots, ctx.request.args.fields, ctx.l10n)
-    return replace(form, intro=(*refused, *form.intro))
+    return replace(form, intro=(*refusal_lines, *form.intro))
 
 
 def _render_refusal(ctx: Context, number: int, refusal: Refusal) -> list[Element]:
@@ -142,25 +160,26 @@ def _render_refusal(ctx: Context, number: int, refusal: Refusal) -> list[Element
 
 
 def _read_ballots(ctx: Context) -> dict[int, tuple[str, str]]:
-    """Choice and reason by vote number, in order."""
+    """Returns the form's choice and reason for each vote number, in order. Skips votes without a choice."""
     fields = ctx.request.args.fields
     choices = {
-        int(match[1]): (text, convert_to_markdown(ctx, fields.get(f"{cards.REASON}{match[1]}", "")))
+        int(match[1]): (text, convert_to_markdown(ctx, fields.get(f"{cards.REASON_FIELD}{match[1]}", "")))
         for name, text in fields.items()
-        if (match := _BALLOT.fullmatch(name)) and text.strip()
+        if (match := _BALLOT_FIELD.fullmatch(name)) and text.strip()
     }
     return dict(sorted(choices.items()))
 
 
-def _cast(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> list[Element]:
-    cast = cast_ballot(ctx, _read_facts(ctx, number), *choices[number])
+def _cast_and_render(ctx: Context, number: int, choices: Mapping[int, tuple[str, str]]) -> list[Element]:
+    """Casts one of the form's ballots, and returns its section of the reply."""
+    cast = cast_ballot(ctx, _require_casting_facts(ctx, number), *choices[number])
     return [
         ctx.l10n.paragraph(name_vote(cast.vote, ctx.l10n), style=Style.HEADING),
         *render_cast_ballot(ctx, cast),
     ]
 
 
-def _read_facts(ctx: Context, number: int) -> CastingFacts:
+def _require_casting_facts(ctx: Context, number: int) -> CastingFacts:
     facts = eligibility.read_casting_facts(ctx, number)
     if facts is None:
         raise Refusal("Vote {word} was not found.", word=str(number))

@@ -1,4 +1,9 @@
-"""Commands to challenge a result, to decide on a challenge, and to make a result final."""
+"""Commands to challenge a result, to decide on a challenge, and to make a result final.
+
+Under some voting rules, a result is provisional at first. Until a deadline, the delegate of any unit that
+could vote (such as an organisation) can challenge it. If the challenge is upheld, the vote is cancelled. Once
+the deadline has passed and no challenge is pending, the result can be certified, which makes it final.
+"""
 
 from __future__ import annotations
 
@@ -20,22 +25,22 @@ from bot.votes import notifying, officers
 from bot.votes.cards.notices import ChallengeDecided
 from bot.votes.cards.officers import ResultChallenged
 from bot.votes.cards.questions import quote_question
-from bot.votes.choosers import choose_vote
-from bot.votes.closing import announce, void_vote
-from bot.votes.commands.closing import REASON
+from bot.votes.closing import announce_result, void_vote
+from bot.votes.commands.closing import REASON_PARAM
 from bot.votes.commands.votes import show_outcome
-from bot.votes.finality import make_final
-from bot.votes.lookup import find_vote
+from bot.votes.finality import certify_result
+from bot.votes.lookup import require_vote
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
 _RULINGS = ("upheld", "dismissed")
-_RESULT = choose_vote(VoteState.CLOSED)
+_CLOSED_VOTE_PARAM = build_vote_param(VoteState.CLOSED)
 
 
 def _require_challengeable(ctx: Context) -> None:
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    unit = _find_delegate_unit(ctx, vote)
+    vote = lock_vote(ctx.tx, require_vote(ctx).id)
+    unit = _require_delegate_unit(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
     if any(step.unit == unit.id for step in history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
         raise Refusal("{organisation} has already challenged this result.", organisation=unit.name)
@@ -46,21 +51,21 @@ def _require_challengeable(ctx: Context) -> None:
     Action.TAKE_PART,
     summary="Challenge the result of a vote before it is final",
     example="challenge 12 An organisation that had signed up could not vote.",
-    params=(_RESULT, REASON),
+    params=(_CLOSED_VOTE_PARAM, REASON_PARAM),
     title="Challenge a result",
     submit="Challenge result",
     never_asks=True,
     requires=_require_challengeable,
 )
 def challenge(ctx: Context) -> Reply:
-    vote = find_vote(ctx)
-    unit = _find_delegate_unit(ctx, vote)
+    vote = require_vote(ctx)
+    unit = _require_delegate_unit(ctx, vote)
     reason = history.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
-    readers = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
+    recipients = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
     notifying.ask_judges(ctx.tx, vote)
-    notifying.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), readers, unit.id)
-    announce(ctx.tx, vote, ctx.after_vote)
+    notifying.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), recipients, unit.id)
+    announce_result(ctx.tx, vote, ctx.after_vote)
     replan_routine_steps(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
@@ -83,44 +88,50 @@ def challenge(ctx: Context) -> Reply:
     )
 
 
-def _find_delegate_unit(ctx: Context, vote: Vote) -> Unit:
-    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
-    if acting is None or acting[1] is not Rank.DELEGATE:
+def _require_delegate_unit(ctx: Context, vote: Vote) -> Unit:
+    """Returns the unit whose delegate the sender is in this vote. Refuses anybody else, even an alternate."""
+    unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
+    if unit_and_rank is None or unit_and_rank[1] is not Rank.DELEGATE:
         raise NotAllowed(
             "Only delegates who were eligible to take part in vote {number} can challenge the result.",
             number=vote.id,
         )
-    return acting[0]
+    return unit_and_rank[0]
 
 
 def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
-    until = history.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
-    if not vote.rule.certified or not vote.rule.challenge or until is None:
+    deadline = history.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
+    if not vote.rule.certified or not vote.rule.challenge or deadline is None:
         raise Refusal(
             "Vote {number} cannot be challenged. Challenges are only possible if the rules allow them and "
             "the vote has a result that is not yet final. Any tie must be broken first.",
             number=vote.id,
         )
-    if ctx.now >= until:
+    if ctx.now >= deadline:
         raise Refusal(
             "The deadline for challenges has passed. Vote {number} could be challenged until {at}.",
             number=vote.id,
-            at=until,
+            at=deadline,
         )
 
 
 def _require_challenge_to_judge(ctx: Context) -> None:
-    vote = find_vote(ctx)
-    body = officers.find_judging_body(ctx.tx, vote)
-    if body is None:
+    """Refuses unless the vote has a pending challenge that the sender may decide.
+
+    An advisory group decides. If none has a chair who may, the sender needs `RULE_AS_CHAIR`. The member who
+    proposed the vote never decides.
+    """
+    vote = require_vote(ctx)
+    judging_group_id = officers.find_judging_body(ctx.tx, vote)
+    if judging_group_id is None:
         ctx.authorise(Action.RULE_AS_CHAIR)
     else:
-        ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=body))
+        ctx.authorise(Action.RULE_ON_CHALLENGE, Target(group_id=judging_group_id))
     if vote.mover_id == ctx.member.id:
         raise NotAllowed("You proposed this vote, so someone else must decide on the challenge.")
     vote = lock_vote(ctx.tx, vote.id)
-    waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
-    if vote.state is not VoteState.CLOSED or not waiting:
+    open_challenges = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
+    if vote.state is not VoteState.CLOSED or not open_challenges:
         raise Refusal("Vote {number} has no pending challenge.", number=vote.id)
 
 
@@ -131,27 +142,27 @@ def _require_challenge_to_judge(ctx: Context) -> None:
     summary="Record the decision on a challenge",
     example="ruling 12 rejected Everybody who had signed up could vote.",
     params=(
-        _RESULT,
+        _CLOSED_VOTE_PARAM,
         Param("decision", Takes.WORD, "Decision", options=build_translated_options("ruling", _RULINGS)),
-        REASON,
+        REASON_PARAM,
     ),
     title="Decide on a challenge",
     submit="Record decision",
     requires=_require_challenge_to_judge,
 )
 def ruling(ctx: Context) -> Reply:
-    """Records the decision about a challenge. If accepted, the vote is void. The mover may not decide."""
-    vote = find_vote(ctx)
-    upheld, reason = _is_upheld(ctx), history.check_reason(ctx.text("reason"))
-    waiting = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
-    _confirm_ruling(ctx, vote, reason, is_upheld=upheld)
-    if upheld:
+    """Records the decision on a challenge. If the challenge is upheld, the vote is cancelled."""
+    vote = require_vote(ctx)
+    is_upheld, reason = _is_upheld(ctx), history.check_reason(ctx.text("reason"))
+    open_challenges = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
+    _confirm_ruling(ctx, vote, reason, is_upheld=is_upheld)
+    if is_upheld:
         void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, reason, history.StepKind.UPHELD)
     else:
         ctx.tx.vote_history.add_step(vote.id, history.StepKind.DISMISSED, ctx.member.id, reason=reason)
         ctx.log("challenge-dismissed", Key.VOTE.of(vote.id), reason=ctx.quote_for_log(reason))
-        announce(ctx.tx, vote, ctx.after_vote)
-    _tell_ruled(ctx, vote, [s.member_id for s in waiting])
+        announce_result(ctx.tx, vote, ctx.after_vote)
+    _notify_of_ruling(ctx, vote, [step.member_id for step in open_challenges])
     return show_outcome(ctx, vote)
 
 
@@ -160,16 +171,17 @@ def _confirm_ruling(ctx: Context, vote: Vote, reason: str, *, is_upheld: bool) -
     if is_upheld:
         title = l10n.words("Uphold the challenge to vote {number}?", number=vote.id)
         effect = l10n.text("The vote will be cancelled. You cannot undo this.")
-        yes = l10n.words("Uphold challenge")
+        button_label = l10n.words("Uphold challenge")
     else:
         title = l10n.words("Reject the challenge to vote {number}?", number=vote.id)
         effect = l10n.text("You cannot undo this.")
-        yes = l10n.words("Reject challenge")
-    why = l10n.text("Reason: {reason}", reason=reason)
-    ctx.confirm(title, quote_question(vote, l10n), why, effect, yes=yes, erases=is_upheld)
+        button_label = l10n.words("Reject challenge")
+    reason_line = l10n.text("Reason: {reason}", reason=reason)
+    ctx.confirm(title, quote_question(vote, l10n), reason_line, effect, yes=button_label, erases=is_upheld)
 
 
 def _is_upheld(ctx: Context) -> bool:
+    """Whether the sender's decision is to uphold the challenge. Refuses an unknown decision."""
     if decision := ctx.find_choice("ruling", _RULINGS, ctx.text("decision")):
         return decision == "upheld"
     raise Refusal(
@@ -179,19 +191,20 @@ def _is_upheld(ctx: Context) -> bool:
     )
 
 
-def _tell_ruled(ctx: Context, vote: Vote, challengers: list[int | None]) -> None:
-    people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challengers) if m is not None]
-    readers = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
+def _notify_of_ruling(ctx: Context, vote: Vote, challenger_ids: list[int | None]) -> None:
+    """Notifies the vote's proposer, the challengers and the people who certify results, except the sender."""
+    people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challenger_ids) if m is not None]
+    recipients = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
     step_number = len(ctx.tx.vote_history.steps(vote.id))
-    notifying.inform_members(ctx.tx, ChallengeDecided(vote.id), readers, step_number)
+    notifying.inform_members(ctx.tx, ChallengeDecided(vote.id), recipients, step_number)
 
 
 def _require_certifiable(ctx: Context) -> None:
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    ready = history.determine_certification_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
-    if ready is not history.CertificationState.READY:
-        raise _build_not_ready_refusal(ready, vote, ctx.tx)
+    vote = lock_vote(ctx.tx, require_vote(ctx).id)
+    readiness = history.determine_certification_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
+    if readiness is not history.CertificationState.READY:
+        raise _build_not_ready_refusal(readiness, vote, ctx.tx)
 
 
 @router.command(
@@ -200,26 +213,26 @@ def _require_certifiable(ctx: Context) -> None:
     Action.CERTIFY_AS_CHAIR,
     summary="Make the result of a vote final once it can no longer be challenged",
     example="make final 12",
-    params=(choose_vote(VoteState.CLOSED, key=False),),
+    params=(build_vote_param(VoteState.CLOSED, key=False),),
     title="Make a result final",
     submit="Make result final",
     requires=_require_certifiable,
 )
 def certify(ctx: Context) -> Reply:
-    """Makes a result final. Only now does a plenary vote endorse something."""
-    vote = find_vote(ctx)
+    """Makes a result final. A plenary vote endorses its subject only from this moment."""
+    vote = require_vote(ctx)
     ctx.confirm(
         ctx.l10n.words("Make the result of vote {number} final?", number=vote.id),
         quote_question(vote, ctx.l10n),
         ctx.l10n.text("A final result can no longer be challenged or changed."),
         yes=ctx.l10n.words("Make result final"),
     )
-    make_final(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
+    certify_result(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
     return show_outcome(ctx, vote)
 
 
-def _build_not_ready_refusal(why: history.CertificationState, vote: Vote, tx: Transaction) -> Refusal:
-    match why:
+def _build_not_ready_refusal(readiness: history.CertificationState, vote: Vote, tx: Transaction) -> Refusal:
+    match readiness:
         case history.CertificationState.UNSETTLED:
             return Refusal("Vote {number} has no final result yet.", number=vote.id)
         case history.CertificationState.CHALLENGED:
@@ -229,12 +242,12 @@ def _build_not_ready_refusal(why: history.CertificationState, vote: Vote, tx: Tr
                 remedy="The result can be made final once the challenge has been decided.",
             )
         case history.CertificationState.CHALLENGEABLE:
-            until = history.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
+            deadline = history.find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
             return Refusal(
                 "The result of vote {number} cannot be made final yet. It can be challenged until {at}. "
                 "Try again after that.",
                 number=vote.id,
-                at=until or vote.closes_at,
+                at=deadline or vote.closes_at,
             )
         case _:
             return Refusal(

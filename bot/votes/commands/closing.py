@@ -1,4 +1,11 @@
-"""Commands to close or cancel a vote, and to run one again."""
+"""Commands to close a vote early, to cancel it, and to rerun it.
+
+A vote can close at once if everybody has voted, and it is either a show of hands (a short vote in the meeting
+room) or its rules allow an early close. During a meeting, the chair may also be able to give notice, which
+moves the deadline to one minute from now.
+
+A cancelled vote has the state `VOID`. A rerun is a new draft with the same question and rules.
+"""
 
 from __future__ import annotations
 
@@ -35,27 +42,37 @@ from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.views import Style
 from bot.votes.cards import channel_message
-from bot.votes.cards.backgrounds import warn_of_lost_files
+from bot.votes.cards.backgrounds import render_lost_files_warning
 from bot.votes.cards.questions import quote_question
 from bot.votes.cards.votes import render_vote
-from bot.votes.choosers import choose_vote
 from bot.votes.closing import close_vote, void_vote
 from bot.votes.drafting import preview_draft
-from bot.votes.endorsements import refuse_moot
-from bot.votes.lookup import find_vote, is_private, is_visible, lock_as_opener, offer_vote
+from bot.votes.endorsements import check_endorsement_vote
+from bot.votes.lookup import (
+    add_vote_button,
+    is_private_draft,
+    is_vote_visible,
+    lock_vote_as_opener,
+    require_vote,
+)
 from bot.votes.opening import build_quorum_refusal, read_profile
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
-REASON = Param("reason", Takes.TEXT, "Reason", hint="All eligible voters will be able to read your reason.")
+REASON_PARAM = Param(
+    "reason", Takes.TEXT, "Reason", hint="All eligible voters will be able to read your reason."
+)
 
 
 def _require_closable(ctx: Context) -> None:
-    vote = lock_as_opener(ctx)
+    """Refuses unless the sender can close the vote, either at once or with a minute's notice."""
+    vote = lock_vote_as_opener(ctx)
     if vote.state is not VoteState.OPEN or ctx.now >= vote.closes_at:
         raise Refusal("Vote {number} is not open.", number=vote.id)
     if _can_close_now(ctx.tx, vote) or can_give_closing_notice(ctx.tx, vote):
         return
+    # The vote cannot be closed now. The rest of this function only chooses the explanation.
     if is_show_of_hands(ctx.tx, vote) and count_entered_ballots(ctx.tx, vote):
         raise _build_no_sooner_refusal(vote)
     if is_show_of_hands(ctx.tx, vote):
@@ -66,30 +83,32 @@ def _require_closable(ctx: Context) -> None:
             remedy=phrase("Voting closes {at}.", at=vote.closes_at),
         )
     if meeting := find_ending_meeting(ctx.tx, vote):
-        raise _build_room_refusal(ctx.tx, vote, meeting)
-    delegated, voted = list_delegated_units(ctx.tx, vote)
-    raise _build_too_early_refusal(vote, len(delegated - voted))
+        raise _build_notice_refusal(ctx.tx, vote, meeting)
+    units_with_delegate, voted_units = list_delegated_units(ctx.tx, vote)
+    raise _build_too_early_refusal(vote, len(units_with_delegate - voted_units))
 
 
 def _can_close_now(tx: Transaction, vote: Vote) -> bool:
+    """Whether the vote can close at once, without a minute's notice."""
     if is_show_of_hands(tx, vote):
         return is_show_of_hands_complete(tx, vote)
-    delegated, voted = list_delegated_units(tx, vote)
-    return may_close_early(vote, delegated, voted, tx.now)
+    units_with_delegate, voted_units = list_delegated_units(tx, vote)
+    return may_close_early(vote, units_with_delegate, voted_units, tx.now)
 
 
 def _build_no_sooner_refusal(vote: Vote) -> Refusal:
-    closes = phrase("Voting closes {at}.", at=vote.closes_at)
-    return Refusal("Vote {number} cannot be closed any earlier.", number=vote.id, remedy=closes)
+    remedy = phrase("Voting closes {at}.", at=vote.closes_at)
+    return Refusal("Vote {number} cannot be closed any earlier.", number=vote.id, remedy=remedy)
 
 
-def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
+def _build_notice_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
+    """Explains why the meeting cannot give a minute's notice: too late, too early, or no quorum."""
     earliest = find_earliest_notice_time(vote)
     if max(tx.now, earliest) + CLOSING_NOTICE_PERIOD >= vote.closes_at:
         return _build_no_sooner_refusal(vote)
     if tx.now < earliest:
-        wait = phrase("You will be able to close the vote from {at}.", at=earliest)
-        return Refusal("Vote {number} cannot be closed yet.", number=vote.id, remedy=wait)
+        remedy = phrase("You will be able to close the vote from {at}.", at=earliest)
+        return Refusal("Vote {number} cannot be closed yet.", number=vote.id, remedy=remedy)
     return build_quorum_refusal(meeting, count_present(tx, meeting))
 
 
@@ -98,18 +117,18 @@ def _build_room_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusa
     *OPEN_VOTE_ACTIONS,
     summary="Close a vote early, if its rules allow it",
     example="close 12 Everybody has voted.",
-    params=(choose_vote(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY), REASON),
+    params=(build_vote_param(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY), REASON_PARAM),
     title="Close a vote early",
     submit="Close voting",
     requires=_require_closable,
 )
 def close(ctx: Context) -> Reply:
-    """Closes a vote early. In the room, those who have not voted get a minute's notice."""
-    vote = find_vote(ctx)
+    """Closes a vote early. During a meeting, people who have not voted yet get a minute's notice."""
+    vote = require_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     if not _can_close_now(ctx.tx, vote):
         return _give_notice(ctx, vote, reason)
-    # The question comes before the count, because its list of messages would show the result.
+    # Ask before counting. The confirmation lists the messages to be sent, which would reveal the result.
     ctx.confirm(
         ctx.l10n.words("Close vote {number} now?", number=vote.id),
         quote_question(vote, ctx.l10n),
@@ -118,23 +137,23 @@ def close(ctx: Context) -> Reply:
         ),
         yes=ctx.l10n.words("Close voting"),
     )
-    closed = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, reason))
-    return Reply(channel_message.render_result(ctx.tx, closed, ctx.l10n, ctx.url))
+    closed_vote = expect(close_vote(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, reason))
+    return Reply(channel_message.render_result(ctx.tx, closed_vote, ctx.l10n, ctx.url))
 
 
 def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
-    """Lets a vote close in a minute."""
+    """Moves the vote's deadline to one minute from now, once the sender has confirmed."""
     tx = ctx.tx
     l10n = ctx.l10n
-    by = ctx.member.id
-    missing = count_awaited_units(tx, vote)
+    member_id = ctx.member.id
+    missing_count = count_awaited_units(tx, vote)
     lacks_votes = count_missing_ballots(tx, vote) > 0
     ctx.confirm(
         l10n.words("Close vote {number} in one minute?", number=vote.id),
         quote_question(vote, l10n),
         l10n.text(
             "The room display will show that there is one minute left to vote. Votes outstanding: {count}.",
-            count=missing,
+            count=missing_count,
         ),
         l10n.text("There are not yet enough votes for a valid result.", Style.NOTICE)
         if lacks_votes
@@ -144,15 +163,15 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     closes_at = ctx.now + CLOSING_NOTICE_PERIOD
     tx.votes.set_deadline(vote.id, closes_at)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
-    tx.vote_history.add_step(vote.id, StepKind.SHORTENED, by, reason=reason)
-    details = {"closes": closes_at.isoformat(), "reason": tx.log.store_quote(reason, by)}
-    tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, by)
+    tx.vote_history.add_step(vote.id, StepKind.SHORTENED, member_id, reason=reason)
+    details = {"closes": closes_at.isoformat(), "reason": tx.log.store_quote(reason, member_id)}
+    tx.log.append("vote-shortened", Key.VOTE.of(vote.id), details, member_id)
     title = l10n.words("Vote {number} closes in one minute", number=vote.id)
     return ctx.show(title, ctx.button("Details", "vote", str(vote.id)))
 
 
-def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
-    """Says how many have not voted but not who, which only the secretariat may see."""
+def _build_too_early_refusal(vote: Vote, missing_count: int) -> Refusal:
+    """Says how many have not voted. It does not say who, because only the secretariat may see that."""
     if not vote.rule.early_close:
         return Refusal(
             "Vote {number} cannot be closed early.",
@@ -167,12 +186,12 @@ def _build_too_early_refusal(vote: Vote, missing: int) -> Refusal:
         "Votes outstanding: {count}.",
         number=vote.id,
         at=expect(vote.opened_at) + MIN_TIME_BEFORE_EARLY_CLOSE,
-        count=missing,
+        count=missing_count,
     )
 
 
 def _require_cancellable(ctx: Context) -> None:
-    vote = lock_as_opener(ctx)
+    vote = lock_vote_as_opener(ctx)
     if vote.state is VoteState.VOID:
         raise Refusal("Vote {number} has already been cancelled.", number=vote.id)
     if is_final(vote):
@@ -189,8 +208,8 @@ def _require_cancellable(ctx: Context) -> None:
     summary="Cancel a vote that is still open or whose result is not yet final",
     example="void 12 The question names the wrong version.",
     params=(
-        choose_vote(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=OPEN_ACTION_BY_BODY),
-        REASON,
+        build_vote_param(VoteState.SCHEDULED, *LIVE_STATES, VoteState.CLOSED, rights=OPEN_ACTION_BY_BODY),
+        REASON_PARAM,
     ),
     title="Cancel a vote",
     submit="Cancel vote",
@@ -198,42 +217,43 @@ def _require_cancellable(ctx: Context) -> None:
 )
 def void(ctx: Context) -> Reply:
     """Cancels a vote. Its record stays, and it can be run again."""
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     has_ballots = bool(ctx.tx.ballots.list_current(vote.id))
-    is_shown_draft = vote.state is VoteState.DRAFT and is_visible(ctx, vote)
-    lost_files = warn_of_lost_files(ctx.tx, vote, ctx.l10n) if is_shown_draft else []
+    is_visible_draft = vote.state is VoteState.DRAFT and is_vote_visible(ctx, vote)
+    file_warning = render_lost_files_warning(ctx.tx, vote, ctx.l10n) if is_visible_draft else []
+    # Until the sender has confirmed, `ctx.confirm` raises, and this change is rolled back.
     void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, reason)
     ctx.confirm(
         ctx.l10n.words("Cancel vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n) if vote.opened_at else None,
         ctx.l10n.text("All votes cast will be discarded. You cannot undo this.") if has_ballots else None,
-        *lost_files,
+        *file_warning,
         yes=ctx.l10n.words("Cancel vote"),
         erases=True,
     )
-    if vote.mover_id != ctx.member.id and is_private(ctx.tx, vote):
+    if vote.mover_id != ctx.member.id and is_private_draft(ctx.tx, vote):
         return ctx.show(ctx.l10n.words("Draft discarded"), ctx.button("See votes", "votes"))
     card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.l10n, ctx.url)
-    again = (ctx.button("Rerun vote", "rerun", str(vote.id)),) if vote.opened_at else ()
-    return ctx.show(card.title, *card.body, *again)
+    rerun_buttons = (ctx.button("Rerun vote", "rerun", str(vote.id)),) if vote.opened_at else ()
+    return ctx.show(card.title, *card.body, *rerun_buttons)
 
 
-def _require_repeatable(ctx: Context) -> None:
-    vote = lock_as_opener(ctx)
-    before = ctx.tx.vote_history.find_rerun_id(vote.id)
-    if before is not None:
+def _require_rerunnable(ctx: Context) -> None:
+    vote = lock_vote_as_opener(ctx)
+    rerun_id = ctx.tx.vote_history.find_rerun_id(vote.id)
+    if rerun_id is not None:
         refusal = Refusal(
-            "Vote {number} has already been rerun as vote {other}.", number=vote.id, other=before
+            "Vote {number} has already been rerun as vote {other}.", number=vote.id, other=rerun_id
         )
-        raise offer_vote(ctx, refusal, read_vote(ctx.tx, before))
+        raise add_vote_button(ctx, refusal, read_vote(ctx.tx, rerun_id))
     if not may_run_again(vote, is_rerun=ctx.tx.vote_history.find_original_id(vote.id) is not None):
         raise Refusal(
             "This vote cannot be rerun. You can only rerun a vote that was cancelled or had too few votes. "
             "A vote with too few votes can only be rerun once.",
             remedy="Prepare a new vote instead.",
         )
-    refuse_moot(ctx.tx, vote.rule, but=vote.id)
+    check_endorsement_vote(ctx.tx, vote.rule, ignored_vote_id=vote.id)
 
 
 @router.command(
@@ -241,49 +261,58 @@ def _require_repeatable(ctx: Context) -> None:
     *OPEN_VOTE_ACTIONS,
     summary="Rerun a vote that was cancelled or had too few votes",
     example="rerun 12 Too few had voted.",
-    params=(choose_vote(VoteState.VOID, VoteState.CLOSED, rights=OPEN_ACTION_BY_BODY), REASON),
+    params=(build_vote_param(VoteState.VOID, VoteState.CLOSED, rights=OPEN_ACTION_BY_BODY), REASON_PARAM),
     title="Rerun a vote",
     submit="Rerun vote",
-    requires=_require_repeatable,
+    requires=_require_rerunnable,
 )
 def rerun(ctx: Context) -> Reply:
-    """Drafts the same vote again with a new number. It gets a new roll at its opening."""
-    vote = find_vote(ctx)
+    """Drafts the same vote again with a new number. Its roll of voters is drawn up again when it opens."""
+    vote = require_vote(ctx)
     reason = check_reason(ctx.text("reason"))
-    drafted = _run_again(ctx, vote, reason)
-    return preview_draft(ctx, drafted, read_profile(ctx.tx, drafted))
+    draft = _draft_rerun(ctx, vote, reason)
+    return preview_draft(ctx, draft, read_profile(ctx.tx, draft))
 
 
-def _run_again(ctx: Context, vote: Vote, reason: str) -> Vote:
-    """A linked draft with the same rule. If the vote opens with a coming meeting, so does the new one."""
-    tx, by, profile = ctx.tx, ctx.member.id, read_profile(ctx.tx, vote)
+def _draft_rerun(ctx: Context, vote: Vote, reason: str) -> Vote:
+    """Creates a draft with the same rule and background, and links it to the vote.
+
+    If the vote was to open with a meeting that has not started yet, the draft opens with that meeting too.
+    """
+    tx, member_id, profile = ctx.tx, ctx.member.id, read_profile(ctx.tx, vote)
     meeting = tx.meetings.get(vote.meeting_id) if profile.from_meeting and vote.meeting_id else None
     opens_at = meeting.starts_at if meeting and meeting.starts_at > tx.now else None
     closes_at = (opens_at or tx.now) + profile.window
-    drafted = tx.votes.add_draft(
-        vote.group_id, by, vote.rule.for_new_draft(), closes_at, opens_at, vote.meeting_id, chose_close=False
+    draft = tx.votes.add_draft(
+        vote.group_id,
+        member_id,
+        vote.rule.for_new_draft(),
+        closes_at,
+        opens_at,
+        vote.meeting_id,
+        chose_close=False,
     )
-    tx.vote_history.add_rerun(vote.id, drafted.id)
-    drafted = _keep_item(tx, vote, drafted)
+    tx.vote_history.add_rerun(vote.id, draft.id)
+    draft = _keep_agenda_item(tx, vote, draft)
     if background := tx.backgrounds.get(BackgroundSubject.VOTE, vote.id):
-        tx.backgrounds.set(BackgroundSubject.VOTE, drafted.id, background, by)
-    tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN, by, reason=reason)
-    tx.vote_history.add_step(drafted.id, StepKind.DRAFTED, by)
+        tx.backgrounds.set(BackgroundSubject.VOTE, draft.id, background, member_id)
+    tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN, member_id, reason=reason)
+    tx.vote_history.add_step(draft.id, StepKind.DRAFTED, member_id)
     if vote.meeting_id is not None:
         add_automatic_items(tx, vote.meeting_id)
-    details = {"as": drafted.id, "reason": tx.log.store_quote(reason, by)}
-    tx.log.append("vote-run-again", Key.VOTE.of(vote.id), details, by)
-    return drafted
+    details = {"as": draft.id, "reason": tx.log.store_quote(reason, member_id)}
+    tx.log.append("vote-run-again", Key.VOTE.of(vote.id), details, member_id)
+    return draft
 
 
-def _keep_item(tx: Transaction, vote: Vote, repetition: Vote) -> Vote:
-    """Once the meeting is over, a repetition stays under the item of the first vote."""
+def _keep_agenda_item(tx: Transaction, vote: Vote, draft: Vote) -> Vote:
+    """Puts a rerun under the original vote's agenda item if the meeting is over, and returns the rerun."""
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
     if meeting is None or tx.now < meeting.ends_at:
-        return repetition
-    own = find_vote_item(list_agenda_items(tx, meeting), vote)
-    item_id = own.id if own else vote.item_id
+        return draft
+    own_item = find_vote_item(list_agenda_items(tx, meeting), vote)
+    item_id = own_item.id if own_item else vote.item_id
     if item_id is None:
-        return repetition
-    tx.votes.set_agenda_item(repetition.id, item_id)
-    return replace(repetition, item_id=item_id)
+        return draft
+    tx.votes.set_agenda_item(draft.id, item_id)
+    return replace(draft, item_id=item_id)

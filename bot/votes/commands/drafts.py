@@ -1,4 +1,9 @@
-"""Commands for drafts: list, suggest, change, hand in or discard one, or reuse a vote."""
+"""Commands for draft votes: list, suggest, edit, add to an agenda, discard, or reuse an earlier vote.
+
+A draft is a `Vote` that has not opened yet, and it belongs to its mover, the member who proposes it. To “hand
+in” a draft is to put it on a meeting's agenda. A profile is one of the community's named sets of voting
+rules. A `Rule` holds the question, options and rules of one vote.
+"""
 
 from __future__ import annotations
 
@@ -43,34 +48,42 @@ from bot.votes import new_votes
 from bot.votes.cards import backgrounds, questions
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.officers import VoteSuggested
-from bot.votes.choosers import choose_vote
 from bot.votes.closing import void_vote
 from bot.votes.commands import motions
-from bot.votes.drafting import create_draft, list_drafts, may_hand_in, name_draft, plan_draft, preview_draft
-from bot.votes.endorsements import PARAMS, is_handed_in
-from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote
+from bot.votes.drafting import (
+    create_draft,
+    format_draft_title,
+    list_drafts,
+    may_add_to_agenda,
+    plan_draft,
+    preview_draft,
+)
+from bot.votes.endorsements import ENDORSEMENT_PARAMS, has_draft_on_agenda
+from bot.votes.lookup import authorise_vote, require_visible_vote, require_vote
 from bot.votes.opening import read_profile
 from bot.votes.switching import find_switch_obstacle, switch_item_title, switch_rule
-from bot.votes.two_thirds import TWO_THIRDS
+from bot.votes.two_thirds import TWO_THIRDS_PARAM
 from bot.votes.version_requests import ask_which_version
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
-MOST_SENT = 3
-"""How many questions from one member may wait for a lead."""
-CHANGING = (*DRAFT_VOTE_ACTIONS, *OPEN_VOTE_ACTIONS)
+MAX_PENDING_SUGGESTIONS = 3
+"""How many of one member's suggested questions can be pending with a lead."""
+DRAFT_EDITING_ACTIONS = (*DRAFT_VOTE_ACTIONS, *OPEN_VOTE_ACTIONS)
 
 
 @router.command(
     "drafts",
     Action.SEE,
-    *CHANGING,
+    *DRAFT_EDITING_ACTIONS,
     effect=Effect.READS,
     summary="See your draft votes",
     example="drafts",
     params=(replace(VOTE_PARAM, optional=True), EVERYTHING_PARAM),
 )
 def drafts(ctx: Context) -> Reply:
+    """Lists the sender's drafts, or previews the one that the request names."""
     if ctx.text("vote"):
         vote = _find_draft(ctx)
         return preview_draft(ctx, vote, read_profile(ctx.tx, vote))
@@ -78,10 +91,10 @@ def drafts(ctx: Context) -> Reply:
     body: list[Element] = []
     for vote in list_drafts(ctx.tx, ctx.actor):
         group = ctx.tx.groups.get(vote.group_id).name_in(ctx.language)
-        line = (*questions.say_numbered_question(vote, ctx.l10n), f" — {group}")
-        see = ctx.button("Preview", *find_draft_command(ctx.tx, vote))
-        discard = ctx.button("Discard", "discard", str(vote.id))
-        body += [ctx.l10n.paragraph(*line), Actions((see, discard))]
+        line = (*questions.describe_numbered_question(vote, ctx.l10n), f" — {group}")
+        preview_button = ctx.button("Preview", *find_draft_command(ctx.tx, vote))
+        discard_button = ctx.button("Discard", "discard", str(vote.id))
+        body += [ctx.l10n.paragraph(*line), Actions((preview_button, discard_button))]
     return ctx.done("Your drafts", *(body or [ctx.l10n.text("You have no drafts.")]))
 
 
@@ -98,13 +111,13 @@ def _require_lead(ctx: Context) -> None:
     example="suggest {group} “Adopt the common vocabulary?”",
     params=(
         GROUP_PARAM,
-        motions.QUESTION,
-        motions.OPTIONS,
-        motions.SECRET,
-        # Only a button or a form gives these. In a typed line, their keywords are words of the question.
-        replace(motions.CLOSES, keyword=""),
-        replace(motions.RULES, keyword="", typed_only=True),
-        replace(motions.SEATS, keyword="", typed_only=True),
+        motions.QUESTION_PARAM,
+        motions.OPTIONS_PARAM,
+        motions.SECRET_PARAM,
+        # These come only from a button or a form. In typed text, their keywords are part of the question.
+        replace(motions.DEADLINE_PARAM, keyword=""),
+        replace(motions.PROFILE_PARAM, keyword="", typed_only=True),
+        replace(motions.SEATS_PARAM, keyword="", typed_only=True),
     ),
     title="Suggest a vote",
     hidden=True,
@@ -112,22 +125,26 @@ def _require_lead(ctx: Context) -> None:
     requires=_require_lead,
 )
 def suggest(ctx: Context) -> Reply:
-    """Drafts a vote for the lead of a group, who gets a message, unless the question waits or is open."""
+    """Creates a draft that belongs to the group's lead, and notifies the lead.
+
+    It refuses a question that is already open. If the lead has such a draft already, it creates no second
+    one.
+    """
     group = ctx.group()
     lead = expect(find_lead(ctx.tx, group))
     profile = motions.find_profile(ctx, group)
     rule = motions.read_rule(ctx, group, profile)
-    drafts, opened = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.list_live_in_group(group.id)
-    if same := next((vote for vote in opened if _asks_same(vote.rule, rule)), None):
-        raise Refusal("Vote {number} already asks this question.", number=same.id).offer(
-            "Details", "vote", str(same.id)
+    lead_drafts, open_votes = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.list_live_in_group(group.id)
+    if duplicate := next((vote for vote in open_votes if _has_same_question(vote.rule, rule)), None):
+        raise Refusal("Vote {number} already asks this question.", number=duplicate.id).offer(
+            "Details", "vote", str(duplicate.id)
         )
-    if not any(vote.group_id == group.id and _asks_same(vote.rule, rule) for vote in drafts):
-        if sum(_was_sent_by(ctx, vote) for vote in drafts) >= MOST_SENT:
+    if not any(vote.group_id == group.id and _has_same_question(vote.rule, rule) for vote in lead_drafts):
+        if sum(_was_suggested_by_sender(ctx, vote) for vote in lead_drafts) >= MAX_PENDING_SUGGESTIONS:
             raise Refusal(
                 "{person} has not yet responded to the last {count} questions that you suggested.",
                 person=lead.name,
-                count=MOST_SENT,
+                count=MAX_PENDING_SUGGESTIONS,
                 remedy="You can suggest another question once you have received a response.",
             )
         vote = create_draft(ctx, group, profile, rule, lead.id)
@@ -144,14 +161,14 @@ def suggest(ctx: Context) -> Reply:
     )
 
 
-def _asks_same(rule: Rule, other: Rule) -> bool:
+def _has_same_question(rule: Rule, other: Rule) -> bool:
     """Whether two votes have the same question in some language, apart from case and punctuation."""
     questions = {fold_text(text) for _, text in rule.question}
     return any(fold_text(text) in questions for _, text in other.question)
 
 
-def _was_sent_by(ctx: Context, vote: Vote) -> bool:
-    """Whether the reader has sent a draft to its mover."""
+def _was_suggested_by_sender(ctx: Context, vote: Vote) -> bool:
+    """Whether the sender has written this draft for another member, who is its mover."""
     drafters = (
         step.member_id for step in ctx.tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED
     )
@@ -161,7 +178,7 @@ def _was_sent_by(ctx: Context, vote: Vote) -> bool:
 def _read_draft(ctx: Context) -> StoredValues:
     vote = _find_draft(ctx)
     _refuse_rerun(ctx, vote)
-    return StoredValues(new_votes.list_draft_values(ctx.tx, vote, ctx.member.zone))
+    return StoredValues(new_votes.build_draft_values(ctx.tx, vote, ctx.member.zone))
 
 
 def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -177,19 +194,19 @@ def _require_changeable(ctx: Context) -> None:
 
 @router.command(
     "redraft",
-    *CHANGING,
+    *DRAFT_EDITING_ACTIONS,
     summary="Edit a draft vote",
     example="redraft 12 “Adopt the common vocabulary?” closes in 5d",
     params=(
-        replace(motions.DRAFT, key=True),
-        replace(motions.QUESTION, optional=True),
-        motions.OPTIONS,
-        motions.SECRET,
-        motions.RULES,
-        motions.SEATS,
-        motions.CLOSES,
-        TWO_THIRDS,
-        *(replace(param, is_new_time=param.takes is Takes.MOMENT) for param in PARAMS),
+        replace(motions.DRAFT_PARAM, key=True),
+        replace(motions.QUESTION_PARAM, optional=True),
+        motions.OPTIONS_PARAM,
+        motions.SECRET_PARAM,
+        motions.PROFILE_PARAM,
+        motions.SEATS_PARAM,
+        motions.DEADLINE_PARAM,
+        TWO_THIRDS_PARAM,
+        *(replace(param, is_new_time=param.takes is Takes.MOMENT) for param in ENDORSEMENT_PARAMS),
     ),
     title="Edit draft",
     submit="Save draft",
@@ -198,38 +215,46 @@ def _require_changeable(ctx: Context) -> None:
     requires=_require_changeable,
 )
 def redraft(ctx: Context) -> Reply:
-    """Changes a draft. Missing values stay as they are; without any, the form is shown."""
-    vote = find_vote(ctx)
+    """Edits a draft. Values that are not given stay as they are. If none is given, it shows the form."""
+    vote = require_vote(ctx)
+    # Show the form if only the draft's number was given, or if a form came back without a question.
     if len(ctx.raw_values) < 2 or (ctx.request.args.fields and not ctx.text("question")):
         return Reply(open_form(ctx, ctx.raw_values))
     group = ctx.tx.groups.get(vote.group_id)
-    changed = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
-    profile = motions.find_profile(changed, group)
+    merged_ctx = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
+    profile = motions.find_profile(merged_ctx, group)
     ctx.authorise(DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
-    rule = keep_translations(vote.rule, motions.read_rule(changed, group, profile))
-    plan = plan_draft(changed, group, profile, rule)
-    rule = _follow_version(ctx, vote, plan.rule)
+    rule = keep_translations(vote.rule, motions.read_rule(merged_ctx, group, profile))
+    plan = plan_draft(merged_ctx, group, profile, rule)
+    rule = _apply_version_switch(ctx, vote, plan.rule)
     ctx.tx.votes.replace_draft(
         vote.id, rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
     )
-    _ask_to_accept_again(ctx, vote)
+    _reset_agenda_acceptance(ctx, vote)
     ctx.log("motion-redrafted", Key.VOTE.of(vote.id), code=rule.code())
     return preview_draft(ctx, read_vote(ctx.tx, vote.id), profile)
 
 
-def _follow_version(ctx: Context, vote: Vote, rule: Rule) -> Rule:
-    """If the form has chosen the newer version, the same holds as for the button that switches to it."""
-    newer = find_newer_version(ctx.tx, vote)
-    if newer is None or rule.subject != str(newer):
+def _apply_version_switch(ctx: Context, vote: Vote, rule: Rule) -> Rule:
+    """Returns the rule to store, which changes if the form has chosen a newer version to endorse.
+
+    The same checks and changes then apply as for the button that switches to that version.
+    """
+    newer_version = find_newer_version(ctx.tx, vote)
+    if newer_version is None or rule.subject != str(newer_version):
         return rule
     if obstacle := find_switch_obstacle(ctx.tx, ctx.actor, vote):
         raise obstacle
-    switch_item_title(ctx.tx, vote, newer, ctx.localizers)
-    return switch_rule(ctx.tx, replace(rule, subject=vote.rule.subject), newer, ctx.localizers)
+    switch_item_title(ctx.tx, vote, newer_version, ctx.localizers)
+    return switch_rule(ctx.tx, replace(rule, subject=vote.rule.subject), newer_version, ctx.localizers)
 
 
-def _ask_to_accept_again(ctx: Context, vote: Vote) -> None:
-    """Plenary opens only a text that the secretariat has accepted."""
+def _reset_agenda_acceptance(ctx: Context, vote: Vote) -> None:
+    """Sets an edited draft's agenda item back to “proposed”, unless the sender may open plenary votes.
+
+    This applies only if Plenary would open the draft automatically, because it must open only a text that the
+    secretariat has accepted.
+    """
     if ctx.is_allowed(Action.OPEN_PLENARY_VOTE) or not is_step_automatic(ctx.tx, Routine.OPEN, vote.id):
         return
     item = expect(find_vote_item(list(ctx.tx.agenda.of_meeting(expect(vote.meeting_id))), vote))
@@ -244,16 +269,25 @@ def _refuse_rerun(ctx: Context, vote: Vote) -> None:
 
 
 def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
-    """The values of the changed draft. Only a form can empty one."""
+    """Returns the request's values, with the draft's stored ones for the rest.
+
+    Only a form can clear a value.
+    """
     zone = ctx.member.zone
-    kept = new_votes.list_draft_values(ctx.tx, vote, zone)
-    if fields := ctx.request.args.fields:  # an older form has no input for the secrecy
-        kept = {name: "" if name in fields else kept[name] for name in ("profile", "secret", TWO_THIRDS.name)}
+    stored_values = new_votes.build_draft_values(ctx.tx, vote, zone)
+    # A form replaces all values, except these three if it lacks their inputs. An older form has no input for
+    # secrecy.
+    if fields := ctx.request.args.fields:
+        stored_values = {
+            name: "" if name in fields else stored_values[name]
+            for name in ("profile", "secret", TWO_THIRDS_PARAM.name)
+        }
     if ctx.text("profile"):
-        kept["secret"] = ""
-    values = {**kept, **{name: ctx.text(name) for name in ctx.values}}
+        stored_values["secret"] = ""
+    values = {**stored_values, **{name: ctx.text(name) for name in ctx.values}}
     if "closes" in ctx.values:
         values["closes"] = read_new_time(ctx, "closes", vote.closes_at, zone)
+    # A shift such as “by 2 days” counts from the draft's current deadline.
     if is_shift(values.get("closes", "")):
         values["closes"] = format_local_time(
             parse_new_time(values["closes"], vote.closes_at, ctx.now, zone), zone
@@ -261,32 +295,34 @@ def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
     return values
 
 
-def _require_place_on_agenda(ctx: Context) -> None:
+def _require_fit_for_agenda(ctx: Context) -> None:
     vote = _lock_draft(ctx)
-    if not (may_hand_in(ctx, vote) or was_on_agenda(ctx.tx, vote)):
+    if not (may_add_to_agenda(ctx, vote) or was_on_agenda(ctx.tx, vote)):
         raise Refusal(
             "Draft {number} cannot be added to an agenda. "
             "Either it is not linked to a meeting, or the agenda is closed.",
             number=vote.id,
         ).offer("View draft", "drafts", str(vote.id))
-    is_second = vote.rule.subject and is_handed_in(ctx.tx, EndorsementSubject.parse(vote.rule.subject))
-    if is_second and not was_on_agenda(ctx.tx, vote):
+    is_version_on_agenda = vote.rule.subject and has_draft_on_agenda(
+        ctx.tx, EndorsementSubject.parse(vote.rule.subject)
+    )
+    if is_version_on_agenda and not was_on_agenda(ctx.tx, vote):
         raise Refusal("A vote on this version is already on the agenda.").offer("Agenda", "agenda")
 
 
 @router.command(
     "hand in",
-    *CHANGING,
+    *DRAFT_EDITING_ACTIONS,
     summary="Add a draft vote to a meeting’s agenda",
     example="hand in 12",
-    params=(motions.DRAFT,),
+    params=(motions.DRAFT_PARAM,),
     title="Add a vote to the agenda",
     submit="Add vote to agenda",
-    requires=_require_place_on_agenda,
+    requires=_require_fit_for_agenda,
 )
 def hand_in(ctx: Context) -> Reply:
-    """Shows a draft to everybody on the agenda. Until then only its mover sees it."""
-    vote = find_vote(ctx)
+    """Puts a draft on the agenda, where everybody can see it. Until then only its mover sees it."""
+    vote = require_vote(ctx)
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     replan_routine_steps(ctx.tx)
     if needs_version_choice(ctx.tx, vote):
@@ -294,15 +330,15 @@ def hand_in(ctx: Context) -> Reply:
     meeting_id = expect(vote.meeting_id)
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
     if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
-        return ctx.show(name_draft(ctx.tx, vote, ctx.l10n), questions.quote_question(vote, ctx.l10n))
+        return ctx.show(format_draft_title(ctx.tx, vote, ctx.l10n), questions.quote_question(vote, ctx.l10n))
     return _confirm_handing_in(ctx, vote, read_meeting(ctx.tx, meeting_id))
 
 
 def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
-    """The draft, below a first line that says where it is now."""
+    """Returns the draft's preview, below a line that says whether it is on the agenda or only proposed."""
     reply = preview_draft(ctx, vote, read_profile(ctx.tx, vote))
     item = find_vote_item(list_agenda_items(ctx.tx, meeting), vote)
-    news = (
+    headline = (
         ctx.l10n.words("The vote has been proposed for the agenda of {meeting}.", meeting=meeting)
         if item and item.is_pending
         else ctx.l10n.words("The vote is on the agenda of {meeting}.", meeting=meeting)
@@ -310,49 +346,52 @@ def _confirm_handing_in(ctx: Context, vote: Vote, meeting: Meeting) -> Reply:
     card = reply.view
     if isinstance(card, Form):
         return reply
-    return replace(reply, view=replace(card, body=(ctx.l10n.paragraph(Strong(news)), *card.body)))
+    return replace(reply, view=replace(card, body=(ctx.l10n.paragraph(Strong(headline)), *card.body)))
 
 
 def _lock_draft(ctx: Context) -> Vote:
-    """The named draft, locked, if the member may change it."""
+    """Locks and returns the draft that the request names. Refuses if the sender may not change it."""
     vote = lock_vote(ctx.tx, _find_draft(ctx).id)
-    _refuse_begun(ctx, vote)
+    _require_editable_draft(ctx, vote)
     return vote
 
 
 @router.command(
     "discard",
-    *CHANGING,
+    *DRAFT_EDITING_ACTIONS,
     summary="Discard a draft vote",
     example="discard 12",
-    params=(motions.DRAFT,),
+    params=(motions.DRAFT_PARAM,),
     title="Discard a draft",
     submit="Discard draft",
     requires=_lock_draft,
 )
 def discard(ctx: Context) -> Reply:
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     ctx.confirm(
         ctx.l10n.words("Discard draft {number}?", number=vote.id),
         questions.quote_question(vote, ctx.l10n),
-        *backgrounds.warn_of_lost_files(ctx.tx, vote, ctx.l10n),
+        *backgrounds.render_lost_files_warning(ctx.tx, vote, ctx.l10n),
         yes=ctx.l10n.words("Discard draft"),
         erases=True,
     )
     void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, "")
     return ctx.show(
         ctx.l10n.words("Draft discarded"),
-        ctx.l10n.paragraph(*questions.say_question(vote.rule, ctx.l10n)),
+        ctx.l10n.paragraph(*questions.describe_question(vote.rule, ctx.l10n)),
         ctx.button("Reuse draft", "reuse", str(vote.id), form=True),
         ctx.button("My drafts", "drafts"),
     )
 
 
 def _build_form_from_template(ctx: Context) -> Form:
-    """Refuses if the sender cannot start a vote like the named one."""
-    vote = find_vote(ctx)
+    """Builds the form for a new vote, filled in from the vote that the request names.
+
+    Refuses if the sender cannot start such a vote.
+    """
+    vote = require_vote(ctx)
     authorise_vote(ctx, DRAFT_ACTION_BY_BODY, vote)
-    fields = new_votes.list_repeated_values(ctx.tx, vote, ctx.l10n)
+    fields = new_votes.build_repeat_values(ctx.tx, vote, ctx.l10n)
     build = new_votes.build_poll_form if vote.rule.straw else new_votes.build_start_form
     form = build(ctx.tx, ctx.actor, fields, ctx.l10n)
     if form is None or not new_votes.can_be_repeated(ctx.tx, vote):
@@ -370,7 +409,7 @@ def _build_form_from_template(ctx: Context) -> Form:
     effect=Effect.READS,
     summary="Start a new vote based on an earlier one",
     example="reuse 12",
-    params=(choose_vote(*COUNTED_STATES, rights=DRAFT_ACTION_BY_BODY, key=False),),
+    params=(build_vote_param(*COUNTED_STATES, rights=DRAFT_ACTION_BY_BODY, key=False),),
     title="Start a similar vote",
     submit="Continue",
     requires=_build_form_from_template,
@@ -380,14 +419,16 @@ def reuse(ctx: Context) -> Reply:
 
 
 def _find_draft(ctx: Context) -> Vote:
-    vote = find_vote(ctx)
+    """Returns the draft that the request names. Refuses if the sender may not change it."""
+    vote = require_vote(ctx)
     authorise_vote(ctx, DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY, vote)
-    find_visible_vote(ctx)  # refuses a private draft, also to those who may open it
-    _refuse_begun(ctx, vote)
+    require_visible_vote(ctx)  # refuses a private draft, also to those who may open it
+    _require_editable_draft(ctx, vote)
     return vote
 
 
-def _refuse_begun(ctx: Context, vote: Vote) -> None:
+def _require_editable_draft(ctx: Context, vote: Vote) -> None:
+    """Refuses a vote that is not a draft, or that is part of an election."""
     if vote.state is not VoteState.DRAFT:
         raise Refusal("Vote {number} is no longer a draft.", number=vote.id).offer(
             "Details", "vote", str(vote.id)

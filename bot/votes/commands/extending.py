@@ -1,4 +1,4 @@
-"""The command that gives an open vote more time."""
+"""The command that extends the deadline of an open vote."""
 
 from __future__ import annotations
 
@@ -18,22 +18,23 @@ from bot.facts import votes as facts
 from bot.ports.timers import TimerKind
 from bot.requests import Reply
 from bot.votes.cards.notices import VoteExtended
-from bot.votes.choosers import choose_vote
-from bot.votes.commands.closing import REASON
-from bot.votes.lookup import authorise_vote, find_vote, lock_as_opener, offer_vote
+from bot.votes.commands.closing import REASON_PARAM
+from bot.votes.lookup import add_vote_button, authorise_vote, lock_vote_as_opener, require_vote
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
 
-def _read_close(ctx: Context) -> StoredValues:
-    vote = find_vote(ctx)
+def _read_saved_deadline(ctx: Context) -> StoredValues:
+    """Returns the current deadline as the form's initial value."""
+    vote = require_vote(ctx)
     authorise_vote(ctx, OPEN_ACTION_BY_BODY, vote)
     _refuse_stopped(ctx, vote)
     return StoredValues({"until": format_local_time(vote.closes_at, ctx.member.zone)})
 
 
 def _require_running(ctx: Context) -> None:
-    _refuse_stopped(ctx, lock_as_opener(ctx))
+    _refuse_stopped(ctx, lock_vote_as_opener(ctx))
 
 
 @router.command(
@@ -42,31 +43,33 @@ def _require_running(ctx: Context) -> None:
     summary="Extend the deadline of an open vote",
     example="extend 12 by 2 days because Two delegates are travelling.",
     params=(
-        choose_vote(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),
+        build_vote_param(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),
         Param(
             "until",
             Takes.MOMENT,
             "Extra time or new deadline",
             is_new_time=True,
         ),
-        Param("reason", Takes.TEXT, "Reason", keyword="because", hint=REASON.hint),
+        Param("reason", Takes.TEXT, "Reason", keyword="because", hint=REASON_PARAM.hint),
     ),
     title="Extend a vote",
     submit="Extend vote",
-    stored=_read_close,
+    stored=_read_saved_deadline,
     requires=_require_running,
 )
 def extend(ctx: Context) -> Reply:
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     zone = ctx.member.zone
     closes_at = parse_postponement(
         read_new_time(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone
     )
-    _refuse_close(ctx, vote, closes_at)
-    readers = facts.list_asked_member_ids(ctx.tx, vote) - {ctx.member.id}
-    _postpone_close(ctx, vote, closes_at, reason, readers)
-    ask = ctx.confirm if readers else ctx.propose
+    _check_new_deadline(ctx, vote, closes_at)
+    recipient_ids = facts.list_asked_member_ids(ctx.tx, vote) - {ctx.member.id}
+    _postpone_deadline(ctx, vote, closes_at, reason, recipient_ids)
+    # `confirm` always asks, and rolls the change back until the sender agrees. If nobody else is notified,
+    # `propose` is enough: it asks only if the command was guessed.
+    ask = ctx.confirm if recipient_ids else ctx.propose
     ask(
         ctx.l10n.words("Extend vote {number}?", number=vote.id),
         ctx.l10n.text(
@@ -91,11 +94,12 @@ def extend(ctx: Context) -> Reply:
 
 
 def _refuse_stopped(ctx: Context, vote: Vote) -> None:
+    """Refuses a vote that is not open, and a consensus call whose countdown an objection has paused."""
     if not facts.is_open(ctx.tx, vote):
         refusal = Refusal(
             "Vote {number} is not open.", number=vote.id, remedy="Only open votes can be extended."
         )
-        raise offer_vote(ctx, refusal, vote)
+        raise add_vote_button(ctx, refusal, vote)
     if facts.read_consensus_call(ctx.tx, vote).objections:
         raise Refusal(
             "The countdown for consensus call {number} is paused because of an objection.",
@@ -105,7 +109,7 @@ def _refuse_stopped(ctx: Context, vote: Vote) -> None:
 
 
 @blame_parameter("until")
-def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
+def _check_new_deadline(ctx: Context, vote: Vote, closes_at: datetime) -> None:
     if closes_at <= vote.closes_at:
         raise Refusal(
             "The new deadline must be later than the current one. Vote {number} currently closes {at}.",
@@ -113,24 +117,27 @@ def _refuse_close(ctx: Context, vote: Vote, closes_at: datetime) -> None:
             at=vote.closes_at,
             remedy="Choose a later time.",
         )
-    last = vote.rule.last_day
-    if last and find_end_of_day(last, ctx.tx.community.zone) <= closes_at:
+    endorsement_last_day = vote.rule.last_day
+    if endorsement_last_day and find_end_of_day(endorsement_last_day, ctx.tx.community.zone) <= closes_at:
         raise Refusal(
             "The endorsement would expire on {day}, before the vote closes.",
-            day=last,
+            day=endorsement_last_day,
             remedy="Choose an earlier time.",
         )
 
 
-def _postpone_close(ctx: Context, vote: Vote, closes_at: datetime, reason: str, readers: set[int]) -> None:
+def _postpone_deadline(
+    ctx: Context, vote: Vote, closes_at: datetime, reason: str, recipient_ids: set[int]
+) -> None:
+    """Moves the deadline and its timer, records the extension, and notifies the recipients."""
     tx = ctx.tx
-    by = ctx.member.id
+    member_id = ctx.member.id
     key = Key.VOTE.of(vote.id)
     tx.votes.set_deadline(vote.id, closes_at)
     tx.timers.set(join_key(key, "close"), TimerKind.VOTE_CLOSE, vote.id, closes_at)
-    tx.vote_history.add_step(vote.id, StepKind.EXTENDED, by, reason=reason)
-    details = {"closes": closes_at.isoformat(), "reason": tx.log.store_quote(reason, by)}
-    tx.log.append("vote-extended", key, details, by)
-    occurrence = join_key(VoteExtended.name, vote.id, closes_at)
-    number = len(facts.list_extensions(tx, vote))
-    VoteExtended(vote.id, number).send(tx, readers, key=occurrence, deadline=closes_at)
+    tx.vote_history.add_step(vote.id, StepKind.EXTENDED, member_id, reason=reason)
+    details = {"closes": closes_at.isoformat(), "reason": tx.log.store_quote(reason, member_id)}
+    tx.log.append("vote-extended", key, details, member_id)
+    notification_key = join_key(VoteExtended.name, vote.id, closes_at)
+    extension_number = len(facts.list_extensions(tx, vote))
+    VoteExtended(vote.id, extension_number).send(tx, recipient_ids, key=notification_key, deadline=closes_at)

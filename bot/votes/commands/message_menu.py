@@ -1,4 +1,4 @@
-"""Commands in the menu of a message: put the message to a vote, or show a vote in a chat."""
+"""Commands in a chat message's menu: turn the message into a poll or vote, or share a vote in a chat."""
 
 from __future__ import annotations
 
@@ -19,21 +19,27 @@ from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote
 from bot.requests import Reply
 from bot.views import Button
 from bot.votes.cards import channel_message
-from bot.votes.cards.draft_forms import build_message_form
-from bot.votes.commands.motions import OPTIONS, QUESTION, check_question, draft_motion, list_votable_groups
-from bot.votes.commands.quick_polls import ask_people, build_alone_refusal, name_yes_no
-from bot.votes.lookup import may_see
+from bot.votes.cards.draft_forms import build_put_to_vote_form
+from bot.votes.commands.motions import (
+    OPTIONS_PARAM,
+    QUESTION_PARAM,
+    check_question,
+    draft_motion,
+    list_votable_groups,
+)
+from bot.votes.commands.quick_polls import build_no_audience_refusal, list_yes_no_options, start_poll
+from bot.votes.lookup import may_see_vote
 from bot.votes.options import read_option_names
 
 router = Router()
 
-HERE = "here"
-"""The value of “Asked as” for a quick poll in this conversation. Otherwise it is a group."""
-LONGEST_LINK = 300
-MOST_FOUND = 8
-LOOKED_THROUGH = 200
-"""Number of results to search, the latest first."""
-_UNNAMED = re.compile(r"<@[^<>]*>")
+ASK_IN_CONVERSATION = "here"
+"""The value of the parameter `asked` for a poll in this conversation. Any other value is a group's slug."""
+MAX_LINK_LENGTH = 300
+MAX_SEARCH_RESULTS = 8
+MAX_CLOSED_VOTES_SEARCHED = 200
+"""How many of the latest closed votes a search covers."""
+_UNRESOLVED_MENTION = re.compile(r"<@[^<>]*>")
 
 
 @router.command(
@@ -43,8 +49,8 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
     summary="Turn a message into a poll or a vote",
     example="putvote Should we share the warehouse?",
     params=(
-        replace(QUESTION, optional=True),
-        OPTIONS,
+        replace(QUESTION_PARAM, optional=True),
+        OPTIONS_PARAM,
         Param("asked", Takes.WORD, "Type of vote", optional=True, keyword="as"),
         Param("link", Takes.WORD, "Link", optional=True, keyword="link"),
     ),
@@ -55,40 +61,52 @@ _UNNAMED = re.compile(r"<@[^<>]*>")
     never_asks=True,
 )
 def put_vote(ctx: Context) -> Reply:
-    """Shows the form for a message. The filled-in form asks the people here, or drafts a vote of a group."""
+    """Shows a form with the message as its question.
+
+    Once it is submitted, this starts a poll in the conversation, or drafts a formal vote for a group.
+    """
     ctx.authorise(Action.BASICS)
-    question, link, whom = _read_message(ctx), ctx.text("link").strip(), ctx.text("asked")
-    if len(link) > LONGEST_LINK:
+    question, link, audience = _read_message(ctx), ctx.text("link").strip(), ctx.text("asked")
+    if len(link) > MAX_LINK_LENGTH:
         link = ""
-    if not question or not whom:
-        return Reply(build_message_form(question, link, _list_ways(ctx), ctx.l10n))
-    names, usual = read_option_names(ctx), name_yes_no(ctx)
-    options = "" if names == usual else ctx.text("options")  # a formal vote on yes or no has rules of its own
-    linked = ctx.with_values(question=f"{question} {link}".strip(), options=options)
-    if whom == HERE:
-        return ask_people(linked, check_question(linked), names or usual)
-    group = ctx.tx.groups.find_by_slug(whom)
+    if not question or not audience:
+        return Reply(build_put_to_vote_form(question, link, _list_audiences(ctx), ctx.l10n))
+    option_names, yes_no = read_option_names(ctx), list_yes_no_options(ctx)
+    options = (
+        "" if option_names == yes_no else ctx.text("options")
+    )  # a formal vote on yes or no has rules of its own
+    linked_ctx = ctx.with_values(question=f"{question} {link}".strip(), options=options)
+    if audience == ASK_IN_CONVERSATION:
+        return start_poll(linked_ctx, check_question(linked_ctx), option_names or yes_no)
+    group = ctx.tx.groups.find_by_slug(audience)
     if group is None:
-        raise Refusal("No group called “{words}” was found.", words=whom)
-    return draft_motion(linked, group)
+        raise Refusal("No group called “{words}” was found.", words=audience)
+    return draft_motion(linked_ctx, group)
 
 
 def _read_message(ctx: Context) -> str:
-    """The message on one line, with names instead of mentions."""
-    named = spell_out_markup(replace_mentions(ctx, ctx.raw_values.get("question", "")))
-    return " ".join(_UNNAMED.sub("…", named).split())
+    """Returns the message's text on one line, with names instead of mentions."""
+    text = spell_out_markup(replace_mentions(ctx, ctx.raw_values.get("question", "")))
+    return " ".join(_UNRESOLVED_MENTION.sub("…", text).split())
 
 
-def _list_ways(ctx: Context) -> list[tuple[str, str]]:
-    """Whom the reader may ask: the people here, and groups. Nobody else reads a private conversation."""
-    ways = [] if ctx.request.conversation.personal else [(HERE, ctx.l10n.words("Poll in this conversation"))]
-    ways += [
+def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
+    """Returns whom the sender can ask, as (value, label) pairs: this conversation, and groups.
+
+    A private conversation is left out, because nobody else reads it. Refuses if the list is empty.
+    """
+    audiences = (
+        []
+        if ctx.request.conversation.personal
+        else [(ASK_IN_CONVERSATION, ctx.l10n.words("Poll in this conversation"))]
+    )
+    audiences += [
         (slug, ctx.l10n.words("Formal vote in {group}", group=name))
         for slug, name in list_votable_groups(ctx)
     ]
-    if not ways:
-        raise build_alone_refusal()
-    return ways
+    if not audiences:
+        raise build_no_audience_refusal()
+    return audiences
 
 
 @router.command(
@@ -103,22 +121,29 @@ def _list_ways(ctx: Context) -> list[tuple[str, str]]:
     submit="Search",
 )
 def search_votes(ctx: Context) -> Reply:
-    """Votes by their number or the words of their question: open ones first, then the latest results."""
-    wanted = split_normalised(ctx.text("text"))
+    """Finds votes by their number or by words of their question: open ones first, then the latest results."""
+    search_words = split_normalised(ctx.text("text"))
     votes = [
         *ctx.tx.votes.list_in_state(states=LIVE_STATES),
-        *ctx.tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_THROUGH, latest=True),
+        *ctx.tx.votes.list_in_state(states=COUNTED_STATES, limit=MAX_CLOSED_VOTES_SEARCHED, latest=True),
     ]
-    matching = [vote.id for vote in votes if _matches(vote, wanted) and may_see(ctx.tx, ctx.actor, vote)]
-    matches = [vote for number in matching[:MOST_FOUND] if (vote := ctx.tx.votes.get(number))]
+    matching_ids = [
+        vote.id
+        for vote in votes
+        if _matches_search(vote, search_words) and may_see_vote(ctx.tx, ctx.actor, vote)
+    ]
+    matches = [vote for number in matching_ids[:MAX_SEARCH_RESULTS] if (vote := ctx.tx.votes.get(number))]
     if not matches:
         return ctx.done("No matching vote was found.")
-    cards = tuple(channel_message.render_notice(ctx.tx, vote, ctx.l10n, ctx.url) for vote in matches)
+    cards = tuple(channel_message.render_channel_message(ctx.tx, vote, ctx.l10n, ctx.url) for vote in matches)
     buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(matches, cards, strict=True))
     return replace(ctx.done("Votes", *buttons), found=cards)
 
 
-def _matches(vote: Vote, wanted: Collection[str]) -> bool:
-    """Whether each word is the number of the vote or begins a word of its question."""
-    asked = {word for _, text in vote.rule.question for word in split_normalised(text)}
-    return all(word == str(vote.id) or any(other.startswith(word) for other in asked) for word in wanted)
+def _matches_search(vote: Vote, search_words: Collection[str]) -> bool:
+    """Whether each search word is the vote's number, or the beginning of a word in its question."""
+    question_words = {word for _, text in vote.rule.question for word in split_normalised(text)}
+    return all(
+        word == str(vote.id) or any(other.startswith(word) for other in question_words)
+        for word in search_words
+    )

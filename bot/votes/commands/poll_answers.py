@@ -1,4 +1,9 @@
-"""Commands for the buttons of a quick poll: answer, see the answers, or ask again."""
+"""Commands for the buttons of a poll: answer, withdraw an answer, see the answers, or repeat the poll.
+
+In a channel, everybody sees the same card of a poll. Anything that concerns only the voter, such as a
+refusal, therefore goes into a private note. The other poll commands use the functions here to find a poll and
+to check who may see or edit it.
+"""
 
 from __future__ import annotations
 
@@ -15,45 +20,51 @@ from bot.domain.votes.quick_polls import MAX_POLL_DURATION, QuickPoll, change_an
 from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.views import Card
-from bot.votes.cards.poll_options import render_note
-from bot.votes.cards.quick_polls import offer_reminder, render_answers, render_poll, render_private
-from bot.votes.commands.quick_polls import check_may_ask, find_conversation, list_just_asked
+from bot.votes.cards.poll_options import render_answer_note
+from bot.votes.cards.quick_polls import build_remind_buttons, render_answers, render_poll, render_private_poll
+from bot.votes.commands.quick_polls import check_may_poll_group, get_conversation_id, list_just_started_polls
 from bot.votes.poll_posting import post_poll
 
 router = Router()
 
-POLL = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
-OPTION = Param("option", Takes.NUMBER, "Option")
-WORDING = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
-MOST_OFFERED = 20
+POLL_PARAM = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
+OPTION_PARAM = Param("option", Takes.NUMBER, "Option")
+WORDING_PARAM = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
+"""The poll's `rewordings` count when the button was rendered, which reveals an outdated button."""
+MAX_POLLS_OFFERED = 20
 
 
-def _find_surroundings(ctx: Context) -> tuple[int, int, list[int]]:
-    """The ids of the reader, of this conversation and of their groups. A secretary sees all groups."""
-    here = ctx.tx.conversations.get(ctx.request.conversation)
+def _read_poll_scope(ctx: Context) -> tuple[int, int, list[int]]:
+    """Returns the ids by which the sender's polls are found: member, conversation and groups.
+
+    The conversation's id is 0 if it is not stored. A secretary gets all groups.
+    """
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
     groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
     if ctx.is_allowed(Action.ADMINISTER):
         groups = [*ctx.tx.groups.all()]
-    return ctx.member.id, here.id if here else 0, [group.id for group in groups]
+    return ctx.member.id, conversation.id if conversation else 0, [group.id for group in groups]
 
 
 def list_latest_polls(ctx: Context) -> Sequence[QuickPoll]:
-    return ctx.tx.quick_polls.list_latest(*_find_surroundings(ctx), MOST_OFFERED)
+    return ctx.tx.quick_polls.list_latest(*_read_poll_scope(ctx), MAX_POLLS_OFFERED)
 
 
 def list_open_polls(ctx: Context) -> Sequence[QuickPoll]:
-    return ctx.tx.quick_polls.list_open(*_find_surroundings(ctx))
+    return ctx.tx.quick_polls.list_open(*_read_poll_scope(ctx))
 
 
-def describe_poll(poll: QuickPoll) -> tuple[str, str]:
+def build_poll_menu_entry(poll: QuickPoll) -> tuple[str, str]:
+    """Returns the value and the label with which a menu offers the poll."""
     return str(poll.id), f"{poll.id}: {poll.question}"
 
 
 def _list_visible(ctx: Context) -> list[tuple[str, str]]:
-    return [describe_poll(poll) for poll in list_latest_polls(ctx)]
+    return [build_poll_menu_entry(poll) for poll in list_latest_polls(ctx)]
 
 
 def find_poll(ctx: Context) -> QuickPoll:
+    """Returns the poll that the request names. Refuses one that is unknown, hidden or deleted."""
     poll = ctx.tx.quick_polls.get(ctx.number("poll"))
     if poll is None or not may_see_poll(ctx, poll):
         raise Refusal(
@@ -66,19 +77,24 @@ def find_poll(ctx: Context) -> QuickPoll:
 
 
 def may_see_poll(ctx: Context, poll: QuickPoll) -> bool:
-    """Whether the reader may see a poll. A press proves it, but a typed number may be a guess."""
+    """Whether the sender may see a poll.
+
+    A button press in a shared conversation proves that they can, but a typed number may be a guess.
+    """
     if ctx.request.args.pressed and not ctx.request.conversation.personal:
         return True
     if poll.group_id is not None and ctx.request.conversation.personal and not ctx.is_allowed(Action.SEE):
         return False
     if poll.group_id is not None and ctx.is_allowed(Action.ADMINISTER):
         return True
-    here = ctx.tx.conversations.get(ctx.request.conversation)
-    if (here is not None and poll.conversation_id == here.id) or is_in_poll(ctx.tx, poll, ctx.member):
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
+    if (conversation is not None and poll.conversation_id == conversation.id) or is_in_poll(
+        ctx.tx, poll, ctx.member
+    ):
         return True
-    if here is None or ctx.request.conversation.personal:
+    if conversation is None or ctx.request.conversation.personal:
         return False
-    return here.id in ctx.tx.slots.conversations_showing(Key.POLL.of(poll.id))
+    return conversation.id in ctx.tx.slots.conversations_showing(Key.POLL.of(poll.id))
 
 
 def find_open_poll(ctx: Context) -> QuickPoll:
@@ -88,13 +104,14 @@ def find_open_poll(ctx: Context) -> QuickPoll:
 
 
 def find_editable_poll(ctx: Context) -> QuickPoll:
+    """Locks and returns the poll that the request names. Refuses unless it is open and the sender's own."""
     ctx.authorise(Action.BASICS)
     ctx.tx.quick_polls.lock(ctx.number("poll"))
     poll = find_open_poll(ctx)
     if poll.asker_id != ctx.member.id:
         raise Refusal("Only {person} can edit this poll.", person=ctx.tx.people.member(poll.asker_id).name)
     if poll.group_id is not None:
-        check_may_ask(ctx, ctx.tx.groups.get(poll.group_id))
+        check_may_poll_group(ctx, ctx.tx.groups.get(poll.group_id))
     return poll
 
 
@@ -104,17 +121,23 @@ def _refuse_closed(ctx: Context, poll: QuickPoll) -> None:
 
 
 def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
-    """The current poll, in place of the message whose button was pressed. Typing gets a private answer."""
+    """Returns the current poll, in place of the message whose button was pressed.
+
+    A typed command gets a private reply instead.
+    """
     request = ctx.request
     if ctx.in_chat and request.conversation.personal:
-        quotes = Key.POLL.of(poll.id)
-        return Reply(render_private(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True, quotes=quotes)
+        poll_key = Key.POLL.of(poll.id)
+        return Reply(
+            render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True, quotes=poll_key
+        )
     if request.conversation.personal or request.message or not request.args.pressed:
         return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True)
     return Reply(_render_shared(ctx, poll), public=True, replaces=True)
 
 
 def _render_shared(ctx: Context, poll: QuickPoll) -> Card:
+    """Renders the card that everybody in the conversation sees, in the conversation's first language."""
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
     return render_poll(ctx.tx, poll, ctx.localizers(languages[0]) if languages else ctx.l10n)
@@ -125,40 +148,54 @@ def _is_pressed_in_chat(ctx: Context) -> bool:
 
 
 def _confirm_answer(ctx: Context, poll: QuickPoll) -> Reply:
-    """The poll after an answer. A shared card cannot show the voter's choice, so a note does."""
+    """Returns the reply to an answer: the updated poll, or a note if a shared card cannot show the choice."""
     is_shared = _is_pressed_in_chat(ctx) and not ctx.request.conversation.personal
     if is_shared and poll.confirms_answers:
-        return _write_note(ctx, poll)
+        return _build_private_note(ctx, poll)
     return show_poll_again(ctx, poll)
 
 
-def _write_note(ctx: Context, poll: QuickPoll, refusal: Refusal | None = None) -> Reply:
-    """A private note next to the pressed poll: why the press did not count, and what the voter has chosen."""
+def _build_private_note(ctx: Context, poll: QuickPoll, refusal: Refusal | None = None) -> Reply:
+    """Returns a private note next to the pressed poll, with the voter's current choice.
+
+    If there is a `refusal`, the note also says why the press did not count.
+    """
     is_private = ctx.request.conversation.personal
     shows_choice = poll.is_open(ctx.now) and not is_private
-    numbers = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id) if shows_choice else ()
-    note = Reply(render_note(poll, numbers, refusal, ctx.member, ctx.l10n), refused=refusal is not None)
-    if ctx.request.from_step:  # an earlier note, which this one replaces
+    chosen_numbers = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id) if shows_choice else ()
+    note = Reply(
+        render_answer_note(poll, chosen_numbers, refusal, ctx.member, ctx.l10n), refused=refusal is not None
+    )
+    if ctx.request.from_step:  # the press came from an earlier note, which this one replaces
         return note
-    card = render_private(ctx.tx, poll, ctx.l10n, ctx.member.id) if is_private else _render_shared(ctx, poll)
+    card = (
+        render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
+        if is_private
+        else _render_shared(ctx, poll)
+    )
     return replace(note, pressed_card=card)
 
 
 def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], tuple[int, ...]]) -> Reply:
-    """Changes the sender's answer. If a press is refused, the poll stays, because Teams would cover it."""
+    """Changes the sender's answer. `change` turns the old option numbers into the new ones.
+
+    A refused press in a chat gets a note instead of raising, because Teams would cover the poll with the
+    refusal.
+    """
+    # This lock keeps the options unchanged, but does not block other people's answers.
     ctx.tx.quick_polls.lock_shared(ctx.number("poll"))
     poll = find_poll(ctx)
-    before = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
+    old_answer = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     try:
         _refuse_closed(ctx, poll)
         _refuse_old_wording(ctx, poll)
-        after = change(poll, before)
+        new_answer = change(poll, old_answer)
     except Refusal as refusal:
         if not _is_pressed_in_chat(ctx):
             raise
-        return _write_note(ctx, poll, refusal)
-    if after != before:
-        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, after)
+        return _build_private_note(ctx, poll, refusal)
+    if new_answer != old_answer:
+        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, new_answer)
     return _confirm_answer(ctx, poll)
 
 
@@ -167,7 +204,7 @@ def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], t
     Action.BASICS,
     summary="Answer a poll",
     example="answer 3 1",
-    params=(POLL, OPTION, WORDING),
+    params=(POLL_PARAM, OPTION_PARAM, WORDING_PARAM),
     title="Poll",
     effect=Effect.CASTS,
     hidden=True,
@@ -179,10 +216,15 @@ def answer(ctx: Context) -> Reply:
 
 
 def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
-    """A page or a slow phone can still show the options from before an edit."""
-    if not ctx.request.args.pressed and WORDING.name in ctx.values:
-        raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text(WORDING.name))
-    if ctx.request.args.pressed and OPTION.name in ctx.values and ctx.number(WORDING.name) != poll.rewordings:
+    """Refuses a press on an outdated button. A page or a slow phone can still show a poll before its edit."""
+    # Only buttons carry the wording's number. In typed text it is a stray word.
+    if not ctx.request.args.pressed and WORDING_PARAM.name in ctx.values:
+        raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text(WORDING_PARAM.name))
+    if (
+        ctx.request.args.pressed
+        and OPTION_PARAM.name in ctx.values
+        and ctx.number(WORDING_PARAM.name) != poll.rewordings
+    ):
         raise Refusal("This poll has been edited.", remedy="Read the poll again before you answer.").offer(
             "View poll", "answers", str(poll.id), "own"
         )
@@ -193,7 +235,7 @@ def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
     Action.BASICS,
     summary="Withdraw your answer to a poll",
     example="unanswer 3",
-    params=(POLL, replace(OPTION, optional=True, key=True), WORDING),
+    params=(POLL_PARAM, replace(OPTION_PARAM, optional=True, key=True), WORDING_PARAM),
     title="Poll",
     effect=Effect.REPEATS,
     hidden=True,
@@ -203,13 +245,13 @@ def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
 )
 def unanswer(ctx: Context) -> Reply:
     """Removes one option from the sender's answer, or the whole answer."""
-    if OPTION.name not in ctx.values:
+    if OPTION_PARAM.name not in ctx.values:
         return _store_answer(ctx, lambda _poll, _before: ())
     return _store_answer(ctx, lambda _poll, before: tuple(n for n in before if n != ctx.number("option")))
 
 
 def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
-    """After *Show my answer*, it also says that there is none."""
+    """Renders the poll with the sender's answer. After *Show my answer*, it also says if there is none."""
     card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
     asks_for_answer = poll.anonymous and poll.is_open(ctx.now) and not ctx.request.unasked
     if asks_for_answer and not ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id):
@@ -223,7 +265,7 @@ def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
     summary="See who answered a poll",
     example="answers 3",
     params=(
-        replace(POLL, options=_list_visible),
+        replace(POLL_PARAM, options=_list_visible),
         Param("own", Takes.FLAG, "Show only my answer", optional=True, keyword="own", key=True),
     ),
     title="Poll",
@@ -235,8 +277,10 @@ def answers(ctx: Context) -> Reply:
     if "own" in ctx.values:
         card = _render_own_view(ctx, poll)
     else:
-        names = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
-        card = ctx.l10n.card(names.title, *names.body, *offer_reminder(ctx.tx, poll, ctx.member, ctx.l10n))
+        answers_card = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
+        card = ctx.l10n.card(
+            answers_card.title, *answers_card.body, *build_remind_buttons(ctx.tx, poll, ctx.member, ctx.l10n)
+        )
     return Reply(card, quotes=Key.POLL.of(poll.id))
 
 
@@ -245,35 +289,40 @@ def answers(ctx: Context) -> Reply:
     Action.BASICS,
     summary="Repeat a poll",
     example="repoll 3",
-    params=(POLL,),
+    params=(POLL_PARAM,),
     title="Poll",
     hidden=True,
     submit="Repeat poll",
     never_asks=True,
 )
 def repoll(ctx: Context) -> Reply:
-    before = find_poll(ctx)
-    if before.dates:
+    original = find_poll(ctx)
+    if original.dates:
         raise Refusal(
             "These dates have already been proposed in a poll.",
             remedy="Start a new poll with different dates.",
         )
-    if before.group_id is not None:
-        check_may_ask(ctx, ctx.tx.groups.get(before.group_id))
-    here = find_conversation(ctx)
-    for earlier in list_just_asked(ctx):
-        if earlier.id != before.id and earlier.conversation_id == here and earlier.is_duplicate_of(before):
+    if original.group_id is not None:
+        check_may_poll_group(ctx, ctx.tx.groups.get(original.group_id))
+    conversation_id = get_conversation_id(ctx)
+    # A second press shows the poll that the first press has created.
+    for earlier in list_just_started_polls(ctx):
+        if (
+            earlier.id != original.id
+            and earlier.conversation_id == conversation_id
+            and earlier.is_duplicate_of(original)
+        ):
             return Reply(render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
-        before.question,
-        [*before.options_by_number.values()],
-        ctx.now + min(before.closes_at - before.opened_at, MAX_POLL_DURATION),
-        conversation_id=here,
-        several=before.several,
-        most_choices=before.most_choices,
-        anonymous=before.anonymous,
-        allows_additions=before.allows_additions,
-        group_id=before.group_id,
+        original.question,
+        [*original.options_by_number.values()],
+        ctx.now + min(original.closes_at - original.opened_at, MAX_POLL_DURATION),
+        conversation_id=conversation_id,
+        several=original.several,
+        most_choices=original.most_choices,
+        anonymous=original.anonymous,
+        allows_additions=original.allows_additions,
+        group_id=original.group_id,
     )
     return post_poll(ctx, poll)

@@ -1,4 +1,9 @@
-"""The command to edit a quick poll."""
+"""The command with which the author of a poll edits it.
+
+The question and options can be reworded only until somebody else answers or adds an option. Once the poll has
+been emailed, the existing options cannot be reworded either. The author can still add options, remove those
+that other people have added (“additions”), and change the deadline.
+"""
 
 from __future__ import annotations
 
@@ -19,38 +24,44 @@ from bot.domain.votes.quick_polls import QuickPoll, check_options, remove_option
 from bot.requests import Reply
 from bot.views import Element, Form, Strong, Style
 from bot.votes.cards import quick_polls as cards
-from bot.votes.cards.poll_options import name_addition, name_options
-from bot.votes.commands.motions import CLOSES, OPTIONS, QUESTION, read_question
+from bot.votes.cards.poll_options import name_added_option, name_options
+from bot.votes.commands.motions import DEADLINE_PARAM, OPTIONS_PARAM, QUESTION_PARAM, read_question
 from bot.votes.commands.poll_additions import add_typed_options
-from bot.votes.commands.poll_answers import POLL, describe_poll, find_editable_poll, list_latest_polls
-from bot.votes.commands.poll_corrections import EDITED_EVENT, offer_correction
-from bot.votes.commands.quick_polls import ADDITIONS, read_close
-from bot.votes.date_options import write_instants
-from bot.votes.poll_notices import find_mail_times
-from bot.votes.poll_posting import plan_close
+from bot.votes.commands.poll_answers import (
+    POLL_PARAM,
+    build_poll_menu_entry,
+    find_editable_poll,
+    list_latest_polls,
+)
+from bot.votes.commands.poll_corrections import POLL_EDITED_EVENT, offer_correction
+from bot.votes.commands.quick_polls import ADDITIONS_PARAM, read_poll_deadline
+from bot.votes.date_options import convert_to_iso_times
+from bot.votes.poll_notices import read_poll_email_times
+from bot.votes.poll_posting import schedule_poll_close
 
 router = Router()
 
 
 def _list_editable(ctx: Context) -> list[tuple[str, str]]:
-    own = (poll for poll in list_latest_polls(ctx) if poll.asker_id == ctx.member.id)
-    return [describe_poll(poll) for poll in own if poll.is_open(ctx.now)]
+    own_polls = (poll for poll in list_latest_polls(ctx) if poll.asker_id == ctx.member.id)
+    return [build_poll_menu_entry(poll) for poll in own_polls if poll.is_open(ctx.now)]
 
 
 def _list_additions(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the options that other people have added, as (number, label) pairs for the form."""
     poll = find_editable_poll(ctx) if "poll" in ctx.values else None
     if poll is None:
         return []
     names = name_options(poll, ctx.l10n, ctx.member.zone)
     return [
-        (str(number), name_addition(ctx.tx, names[number], member_id, ctx.l10n))
+        (str(number), name_added_option(ctx.tx, names[number], member_id, ctx.l10n))
         for number, member_id in ctx.tx.quick_polls.list_additions(poll.id).items()
     ]
 
 
-EDITED = replace(POLL, options=_list_editable, key=True)
-ADDED = Param("added", Takes.LINES, "More options", optional=True, hint="One per line.")
-REMOVALS = Param(
+EDITABLE_POLL_PARAM = replace(POLL_PARAM, options=_list_editable, key=True)
+ADDED_OPTIONS_PARAM = Param("added", Takes.LINES, "More options", optional=True, hint="One per line.")
+REMOVALS_PARAM = Param(
     "removals",
     Takes.WORD,
     "Remove options",
@@ -59,11 +70,11 @@ REMOVALS = Param(
     options=_list_additions,
     allows_several=True,
 )
-NEW_CLOSE = replace(CLOSES, hint="")
+NEW_DEADLINE_PARAM = replace(DEADLINE_PARAM, hint="")
 
 
-def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
-    """Why the question and the options can no longer be rewritten; None if they can."""
+def _find_rewording_obstacle(ctx: Context, poll: QuickPoll) -> Refusal | None:
+    """Returns the reason why the question and the options cannot be reworded, or None if they can."""
     remedy = phrase("You can add options, or delete the poll and create a new one.")
     if ctx.tx.quick_polls.answers(poll.id).keys() - {poll.asker_id}:
         return Refusal(
@@ -76,46 +87,50 @@ def _explain_fixed_wording(ctx: Context, poll: QuickPoll) -> Refusal | None:
     return None
 
 
-def _was_mailed(ctx: Context, poll: QuickPoll) -> bool:
-    """The links in a mail name the options by their numbers, and cannot be changed."""
-    return bool(find_mail_times(ctx.tx, poll.id))
+def _was_emailed(ctx: Context, poll: QuickPoll) -> bool:
+    """Whether anybody has received the poll by email.
+
+    This fixes the options, because the links in an email refer to them by number and cannot be changed.
+    """
+    return bool(read_poll_email_times(ctx.tx, poll.id))
 
 
-def _write_options(ctx: Context, poll: QuickPoll) -> tuple[str, ...]:
-    """The options as the author would type them."""
+def _format_options(ctx: Context, poll: QuickPoll) -> tuple[str, ...]:
+    """Returns the options as the author would type them, with dates in the author's time zone."""
     dates = {number: format_local_time(at, ctx.member.zone) for number, at in poll.times_by_number.items()}
     return tuple(dates.get(number, option) for number, option in poll.options_by_number.items())
 
 
 def _read_saved(ctx: Context) -> StoredValues:
     poll = find_editable_poll(ctx)
-    options = "\n".join(_write_options(ctx, poll))
+    options = "\n".join(_format_options(ctx, poll))
     closes = format_local_time(poll.closes_at, ctx.member.zone)
-    additions = ADDITIONS.keyword if poll.allows_additions else ""
+    additions = ADDITIONS_PARAM.keyword if poll.allows_additions else ""
     return StoredValues(
         {"question": poll.question, "options": options, "closes": closes, "additions": additions}
     )
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds the form, with inputs only for the parts of the poll that can still be changed."""
     if "poll" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     poll = find_editable_poll(ctx)
-    question = replace(QUESTION, hint="")
+    question = replace(QUESTION_PARAM, hint="")
     options = cards.render_options(poll, ctx.l10n)
-    inputs = [question, replace(OPTIONS, optional=False, hint=ADDED.hint)]
+    inputs = [question, replace(OPTIONS_PARAM, optional=False, hint=ADDED_OPTIONS_PARAM.hint)]
     intro: tuple[Element, ...] = ()
-    if refusal := _explain_fixed_wording(ctx, poll):
-        why = ctx.l10n.paragraph(*ctx.l10n.phrase(refusal.phrase), style=Style.MUTED)
-        inputs = [ADDED, REMOVALS] if _list_additions(ctx) else [ADDED]
-        intro = (ctx.l10n.paragraph(Strong(poll.question)), options, why)
-    elif _was_mailed(ctx, poll):
-        inputs = [question, ADDED]
+    if refusal := _find_rewording_obstacle(ctx, poll):
+        explanation = ctx.l10n.paragraph(*ctx.l10n.phrase(refusal.phrase), style=Style.MUTED)
+        inputs = [ADDED_OPTIONS_PARAM, REMOVALS_PARAM] if _list_additions(ctx) else [ADDED_OPTIONS_PARAM]
+        intro = (ctx.l10n.paragraph(Strong(poll.question)), options, explanation)
+    elif _was_emailed(ctx, poll):
+        inputs = [question, ADDED_OPTIONS_PARAM]
         intro = (
             options,
             ctx.muted("These options have already been sent by email, so you can only add new ones."),
         )
-    params = (EDITED, *inputs, NEW_CLOSE, replace(ADDITIONS, is_rare=False))
+    params = (EDITABLE_POLL_PARAM, *inputs, NEW_DEADLINE_PARAM, replace(ADDITIONS_PARAM, is_rare=False))
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
 
@@ -124,7 +139,15 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.BASICS,
     summary="Edit one of your polls",
     example="editpoll 3 closes in 5d",
-    params=(EDITED, replace(QUESTION, optional=True), OPTIONS, ADDED, REMOVALS, NEW_CLOSE, ADDITIONS),
+    params=(
+        EDITABLE_POLL_PARAM,
+        replace(QUESTION_PARAM, optional=True),
+        OPTIONS_PARAM,
+        ADDED_OPTIONS_PARAM,
+        REMOVALS_PARAM,
+        NEW_DEADLINE_PARAM,
+        ADDITIONS_PARAM,
+    ),
     title="Edit poll",
     hidden=True,
     submit="Save poll",
@@ -134,25 +157,26 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     requires=find_editable_poll,
 )
 def edit_poll(ctx: Context) -> Reply:
-    before = find_editable_poll(ctx)
+    old_poll = find_editable_poll(ctx)
     if ctx.values.keys() == {"poll"}:
         return Reply(open_form(ctx, ctx.raw_values))
     question, options = read_question(ctx)
-    poll = replace(before, question=question or before.question)
+    poll = replace(old_poll, question=question or old_poll.question)
     poll = _replace_options(ctx, poll, options)
-    _refuse_late_rewording(ctx, before, poll)
-    if _is_reworded(before, poll) and not _was_mailed(ctx, before):
-        poll = replace(poll, rewordings=before.rewordings + 1)
+    _refuse_late_rewording(ctx, old_poll, poll)
+    # Buttons carry this count, so raising it invalidates those that show the old wording.
+    if _is_reworded(old_poll, poll) and not _was_emailed(ctx, old_poll):
+        poll = replace(poll, rewordings=old_poll.rewordings + 1)
     poll = _remove_options(ctx, poll)
     poll = _add_options(ctx, poll)
     if ctx.text("additions") or ctx.request.args.fields:  # only a form can switch it off
         poll = replace(poll, allows_additions=bool(ctx.text("additions")))
-    if ctx.text("closes") not in ("", format_local_time(before.closes_at, ctx.member.zone)):
-        poll = replace(poll, closes_at=read_close(ctx, ()))
-    has_lost_answer = _move_own_answer(ctx, before, poll)
+    if ctx.text("closes") not in ("", format_local_time(old_poll.closes_at, ctx.member.zone)):
+        poll = replace(poll, closes_at=read_poll_deadline(ctx, ()))
+    has_lost_answer = _move_own_answer(ctx, old_poll, poll)
     ctx.tx.quick_polls.change(poll)
-    plan_close(ctx, poll)
-    ctx.log(EDITED_EVENT, Key.POLL.of(poll.id))
+    schedule_poll_close(ctx, poll)
+    ctx.log(POLL_EDITED_EVENT, Key.POLL.of(poll.id))
     body = (
         ctx.l10n.paragraph(Strong(poll.question)),
         cards.render_options(poll, ctx.l10n),
@@ -162,16 +186,16 @@ def edit_poll(ctx: Context) -> Reply:
         else None,
     )
     ctx.propose(ctx.l10n.words("Save changes to this poll?"), *body, yes=ctx.l10n.words("Save poll"))
-    is_different = replace(poll, allows_additions=before.allows_additions) != before
-    correction = offer_correction(ctx, poll) if is_different else ()
-    return ctx.show(ctx.l10n.words("Poll updated"), *body, *correction, quotes=Key.POLL.of(poll.id))
+    needs_correction = replace(poll, allows_additions=old_poll.allows_additions) != old_poll
+    correction_offer = offer_correction(ctx, poll) if needs_correction else ()
+    return ctx.show(ctx.l10n.words("Poll updated"), *body, *correction_offer, quotes=Key.POLL.of(poll.id))
 
 
 @blame_parameter("options")
 def _replace_options(ctx: Context, poll: QuickPoll, options: tuple[str, ...]) -> QuickPoll:
-    if not options or ctx.text("options") == "\n".join(_write_options(ctx, poll)):
+    if not options or ctx.text("options") == "\n".join(_format_options(ctx, poll)):
         return poll
-    dates = write_instants(ctx, options)
+    dates = convert_to_iso_times(ctx, options)
     return replace(poll, options=check_options(dates or options), dates=bool(dates))
 
 
@@ -186,36 +210,40 @@ def _remove_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
 
 @blame_parameter("added")
 def _add_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
-    added = split_items(ctx.text("added"))
-    if not added:
+    new_options = split_items(ctx.text("added"))
+    if not new_options:
         return poll
-    extended = add_typed_options(ctx, poll, added)
-    if extended == poll:
+    extended_poll = add_typed_options(ctx, poll, new_options)
+    if extended_poll == poll:
         raise Refusal("The poll already has these options.")
-    return extended
+    return extended_poll
 
 
-def _keeps_options(before: QuickPoll, poll: QuickPoll) -> bool:
-    return poll.options[: len(before.options)] == before.options
+def _keeps_options(old_poll: QuickPoll, poll: QuickPoll) -> bool:
+    """Whether all the old options are unchanged and in the same order. New ones may follow them."""
+    return poll.options[: len(old_poll.options)] == old_poll.options
 
 
-def _is_reworded(before: QuickPoll, poll: QuickPoll) -> bool:
-    return poll.question != before.question or not _keeps_options(before, poll)
+def _is_reworded(old_poll: QuickPoll, poll: QuickPoll) -> bool:
+    return poll.question != old_poll.question or not _keeps_options(old_poll, poll)
 
 
 @blame_parameter("options")
-def _refuse_late_rewording(ctx: Context, before: QuickPoll, poll: QuickPoll) -> None:
-    if _is_reworded(before, poll) and (refusal := _explain_fixed_wording(ctx, before)):
+def _refuse_late_rewording(ctx: Context, old_poll: QuickPoll, poll: QuickPoll) -> None:
+    if _is_reworded(old_poll, poll) and (refusal := _find_rewording_obstacle(ctx, old_poll)):
         raise refusal
-    if not _keeps_options(before, poll) and _was_mailed(ctx, before):
+    if not _keeps_options(old_poll, poll) and _was_emailed(ctx, old_poll):
         raise Refusal("These options have already been sent by email, so you can only add new ones.")
 
 
-def _move_own_answer(ctx: Context, before: QuickPoll, poll: QuickPoll) -> bool:
-    """Keeps the author's answer with the same words. Returns whether a part of it is lost."""
+def _move_own_answer(ctx: Context, old_poll: QuickPoll, poll: QuickPoll) -> bool:
+    """Renumbers the author's own answer, so that it still refers to options with the same text.
+
+    Returns whether a chosen option is gone.
+    """
     answer = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
-    chosen = {before.options[number - 1] for number in answer}
-    moved = tuple(number for number, option in poll.options_by_number.items() if option in chosen)
-    if moved != answer:
-        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, moved)
-    return len(moved) < len(answer)
+    chosen_texts = {old_poll.options[number - 1] for number in answer}
+    new_answer = tuple(number for number, option in poll.options_by_number.items() if option in chosen_texts)
+    if new_answer != answer:
+        ctx.tx.quick_polls.set_answer(poll.id, ctx.member.id, new_answer)
+    return len(new_answer) < len(answer)

@@ -1,4 +1,8 @@
-"""Commands to close, reopen or delete a quick poll."""
+"""Commands to close, reopen or delete a poll.
+
+The poll's author and the secretaries can close or delete (“end”) it. A secretary can do so even if the poll
+is in a conversation that they cannot read, and the replies then leave out its question.
+"""
 
 from __future__ import annotations
 
@@ -19,38 +23,41 @@ from bot.requests import Reply
 from bot.views import Form, Text
 from bot.votes.cards import quick_polls as cards
 from bot.votes.closing import close_poll, withdraw_poll
-from bot.votes.commands.motions import CLOSES
+from bot.votes.commands.motions import DEADLINE_PARAM
 from bot.votes.commands.poll_answers import (
-    POLL,
-    describe_poll,
+    POLL_PARAM,
+    build_poll_menu_entry,
     list_latest_polls,
     may_see_poll,
     show_poll_again,
 )
-from bot.votes.commands.quick_polls import read_close
-from bot.votes.poll_posting import plan_close
+from bot.votes.commands.quick_polls import read_poll_deadline
+from bot.votes.poll_posting import schedule_poll_close
 from bot.votes.poll_rights import check_may_reopen, may_end_poll
 
 router = Router()
 
 
-def _list_shown(ctx: Context) -> list[tuple[str, str]]:
+def _list_deletable(ctx: Context) -> list[tuple[str, str]]:
     polls = list_latest_polls(ctx)
-    return [describe_poll(poll) for poll in polls if may_end_poll(ctx.tx, poll, ctx.member)]
+    return [build_poll_menu_entry(poll) for poll in polls if may_end_poll(ctx.tx, poll, ctx.member)]
 
 
-def _list_open(ctx: Context) -> list[tuple[str, str]]:
+def _list_closable(ctx: Context) -> list[tuple[str, str]]:
     polls = (poll for poll in list_latest_polls(ctx) if poll.is_open(ctx.now))
-    return [describe_poll(poll) for poll in polls if may_end_poll(ctx.tx, poll, ctx.member)]
+    return [build_poll_menu_entry(poll) for poll in polls if may_end_poll(ctx.tx, poll, ctx.member)]
 
 
-def _list_closed(ctx: Context) -> list[tuple[str, str]]:
+def _list_reopenable(ctx: Context) -> list[tuple[str, str]]:
     polls = (poll for poll in list_latest_polls(ctx) if not poll.is_open(ctx.now))
-    return [describe_poll(poll) for poll in polls if may_end_poll(ctx.tx, poll, ctx.member)]
+    return [build_poll_menu_entry(poll) for poll in polls if may_end_poll(ctx.tx, poll, ctx.member)]
 
 
-def _find_any(ctx: Context) -> QuickPoll:
-    """A secretary also finds a poll of a conversation that she cannot read."""
+def _find_poll_to_manage(ctx: Context) -> QuickPoll:
+    """Returns the poll that the request names, even a deleted one.
+
+    A secretary also finds a poll in a conversation that they cannot read.
+    """
     poll = ctx.tx.quick_polls.get(ctx.number("poll"))
     if poll is None or not (may_see_poll(ctx, poll) or ctx.is_allowed(Action.ADMINISTER)):
         raise Refusal("This poll was not found.")
@@ -58,14 +65,15 @@ def _find_any(ctx: Context) -> QuickPoll:
 
 
 def _find_endable(ctx: Context) -> QuickPoll:
-    poll = _find_any(ctx)
+    poll = _find_poll_to_manage(ctx)
     if not may_end_poll(ctx.tx, poll, ctx.member):
         author = ctx.tx.people.member(poll.asker_id).name
         raise Refusal("Only {person} or the secretariat can close or delete this poll.", person=author)
     return poll
 
 
-def _name_poll(ctx: Context, poll: QuickPoll) -> Text:
+def _render_poll_reference(ctx: Context, poll: QuickPoll) -> Text:
+    """Renders the poll's question, or only its author and time if the sender may not see the poll."""
     if may_see_poll(ctx, poll):
         return ctx.l10n.paragraph(poll.question)
     author = ctx.tx.people.member(poll.asker_id).name
@@ -79,7 +87,7 @@ def _name_poll(ctx: Context, poll: QuickPoll) -> Text:
     Action.BASICS,
     summary="Close one of your polls",
     example="endpoll 3",
-    params=(replace(POLL, options=_list_open),),
+    params=(replace(POLL_PARAM, options=_list_closable),),
     title="Close poll",
     effect=Effect.REPEATS,
     hidden=True,
@@ -89,11 +97,15 @@ def _name_poll(ctx: Context, poll: QuickPoll) -> Text:
 )
 def end_poll(ctx: Context) -> Reply:
     ctx.tx.quick_polls.lock(ctx.number("poll"))
-    before = _find_endable(ctx)
-    is_by_secretary = before.is_open(ctx.now) and before.asker_id != ctx.member.id
-    close_poll(ctx.tx, before.id, is_by_secretary=is_by_secretary)
+    old_poll = _find_endable(ctx)
+    is_by_secretary = old_poll.is_open(ctx.now) and old_poll.asker_id != ctx.member.id
+    close_poll(ctx.tx, old_poll.id, is_by_secretary=is_by_secretary)
     poll = _find_endable(ctx)
-    ctx.propose(ctx.l10n.words("Close this poll?"), _name_poll(ctx, poll), yes=ctx.l10n.words("Close poll"))
+    ctx.propose(
+        ctx.l10n.words("Close this poll?"),
+        _render_poll_reference(ctx, poll),
+        yes=ctx.l10n.words("Close poll"),
+    )
     if may_see_poll(ctx, poll):
         return show_poll_again(ctx, poll)
     return ctx.done("Poll", ctx.l10n.text("This poll is closed."))
@@ -101,7 +113,7 @@ def end_poll(ctx: Context) -> Reply:
 
 def _find_reopenable(ctx: Context) -> QuickPoll:
     ctx.tx.quick_polls.lock(ctx.number("poll"))
-    poll = _find_any(ctx)
+    poll = _find_poll_to_manage(ctx)
     if poll.withdrawn_at:
         raise Refusal("This poll was deleted")
     if poll.is_open(ctx.now):
@@ -115,11 +127,13 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "poll" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     poll = _find_reopenable(ctx)
-    suggested = format_local_time(
+    suggested_deadline = format_local_time(
         choose_poll_deadline(ctx.now, poll.times_by_number.values()), ctx.member.zone
     )
-    intro = (_name_poll(ctx, poll), ctx.muted("Existing answers will be kept."))
-    return build_form(ctx, ctx.command, {**values, "closes": values.get("closes") or suggested}, intro)
+    intro = (_render_poll_reference(ctx, poll), ctx.muted("Existing answers will be kept."))
+    return build_form(
+        ctx, ctx.command, {**values, "closes": values.get("closes") or suggested_deadline}, intro
+    )
 
 
 @router.command(
@@ -128,8 +142,8 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Reopen a closed poll",
     example="reopenpoll 3 closes in 2d",
     params=(
-        replace(POLL, options=_list_closed, key=True),
-        replace(CLOSES, label=gettext_noop("New deadline"), optional=False, hint=""),
+        replace(POLL_PARAM, options=_list_reopenable, key=True),
+        replace(DEADLINE_PARAM, label=gettext_noop("New deadline"), optional=False, hint=""),
     ),
     title="Reopen poll",
     hidden=True,
@@ -139,14 +153,14 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     requires=_find_reopenable,
 )
 def reopen_poll(ctx: Context) -> Reply:
-    poll = replace(_find_reopenable(ctx), closes_at=read_close(ctx, ()))
+    poll = replace(_find_reopenable(ctx), closes_at=read_poll_deadline(ctx, ()))
     ctx.tx.quick_polls.reopen(poll)
-    plan_close(ctx, poll)
+    schedule_poll_close(ctx, poll)
     ctx.log("poll-reopened", Key.POLL.of(poll.id))
-    body = (_name_poll(ctx, poll), ctx.muted("Voting closes {at}.", at=poll.closes_at))
+    body = (_render_poll_reference(ctx, poll), ctx.muted("Voting closes {at}.", at=poll.closes_at))
     ctx.propose(ctx.l10n.words("Reopen this poll?"), *body, yes=ctx.l10n.words("Reopen"))
-    quotes = Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else ""
-    return ctx.show(ctx.l10n.words("Poll reopened"), *body, quotes=quotes)
+    quoted_key = Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else ""
+    return ctx.show(ctx.l10n.words("Poll reopened"), *body, quotes=quoted_key)
 
 
 @router.command(
@@ -154,7 +168,7 @@ def reopen_poll(ctx: Context) -> Reply:
     Action.BASICS,
     summary="Delete a poll and its answers",
     example="deletepoll 3",
-    params=(replace(POLL, options=_list_shown),),
+    params=(replace(POLL_PARAM, options=_list_deletable),),
     title="Delete poll",
     effect=Effect.REPEATS,
     hidden=True,
@@ -167,11 +181,11 @@ def delete_poll(ctx: Context) -> Reply:
     if poll.withdrawn_at is None:
         ctx.confirm(
             ctx.l10n.words("Delete this poll?"),
-            _name_poll(ctx, poll),
+            _render_poll_reference(ctx, poll),
             ctx.muted("The question and all answers will be deleted. You cannot undo this."),
             yes=ctx.l10n.words("Delete poll"),
             erases=True,
             quotes=Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else "",
         )
         withdraw_poll(ctx.tx, poll.id, ctx.member.id)
-    return Reply(cards.render_deleted(ctx.l10n))
+    return Reply(cards.render_deleted_poll(ctx.l10n))

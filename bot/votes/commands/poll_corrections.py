@@ -1,4 +1,8 @@
-"""The command that sends a changed poll to the people who got it by email."""
+"""The command that sends a changed poll to the people who received it by email.
+
+A chat message follows a poll's edits, but an email cannot. So the reply to an edit offers the author a button
+that sends a correction, the `PollCorrected` notification.
+"""
 
 from __future__ import annotations
 
@@ -16,47 +20,54 @@ from bot.notifications.reach import find_reach, render_reach
 from bot.ports.outgoing import PromptState
 from bot.requests import Reply
 from bot.views import Button, Style, Text
-from bot.votes.commands.poll_answers import POLL, find_editable_poll
-from bot.votes.poll_notices import PollCorrected, find_mail_times
+from bot.votes.commands.poll_answers import POLL_PARAM, find_editable_poll
+from bot.votes.poll_notices import PollCorrected, read_poll_email_times
 
 router = Router()
 
-EDITED_EVENT = "poll-edited"
+POLL_EDITED_EVENT = "poll-edited"
+"""The kind of log entry that records an edit. Its time shows which emails are outdated."""
 
 
 def offer_correction(ctx: Context, poll: QuickPoll) -> tuple[Text | Button, ...]:
-    """For the answer to its author's change. It is empty if nobody has an outdated email."""
-    _, readers = _prepare_correction(ctx, poll)
-    if not readers:
+    """Returns a notice and a button for the reply to the author's edit. Empty if no email is outdated."""
+    _, recipient_ids = _prepare_correction(ctx, poll)
+    if not recipient_ids:
         return ()
     notice = ctx.l10n.count_text(
         "{count} person received the poll by email and will not see this change.",
         "{count} people received the poll by email and will not see this change.",
-        len(readers),
+        len(recipient_ids),
         Style.NOTICE,
     )
     return notice, ctx.button("Notify by email", "correctpoll", str(poll.id), style=Style.PRIMARY)
 
 
 def _prepare_correction(ctx: Context, poll: QuickPoll) -> tuple[PollCorrected, set[int]]:
-    """The correction for the latest edit, and the people whose latest email is older than that."""
+    """Returns the correction for the latest edit, and the ids of the members who need it.
+
+    These are the members whose latest email is older than the edit, and who can still be reached.
+    """
     tx = ctx.tx
-    mail_times = find_mail_times(tx, poll.id)
-    events = tx.log.list_since(poll.opened_at, EDITED_EVENT) if mail_times else ()
+    email_times = read_poll_email_times(tx, poll.id)
+    events = tx.log.list_since(poll.opened_at, POLL_EDITED_EVENT) if email_times else ()
     edit_times = [event.at for event in events if event.subject == Key.POLL.of(poll.id)]
     correction = PollCorrected(poll.id, len(edit_times))
     if not edit_times:
         return correction, set()
-    outdated = {reader for reader, at in mail_times.items() if at <= edit_times[-1]}
-    asked = list_polled_ids(tx, tx.groups.get(expect(poll.group_id)))
-    untold = (outdated & asked) - _list_told(ctx, correction)
+    outdated_ids = {member_id for member_id, at in email_times.items() if at <= edit_times[-1]}
+    polled_ids = list_polled_ids(tx, tx.groups.get(expect(poll.group_id)))
+    unnotified_ids = (outdated_ids & polled_ids) - _list_already_notified(ctx, correction)
     return correction, list_reached_ids(
-        tx, PollCorrected, list_recipients(tx, untold), can_send_email=ctx.can_send_email
+        tx, PollCorrected, list_recipients(tx, unnotified_ids), can_send_email=ctx.can_send_email
     )
 
 
-def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
-    """The readers of this correction, and of earlier ones that wait and will say the same."""
+def _list_already_notified(ctx: Context, correction: PollCorrected) -> set[int | None]:
+    """Returns the ids of the recipients of this correction, and of earlier ones that are still pending.
+
+    A pending correction will say the same when it is sent.
+    """
     return {
         planned.prompt.member_id
         for planned in ctx.tx.deliveries.list_about(correction.list_names(), correction.poll_id)
@@ -69,7 +80,7 @@ def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
     Action.BASICS,
     summary="Notify people who received a poll by email that it has changed",
     example="correctpoll 3",
-    params=(replace(POLL, key=True),),
+    params=(replace(POLL_PARAM, key=True),),
     title="Send a correction",
     hidden=True,
     submit="Notify by email",
@@ -77,16 +88,16 @@ def _list_told(ctx: Context, correction: PollCorrected) -> set[int | None]:
     requires=find_editable_poll,
 )
 def correct_poll(ctx: Context) -> Reply:
-    """The offer has said how many get it, so it does not ask again."""
+    """Sends the correction without asking, because the offer has already said how many people get it."""
     poll = find_editable_poll(ctx)
-    show = ctx.button("View poll", "answers", str(poll.id), "own")
-    correction, readers = _prepare_correction(ctx, poll)
-    if not readers:
-        return ctx.show(ctx.l10n.words("There is no one left to notify about the correction"), show)
+    view_button = ctx.button("View poll", "answers", str(poll.id), "own")
+    correction, recipient_ids = _prepare_correction(ctx, poll)
+    if not recipient_ids:
+        return ctx.show(ctx.l10n.words("There is no one left to notify about the correction"), view_button)
     reach = find_reach(
-        ctx.tx, PollCorrected, readers, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
+        ctx.tx, PollCorrected, recipient_ids, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
     )
     key = Key.POLL.of(poll.id, "corrected", correction.edits)
-    correction.send(ctx.tx, readers, key=key, deadline=poll.closes_at)
-    times = render_reach(reach, ctx.l10n, ctx.member.zone)
-    return ctx.show(ctx.l10n.words("The correction is on its way"), times, show)
+    correction.send(ctx.tx, recipient_ids, key=key, deadline=poll.closes_at)
+    delivery_times = render_reach(reach, ctx.l10n, ctx.member.zone)
+    return ctx.show(ctx.l10n.words("The correction is on its way"), delivery_times, view_button)

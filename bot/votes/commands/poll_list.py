@@ -12,29 +12,34 @@ from bot.facts.votes import list_open_votes
 from bot.requests import Reply
 from bot.views import Actions, Element, Style
 from bot.votes.cards.questions import render_vote_line
-from bot.votes.cards.votes import say_closing
+from bot.votes.cards.votes import describe_closing
 from bot.votes.commands.poll_answers import list_open_polls
 
 router = Router()
 
-MOST_LISTED = 20
+MAX_POLLS_LISTED = 20
 
 
 @router.command("polls", Action.BASICS, effect=Effect.READS, summary="See open polls", example="polls")
 def polls(ctx: Context) -> Reply:
-    """Open votes follow, because many people call those polls too."""
-    sees_votes = ctx.is_allowed(Action.SEE)
-    votes = list_open_votes(ctx.tx) if sees_votes else ()
+    """Lists the open polls. Open votes follow them, because many people call those polls too."""
+    can_see_votes = ctx.is_allowed(Action.SEE)
+    votes = list_open_votes(ctx.tx) if can_see_votes else ()
     open_polls = list_open_polls(ctx)
-    body = [part for poll in open_polls[:MOST_LISTED] for part in _render_poll(ctx, poll)]
-    body += ctx.l10n.count_more(len(open_polls) - MOST_LISTED)
-    body += [part for vote in votes if vote.rule.straw for part in _render_vote(ctx, vote)]
+    body = [part for poll in open_polls[:MAX_POLLS_LISTED] for part in _render_poll(ctx, poll)]
+    body += ctx.l10n.count_more(len(open_polls) - MAX_POLLS_LISTED)
+    body += [part for vote in votes if vote.rule.straw for part in _render_straw_poll(ctx, vote)]
     title = ctx.l10n.words("Open polls") if body else ctx.l10n.words("There are no open polls.")
-    if formal := [vote for vote in votes if not vote.rule.straw]:
+    if formal_votes := [vote for vote in votes if not vote.rule.straw]:
         body.append(ctx.l10n.text("Votes", Style.HEADING))
-        body += [render_vote_line(vote, say_closing(ctx.tx, vote, ctx.l10n), ctx.l10n) for vote in formal]
-    new = ctx.button("New poll", "poll", form=True)
-    return ctx.show(title, *body, new, ctx.button("See votes", "votes") if sees_votes else None)
+        body += [
+            render_vote_line(vote, describe_closing(ctx.tx, vote, ctx.l10n), ctx.l10n)
+            for vote in formal_votes
+        ]
+    new_poll_button = ctx.button("New poll", "poll", form=True)
+    return ctx.show(
+        title, *body, new_poll_button, ctx.button("See votes", "votes") if can_see_votes else None
+    )
 
 
 def _render_poll(ctx: Context, poll: QuickPoll) -> tuple[Element, ...]:
@@ -44,6 +49,6 @@ def _render_poll(ctx: Context, poll: QuickPoll) -> tuple[Element, ...]:
     return line, Actions((ctx.button("View poll {number}", "answers", str(poll.id), "own", number=poll.id),))
 
 
-def _render_vote(ctx: Context, vote: Vote) -> tuple[Element, ...]:
-    line = render_vote_line(vote, say_closing(ctx.tx, vote, ctx.l10n), ctx.l10n)
+def _render_straw_poll(ctx: Context, vote: Vote) -> tuple[Element, ...]:
+    line = render_vote_line(vote, describe_closing(ctx.tx, vote, ctx.l10n), ctx.l10n)
     return line, Actions((ctx.button("View straw poll {number}", "vote", str(vote.id), number=vote.id),))

@@ -1,4 +1,11 @@
-"""Commands to ask a quick poll, or to draft a straw poll of a group's organisations."""
+"""Commands to start a poll, or to draft a straw poll of a group's organisations.
+
+A poll (`QuickPoll`) asks the people of a conversation or a group, and is posted at once. A straw poll is a
+`Vote` that decides nothing. It asks a group's organisations, needs the right to draft the group's votes, and
+begins as a draft under a profile, one of the community's named sets of voting rules.
+
+The command `poll` chooses between the two. `askgroup` always starts a poll.
+"""
 
 from __future__ import annotations
 
@@ -35,88 +42,99 @@ from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
 from bot.votes.closing import void_vote
 from bot.votes.commands.motions import (
-    CLOSES,
-    OPTIONS,
-    QUESTION,
+    DEADLINE_PARAM,
+    OPTIONS_PARAM,
+    QUESTION_PARAM,
     check_question,
-    is_group_asked_about,
+    is_group_name_in_question,
     read_question,
-    refuse_unable,
+    require_group_can_vote,
 )
-from bot.votes.date_options import are_dates, are_days, list_starts, write_instants
-from bot.votes.drafting import accept_as_draft, create_draft, list_drafts, preview_draft
-from bot.votes.new_votes import list_askable_groups, list_profiles
+from bot.votes.date_options import convert_to_iso_times, list_start_times, options_are_dates, options_are_days
+from bot.votes.drafting import create_draft, list_drafts, preview_draft, skip_draft_confirmation
+from bot.votes.new_votes import list_group_profiles, list_pollable_groups
 from bot.votes.options import build_options, limit_to_one_answer
-from bot.votes.poll_posting import post_poll, say_seen_here, show_posted_poll
+from bot.votes.poll_posting import post_poll, render_conversation_only_note, show_posted_poll
 from bot.votes.poll_wording import is_yes_no_question
 
 router = Router()
 
 
-def ask_people(ctx: Context, question: str, options: Sequence[str], group: Group | None = None) -> Reply:
-    """Asks the people of this conversation, or those of a group."""
+def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group | None = None) -> Reply:
+    """Stores and posts a poll for the people of this conversation, or for those of `group`.
+
+    If the sender has just started the same poll, it shows that one instead of creating a second.
+    """
     if group:
-        check_may_ask(ctx, group)
-    dates = write_instants(ctx, options)
+        check_may_poll_group(ctx, group)
+    dates = convert_to_iso_times(ctx, options)
     with blame_parameter("options"):
-        checked = check_options(dates or options)
-    here, group_id = find_conversation(ctx), group.id if group else None
+        checked_options = check_options(dates or options)
+    conversation_id, group_id = get_conversation_id(ctx), group.id if group else None
     limit = _read_limit(ctx)
-    several = limit > 1 if limit else bool(ctx.text("several")) or are_dates(ctx, options)
-    most_choices = limit if limit > 1 else None
+    # A limit decides whether several answers are allowed. Without one, the flag or dates allow them.
+    several = limit > 1 if limit else bool(ctx.text("several")) or options_are_dates(ctx, options)
+    max_choices = limit if limit > 1 else None
     anonymous = bool(ctx.text("anonymous"))
     allows_additions = bool(ctx.text("additions"))
-    closes_at = read_close(ctx, options)
-    for earlier in list_just_asked(ctx):
+    closes_at = read_poll_deadline(ctx, options)
+    for earlier in list_just_started_polls(ctx):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
         flags = (earlier.several, earlier.most_choices, earlier.anonymous, earlier.allows_additions)
-        has_flags = flags == (several, most_choices, anonymous, allows_additions)
-        is_alike = has_flags and abs(closes_at - earlier.closes_at) <= DUPLICATE_WINDOW
-        if is_alike and ctx.can_be_duplicate(earlier.via) and content == (question, checked, group_id, here):
+        has_same_flags = flags == (several, max_choices, anonymous, allows_additions)
+        is_alike = has_same_flags and abs(closes_at - earlier.closes_at) <= DUPLICATE_WINDOW
+        if (
+            is_alike
+            and ctx.can_be_duplicate(earlier.via)
+            and content == (question, checked_options, group_id, conversation_id)
+        ):
             return show_posted_poll(ctx, earlier)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
-        checked,
+        checked_options,
         closes_at,
-        conversation_id=here,
+        conversation_id=conversation_id,
         several=several,
-        most_choices=most_choices,
+        most_choices=max_choices,
         anonymous=anonymous,
         allows_additions=allows_additions,
         dates=bool(dates),
         group_id=group_id,
         via=ctx.token_name,
     )
-    _keep_wording(ctx, poll, options)
+    _pin_wording(ctx, poll, options)
     return post_poll(ctx, poll)
 
 
-def _keep_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
-    """Makes the button of a preview send the same poll. `options` are as they were typed."""
-    if is_group_asked_about(ctx, ctx.text("question")):
+def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
+    """Pins the values that a preview's button carries, so that it starts the same poll.
+
+    `options` are as they were typed.
+    """
+    if is_group_name_in_question(ctx, ctx.text("question")):
         ctx.pinned_values["group"] = ctx.raw_values["group"]  # it is also the first word of the question
     else:
         ctx.pinned_values |= {"question": poll.question, "options": "\n".join(options)}
 
 
-def list_just_asked(ctx: Context) -> list[QuickPoll]:
-    """The sender's open polls that a repeated request may have made."""
-    asked = ctx.tx.quick_polls.list_by_asker(ctx.member.id, ctx.now - DUPLICATE_WINDOW)
-    return [poll for poll in asked if poll.is_open(ctx.now)]
+def list_just_started_polls(ctx: Context) -> list[QuickPoll]:
+    """Returns the sender's open polls that are so recent that this request may be a repeat of one."""
+    recent_polls = ctx.tx.quick_polls.list_by_asker(ctx.member.id, ctx.now - DUPLICATE_WINDOW)
+    return [poll for poll in recent_polls if poll.is_open(ctx.now)]
 
 
 @blame_parameter("limit")
 def _read_limit(ctx: Context) -> int:
-    """How many options one person may choose; 0 if the request does not say."""
+    """Returns how many options one person may choose, or 0 if the request does not say."""
     if "limit" in ctx.values and not ctx.number("limit"):
         raise Refusal("The limit must be a number of 1 or more.")
     return ctx.number("limit")
 
 
 @blame_parameter("group")
-def check_may_ask(ctx: Context, group: Group) -> None:
-    if group in list_askable_groups(ctx.tx, ctx.actor):
+def check_may_poll_group(ctx: Context, group: Group) -> None:
+    if group in list_pollable_groups(ctx.tx, ctx.actor):
         return
     require_active(group, ctx.language)
     raise Refusal(
@@ -126,16 +144,17 @@ def check_may_ask(ctx: Context, group: Group) -> None:
     ).offer("See groups", "groups")
 
 
-def find_conversation(ctx: Context) -> int:
+def get_conversation_id(ctx: Context) -> int:
     return expect(ctx.tx.conversations.get(ctx.request.conversation)).id
 
 
 @blame_parameter("closes")
-def read_close(ctx: Context, options: Sequence[str]) -> datetime:
-    words = ctx.text("closes")
-    if not words:
-        return choose_poll_deadline(ctx.now, list_starts(ctx, options))
-    closes_at = parse_instant(words, ctx.now, ctx.member.zone)
+def read_poll_deadline(ctx: Context, options: Sequence[str]) -> datetime:
+    """Returns the deadline that the request gives, or a default that allows for any dates among `options`."""
+    text = ctx.text("closes")
+    if not text:
+        return choose_poll_deadline(ctx.now, list_start_times(ctx, options))
+    closes_at = parse_instant(text, ctx.now, ctx.member.zone)
     if not MIN_POLL_DURATION <= closes_at - ctx.now <= MAX_POLL_DURATION:
         raise Refusal(
             "A poll must last between 1 minute and {days} days.",
@@ -145,20 +164,20 @@ def read_close(ctx: Context, options: Sequence[str]) -> datetime:
     return closes_at
 
 
-def _is_led_by_reader(ctx: Context, group: Group) -> bool:
+def _is_led_by_sender(ctx: Context, group: Group) -> bool:
     return group.kind is not GroupKind.PLENARY and ctx.may_run_group(group.id)
 
 
-SEVERAL = Param(
+SEVERAL_PARAM = Param(
     "several", Takes.FLAG, "Allow multiple answers", optional=True, keyword="--several", is_rare=True
 )
-LIMIT = Param(
+LIMIT_PARAM = Param(
     "limit", Takes.WORD, "Maximum answers per person", optional=True, keyword="--limit", is_rare=True
 )
-ANONYMOUS = Param(
+ANONYMOUS_PARAM = Param(
     "anonymous", Takes.FLAG, "Hide voters’ names", optional=True, keyword="--anonymous", is_rare=True
 )
-ADDITIONS = Param(
+ADDITIONS_PARAM = Param(
     "additions",
     Takes.FLAG,
     "Allow anyone to add options",
@@ -166,34 +185,39 @@ ADDITIONS = Param(
     keyword="--add-options",
     is_rare=True,
 )
-SETTINGS = (SEVERAL, LIMIT, ANONYMOUS, ADDITIONS)
+POLL_SETTING_PARAMS = (SEVERAL_PARAM, LIMIT_PARAM, ANONYMOUS_PARAM, ADDITIONS_PARAM)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """The form for the people of this conversation, or for a straw poll if it has a group."""
+    """Builds the form for a poll in this conversation, or for a straw poll if `values` has a group."""
     if not values.get("group"):
-        command = replace(ctx.command, params=(QUESTION, OPTIONS, CLOSES, *SETTINGS))
+        command = replace(
+            ctx.command, params=(QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS)
+        )
         is_shared = not ctx.request.conversation.personal
-        return build_form(ctx, command, values, (say_seen_here(ctx),) if is_shared else ())
-    options = replace(OPTIONS, optional=not values.get("question"))
-    flags = (flag for flag in SETTINGS if values.get(flag.name))
+        return build_form(ctx, command, values, (render_conversation_only_note(ctx),) if is_shared else ())
+    options = replace(OPTIONS_PARAM, optional=not values.get("question"))
+    flags = (flag for flag in POLL_SETTING_PARAMS if values.get(flag.name))
     command = replace(
-        ctx.command, params=(GROUP_PARAM, QUESTION, options, CLOSES, *flags), submit=gettext_noop("Preview")
+        ctx.command,
+        params=(GROUP_PARAM, QUESTION_PARAM, options, DEADLINE_PARAM, *flags),
+        submit=gettext_noop("Preview"),
     )
     return build_form(ctx, command, values)
 
 
 def _require_askable_group(ctx: Context) -> None:
+    """If the request names a group, refuses unless the sender may poll it or draft a straw poll for it."""
     ctx.authorise(Action.BASICS)
     group = ctx.optional_group()
     if group is None:
         return
-    has_straw_polls = any(profile.straw for profile in list_profiles(ctx.tx, group))
+    has_straw_polls = any(profile.straw for profile in list_group_profiles(ctx.tx, group))
     if has_straw_polls and not ctx.request.token and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
         require_active(group, ctx.language)
     else:
-        check_may_ask(ctx, group)
+        check_may_poll_group(ctx, group)
 
 
 @router.command(
@@ -204,10 +228,10 @@ def _require_askable_group(ctx: Context) -> None:
     example="poll Where do we meet? Monday, Tuesday, Friday",
     params=(
         replace(GROUP_PARAM, optional=True),
-        replace(QUESTION, optional=True),
-        OPTIONS,
-        CLOSES,
-        *SETTINGS,
+        replace(QUESTION_PARAM, optional=True),
+        OPTIONS_PARAM,
+        DEADLINE_PARAM,
+        *POLL_SETTING_PARAMS,
     ),
     title="New poll",
     submit="Start poll",
@@ -216,60 +240,85 @@ def _require_askable_group(ctx: Context) -> None:
     requires=_require_askable_group,
 )
 def poll(ctx: Context) -> Reply:
-    """Asks the people of this conversation at once, or drafts a straw poll of a group's organisations."""
+    """Starts a poll at once, or drafts a straw poll of a group's organisations.
+
+    It drafts a straw poll if there is a group, the sender may draft its votes, and the group has a profile
+    for straw polls that supports the requested settings. If something is missing, it shows a form.
+    """
     if ctx.request.token:
-        return _ask_for_token(ctx)
-    group = ctx.optional_group() or _find_group_asked_here(ctx)
-    if group and _looks_for_date(ctx):
-        return ask_people(ctx, *read_question(ctx), group if _is_led_by_reader(ctx, group) else None)
-    profile = next((p for p in list_profiles(ctx.tx, group) if p.straw), None) if group else None
-    if group and profile and _fits_flags(ctx, profile) and not _asks_as_member(ctx, group):
+        return _start_poll_with_token(ctx)
+    group = ctx.optional_group() or _find_implied_group(ctx)
+    # A search for a date asks people, not organisations.
+    if group and _is_date_poll(ctx):
+        return start_poll(ctx, *read_question(ctx), group if _is_led_by_sender(ctx, group) else None)
+    profile = (
+        next((candidate for candidate in list_group_profiles(ctx.tx, group) if candidate.straw), None)
+        if group
+        else None
+    )
+    if group and profile and _supports_settings(ctx, profile) and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
     elif group is not None or ctx.request.conversation.personal:
-        return _choose_group(ctx, group)
-    typed = {**ctx.raw_values, "group": group.slug if group else ""}
+        return _show_group_poll_form(ctx, group)
+    # From here on, a group means a straw poll, and no group means a poll in this conversation.
+    form_values = {**ctx.raw_values, "group": group.slug if group else ""}
     if not ctx.text("question"):
-        return Reply(open_form(ctx, typed))
+        return Reply(open_form(ctx, form_values))
     question, options = read_question(ctx)
     if group is None or profile is None:
-        return ask_people(ctx, question, options or name_yes_no(ctx))
-    refuse_unable(ctx, group, profile)
+        return start_poll(ctx, question, options or list_yes_no_options(ctx))
+    require_group_can_vote(ctx, group, profile)
     if not options and is_yes_no_question(question, ctx.l10n.vocabulary):
-        options = name_yes_no(ctx)
+        options = list_yes_no_options(ctx)
     if not options:
-        return Reply(open_form(ctx, {**typed, "question": question}))
+        return Reply(open_form(ctx, {**form_values, "question": question}))
     rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
     rule = rule if ctx.text("several") else limit_to_one_answer(ctx, rule)
-    accept_as_draft(ctx)
+    skip_draft_confirmation(ctx)
     draft = create_draft(ctx, group, profile, rule)
-    instead = _offer_quick_poll(ctx, group, question, options)
-    prefers_poll = are_days(ctx, options) and not are_dates(ctx, options)  # dates get here only on purpose
-    return preview_draft(ctx, draft, profile, instead, prefers_other=prefers_poll)
+    poll_buttons = _offer_quick_poll(ctx, group, question, options)
+    prefers_poll = options_are_days(ctx, options) and not options_are_dates(
+        ctx, options
+    )  # dates get here only on purpose
+    return preview_draft(ctx, draft, profile, poll_buttons, prefers_alternative=prefers_poll)
 
 
-def _ask_for_token(ctx: Context) -> Reply:
-    """A token asks the group's people. Its question and its options are never split or merged."""
-    options = ctx.text("options").splitlines() or name_yes_no(ctx)
+def _start_poll_with_token(ctx: Context) -> Reply:
+    """Starts a poll of a group's people for a request that was made with an API token.
+
+    The question is never split into options, and duplicate options are refused instead of merged.
+    """
+    options = ctx.text("options").splitlines() or list_yes_no_options(ctx)
     with blame_parameter("options"):
-        if has_duplicate_options(write_instants(ctx, options) or options):
+        if has_duplicate_options(convert_to_iso_times(ctx, options) or options):
             raise Refusal("Two options are the same.")
-    return ask_people(ctx, check_question(ctx), options, ctx.group())
+    return start_poll(ctx, check_question(ctx), options, ctx.group())
 
 
-def _looks_for_date(ctx: Context) -> bool:
-    """Whether a lead offers dates, and does not name the group whose organisations should choose."""
+def _is_date_poll(ctx: Context) -> bool:
+    """Whether the options are dates, and the request does not name a group whose organisations should choose.
+
+    A group's name does not count as naming it if it is part of the question and the sender leads the group.
+    """
     if not ctx.text("question"):
         return False
     if group := ctx.optional_group():
-        is_in_question = is_group_asked_about(ctx, ctx.text("question"))  # “Training call?”
-        if not (is_in_question and _is_led_by_reader(ctx, group)):
+        is_in_question = is_group_name_in_question(ctx, ctx.text("question"))  # “Training call?”
+        if not (is_in_question and _is_led_by_sender(ctx, group)):
             return False
-    return are_dates(ctx, read_question(ctx)[1])
+    return options_are_dates(ctx, read_question(ctx)[1])
 
 
 def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequence[str]) -> list[Button]:
-    """The button that asks the group's people in place of a draft, if a button can hold the words."""
-    settings = {p.name: ctx.text(p.name) for p in (CLOSES, *SETTINGS) if ctx.text(p.name)}
+    """Returns the button that polls the group's people instead of using the draft.
+
+    The list is empty if the question, options and settings are too long for a button.
+    """
+    settings = {
+        param.name: ctx.text(param.name)
+        for param in (DEADLINE_PARAM, *POLL_SETTING_PARAMS)
+        if ctx.text(param.name)
+    }
     values = {"group": group.slug, "question": question, "options": "\n".join(options), **settings}
     if sum(map(len, values.values())) > MAX_BUTTON_ARGUMENT_LENGTH:
         return []
@@ -277,9 +326,9 @@ def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequen
 
 
 def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    groups = list_askable_groups(ctx.tx, ctx.actor)
+    groups = list_pollable_groups(ctx.tx, ctx.actor)
     if not groups:
-        raise build_alone_refusal()
+        raise build_no_audience_refusal()
     return build_poll_form(groups, values, ctx.l10n)
 
 
@@ -288,13 +337,13 @@ def _build_group_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.SEE,
     summary="Send a poll to the members of a group",
     example="askgroup {group} Where do we meet? Monday, Tuesday, Friday",
-    params=(GROUP_PARAM, QUESTION, OPTIONS, CLOSES, *SETTINGS),
+    params=(GROUP_PARAM, QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS),
     title="New poll",
     hidden=True,
     submit="Start poll",
     form=_build_group_form,
     never_asks=True,
-    requires=lambda ctx: check_may_ask(ctx, ctx.group()),
+    requires=lambda ctx: check_may_poll_group(ctx, ctx.group()),
 )
 def ask_group(ctx: Context) -> Reply:
     group = ctx.group()
@@ -302,22 +351,26 @@ def ask_group(ctx: Context) -> Reply:
     for draft in list_drafts(ctx.tx, ctx.actor):
         if draft.rule.straw and draft.group_id == group.id and question in dict(draft.rule.question).values():
             void_vote(ctx.tx, draft, ctx.after_vote, ctx.member.id, "")  # the poll takes its place
-    return ask_people(ctx, question, options or name_yes_no(ctx), group)
+    return start_poll(ctx, question, options or list_yes_no_options(ctx), group)
 
 
-def name_yes_no(ctx: Context) -> tuple[str, ...]:
-    """The options of a question that names none."""
+def list_yes_no_options(ctx: Context) -> tuple[str, ...]:
+    """Returns “Yes” and “No” in the sender's language, the options of a question that lists none."""
     return tuple(ctx.l10n.name("choice", key).capitalize() for key in (YES, NO))
 
 
-def _find_group_asked_here(ctx: Context) -> Group | None:
-    """The group of this channel, if the reader may poll it. A lead's private question is for their group."""
+def _find_implied_group(ctx: Context) -> Group | None:
+    """Returns the group for which the sender probably wants a straw poll, or None.
+
+    In a channel, that is the group that the channel follows, if the sender may draft a straw poll for it. For
+    a question in a private chat, it is the only group for which they may do so.
+    """
     if ctx.request.conversation.personal:
         groups = ctx.tx.groups.all() if ctx.text("question") else ()
-        own = [group for group in groups if _may_draft_straw_poll(ctx, group)]
-        return own[0] if len(own) == 1 else None
-    followed = ctx.followed_group()
-    return followed if followed and _may_draft_straw_poll(ctx, followed) else None
+        own_groups = [group for group in groups if _may_draft_straw_poll(ctx, group)]
+        return own_groups[0] if len(own_groups) == 1 else None
+    followed_group = ctx.followed_group()
+    return followed_group if followed_group and _may_draft_straw_poll(ctx, followed_group) else None
 
 
 def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
@@ -325,38 +378,41 @@ def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
         Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)
     ):
         return False
-    return any(profile.straw for profile in list_profiles(ctx.tx, group))
+    return any(profile.straw for profile in list_group_profiles(ctx.tx, group))
 
 
-def _fits_flags(ctx: Context, straw: Profile) -> bool:
-    """Whether a straw poll under these rules does what the flags ask for. A quick poll always does."""
+def _supports_settings(ctx: Context, profile: Profile) -> bool:
+    """Whether a straw poll under this profile supports the requested settings. A poll always does."""
     if ctx.text("limit") or ctx.text("additions"):
         return False
-    if ctx.text("anonymous") and straw.secrecy is Secrecy.OPEN:
+    if ctx.text("anonymous") and profile.secrecy is Secrecy.OPEN:
         return False
-    return not ctx.text("several") or straw.kind is Kind.APPROVAL
+    return not ctx.text("several") or profile.kind is Kind.APPROVAL
 
 
 def _asks_as_member(ctx: Context, group: Group) -> bool:
-    """Whether the reader may ask the people of a group, but not its organisations."""
+    """Whether the sender may poll the group's people, but may not draft a vote of its organisations."""
     may_draft = ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-    return not may_draft and group in list_askable_groups(ctx.tx, ctx.actor)
+    return not may_draft and group in list_pollable_groups(ctx.tx, ctx.actor)
 
 
-def _choose_group(ctx: Context, group: Group | None) -> Reply:
-    """In private nobody else could answer, so the reader chooses whom to ask."""
-    groups = list_askable_groups(ctx.tx, ctx.actor)
+def _show_group_poll_form(ctx: Context, group: Group | None) -> Reply:
+    """Shows the poll form with a choice of groups, in which `group` is selected.
+
+    In a private chat nobody else could answer, so the sender has to choose whom to ask.
+    """
+    groups = list_pollable_groups(ctx.tx, ctx.actor)
     if not groups:
-        raise build_alone_refusal()
+        raise build_no_audience_refusal()
     question, options = read_question(ctx)
     fields = {**ctx.raw_values, "question": question, "options": "\n".join(options)}
     if group:
-        check_may_ask(ctx, group)
+        check_may_poll_group(ctx, group)
         fields["group"] = group.slug
     return Reply(build_poll_form(groups, fields, ctx.l10n))
 
 
-def build_alone_refusal() -> Refusal:
+def build_no_audience_refusal() -> Refusal:
     return Refusal(
         "There is no one else in this conversation.",
         remedy=phrase(

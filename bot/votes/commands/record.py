@@ -1,4 +1,8 @@
-"""Commands to find a ballot in the record, and to export the record."""
+"""Commands to find a ballot in the voting record, and to export the record.
+
+The record is the community's log of events, with which members can verify results themselves. A receipt is
+the code that a voter gets for a ballot, and identifies its entry in the record.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.receipts import format_receipt, parse_receipt
 from bot.requests import Reply
 from bot.votes.cards import receipts
-from bot.votes.lookup import find_visible_vote
+from bot.votes.lookup import require_visible_vote
 
 router = Router()
 
@@ -44,7 +48,7 @@ def receipt(ctx: Context) -> Reply:
     vote, entry = vote_and_entry
     return ctx.done(
         "Your vote has been recorded",
-        *receipts.render_entry(ctx.tx, vote, entry, ctx.member, ctx.l10n),
+        *receipts.render_ballot_entry(ctx.tx, vote, entry, ctx.member, ctx.l10n),
         ctx.l10n.text(
             "Verify it yourself: {page}", page=ctx.page_link(f"/receipts/{format_receipt(entry.nonce)}")
         ),
@@ -61,7 +65,8 @@ def receipt(ctx: Context) -> Reply:
     title="Voting record",
 )
 def export(ctx: Context) -> Reply:
-    vote = find_visible_vote(ctx) if ctx.text("vote") else None
+    """Links to the web page on which the record can be downloaded, for one vote or as a whole."""
+    vote = require_visible_vote(ctx) if ctx.text("vote") else None
     page = f"/votes/{vote.id}/check" if vote and vote.opened_at else "/record"
     return ctx.done(
         "Voting record",

@@ -1,4 +1,13 @@
-"""The command with which a secretary records a ballot: on written instruction, or in a club's room."""
+"""The command with which a secretary records a ballot for somebody else.
+
+The vote's rule can allow this in two cases:
+
+- `recorded`: an organisation has sent a written instruction, the “letter”.
+- `entered_in_room`: a member of a club is present at its meeting, and needs no letter.
+
+The ballot belongs to a unit, which is the organisation or the person that has the vote. In a club, each
+member is stored as an organisation, so the parameter `organisation` names a person there.
+"""
 
 from __future__ import annotations
 
@@ -29,24 +38,24 @@ from bot.notifications.audience import Recipient, list_reached_ids
 from bot.notifications.notification import Notification
 from bot.requests import Args, Reply
 from bot.views import Form, Style, Text
+from bot.votes.ballot_entry import build_entry_forbidden_refusal, check_ballot_entry, require_entry_limit
 from bot.votes.cards.ballots import name_choice
 from bot.votes.cards.closing_buttons import build_closing_buttons
-from bot.votes.cards.entered_ballots import BallotEntered, offer_entering
+from bot.votes.cards.entered_ballots import BallotEntered, build_enter_ballot_buttons
 from bot.votes.cards.notices import BallotRecorded
 from bot.votes.cards.questions import quote_question
 from bot.votes.cards.votes import render_participation
-from bot.votes.casting import refuse_not_open, seal_ballot
+from bot.votes.casting import require_open_vote, seal_ballot
 from bot.votes.choices import read_choice
-from bot.votes.choosers import choose_vote
-from bot.votes.entering import build_rule_refusal, check_entry, require_entry_limit
-from bot.votes.lookup import find_vote
+from bot.votes.lookup import require_vote
 from bot.votes.notifying import inform_members
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
-OPEN_VOTE = choose_vote(VoteState.OPEN)
-CHOICE = Param("choice", Takes.TEXT, "Choice")
-LETTER = Param(
+OPEN_VOTE_PARAM = build_vote_param(VoteState.OPEN)
+CHOICE_PARAM = Param("choice", Takes.TEXT, "Choice")
+LETTER_PARAM = Param(
     "letter",
     Takes.LINE,
     "Written voting instruction",
@@ -57,36 +66,44 @@ LETTER = Param(
 
 
 def _require_recordable(ctx: Context) -> None:
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    refuse_not_open(vote, ctx.tx.now)
+    vote = lock_vote(ctx.tx, require_vote(ctx).id)
+    require_open_vote(vote, ctx.tx.now)
     if vote.rule.entered_in_room:
         require_entry_limit(ctx, vote)
     elif not vote.rule.recorded:
-        raise build_rule_refusal(vote)
+        raise build_entry_forbidden_refusal(vote)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """In the room it lists who is present. Otherwise it requires the letter."""
-    vote = find_vote(ctx) if "vote" in ctx.values else None
+    """Builds the form. For a ballot in the room it lists who is present; otherwise it requires the letter."""
+    vote = require_vote(ctx) if "vote" in ctx.values else None
     if vote is None or not vote.rule.entered_in_room:
-        params = (OPEN_VOTE, ORGANISATION_PARAM, CHOICE, replace(LETTER, optional=False))
+        params = (OPEN_VOTE_PARAM, ORGANISATION_PARAM, CHOICE_PARAM, replace(LETTER_PARAM, optional=False))
         return build_form(ctx, replace(ctx.command, params=params), values)
     ctx.authorise(Action.ADMINISTER)
-    member = replace(ORGANISATION_PARAM, options=lambda _: _list_members(ctx, vote))
-    choice = replace(CHOICE, options=lambda _: _list_choices(ctx, vote))
-    params = (OPEN_VOTE, member, choice, replace(LETTER, typed_only=True))
+    member_param = replace(ORGANISATION_PARAM, options=lambda _: _list_members(ctx, vote))
+    choice_param = replace(CHOICE_PARAM, options=lambda _: _list_choices(ctx, vote))
+    params = (OPEN_VOTE_PARAM, member_param, choice_param, replace(LETTER_PARAM, typed_only=True))
     form = build_form(ctx, replace(ctx.command, params=params), values)
     return replace(form, title=ctx.l10n.words("Enter a ballot"), submit=ctx.l10n.words("Enter ballot"))
 
 
 def _list_members(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
-    enterable = require_entry_limit(ctx, vote).list_enterable()
-    names = [one.name for one in ctx.tx.organisations.all_listed() if as_unit(one).id in enterable]
+    """Returns the members for whom the sender can enter a ballot, as (value, label) pairs."""
+    enterable_unit_ids = require_entry_limit(ctx, vote).list_enterable()
+    names = [
+        organisation.name
+        for organisation in ctx.tx.organisations.all_listed()
+        if as_unit(organisation).id in enterable_unit_ids
+    ]
     return [(name, name) for name in names]
 
 
 def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
-    """Empty if a ballot can name several options, which the secretary then types."""
+    """Returns the choices as (value, label) pairs.
+
+    The list is empty if a ballot can name several options, which the secretary then types.
+    """
     if vote.rule.kind.ballot_form is not BallotForm.ONE:
         return []
     keys = dict.fromkeys((*(option.key for option in vote.rule.options), ABSTAIN))
@@ -98,7 +115,7 @@ def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
     Action.ADMINISTER,
     summary="Record a vote on behalf of an organisation that has no internet access",
     example="ballot 12 “Blue Ridge Relief” yes letter “mail of 3 May”",
-    params=(OPEN_VOTE, ORGANISATION_PARAM, CHOICE, LETTER),
+    params=(OPEN_VOTE_PARAM, ORGANISATION_PARAM, CHOICE_PARAM, LETTER_PARAM),
     title="Record a vote",
     submit="Record vote",
     never_asks=True,
@@ -106,8 +123,8 @@ def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
     requires=_require_recordable,
 )
 def ballot(ctx: Context) -> Reply:
-    """Records a unit's ballot. The voter's own ballot replaces it."""
-    vote = find_vote(ctx)
+    """Records a unit's ballot. If the voter casts their own ballot later, that replaces it."""
+    vote = require_vote(ctx)
     if not (vote.rule.entered_in_room or ctx.text("letter").strip()):
         return Reply(open_form(ctx, ctx.raw_values))
     unit = _find_unit(ctx, vote)
@@ -122,9 +139,9 @@ def ballot(ctx: Context) -> Reply:
 
 
 def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
-    reference = read_letter_reference(ctx)
+    letter_reference = read_letter_reference(ctx)
     choice = _read_choice(ctx, vote)
-    _store_ballot(ctx, vote, unit, choice, reference, BallotRecorded(vote.id))
+    _store_ballot(ctx, vote, unit, choice, letter_reference, BallotRecorded(vote.id))
     return ctx.done(
         "Vote recorded",
         ctx.l10n.text(
@@ -132,7 +149,7 @@ def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
             "instruction: {letter}.",
             organisation=unit.name,
             number=vote.id,
-            letter=reference,
+            letter=letter_reference,
         ),
         _render_choice(ctx, vote, choice),
         ctx.l10n.text(
@@ -146,27 +163,28 @@ def _record_letter(ctx: Context, vote: Vote, unit: Unit) -> Reply:
 
 def _enter_in_room(ctx: Context, vote: Vote, unit: Unit) -> Reply:
     l10n = ctx.l10n
-    check_entry(ctx, vote, unit)
-    reference = read_letter_reference(ctx)
+    check_ballot_entry(ctx, vote, unit)
+    letter_reference = read_letter_reference(ctx)
     choice = _read_choice(ctx, vote)
-    current = find_counting_ballot(ctx.tx, vote, unit)
-    if current is None or current.choice != choice or reference:
-        _store_ballot(ctx, vote, unit, choice, reference, BallotEntered(vote.id, unit.id))
+    current_ballot = find_counting_ballot(ctx.tx, vote, unit)
+    # The same choice is not stored a second time, unless it comes with a letter.
+    if current_ballot is None or current_ballot.choice != choice or letter_reference:
+        _store_ballot(ctx, vote, unit, choice, letter_reference, BallotEntered(vote.id, unit.id))
     label = name_choice(vote.rule, choice, l10n)
     return ctx.show(
         l10n.words("Ballot entered for {person}: {choice}", person=unit.name, choice=label),
         quote_question(vote, l10n),
-        _render_notice(ctx, vote, unit),
+        _render_notification_status(ctx, vote, unit),
         l10n.text(
             "The vote will stay open until {at}, even if everyone has voted.", Style.MUTED, at=vote.closes_at
         ),
-        *offer_entering(ctx.tx, [vote], ctx.actor, l10n),
+        *build_enter_ballot_buttons(ctx.tx, [vote], ctx.actor, l10n),
         *build_closing_buttons(ctx.tx, vote, l10n),
     )
 
 
-def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
-    """Says whether the member gets the notice."""
+def _render_notification_status(ctx: Context, vote: Vote, unit: Unit) -> Text:
+    """Tells the secretary whether the member can be notified of the entered ballot."""
     voters = [Recipient(member) for member in _list_voters(ctx, vote, unit)]
     if list_reached_ids(ctx.tx, BallotEntered, voters, can_send_email=ctx.can_send_email):
         return ctx.l10n.text("{person} will be notified and can change this ballot.", person=unit.name)
@@ -179,12 +197,15 @@ def _render_notice(ctx: Context, vote: Vote, unit: Unit) -> Text:
 
 @blame_parameter("choice")
 def _read_choice(ctx: Context, vote: Vote) -> str:
+    """Returns the choice to record. If it is refused, the suggested buttons record a ballot too."""
     try:
         choice = read_choice(ctx, vote, ctx.text("choice"))
     except Refusal as refusal:
-        offers = [(label, args[1]) for label, name, args in refusal.buttons if name == "vote" and args[1:]]
+        suggestions = [
+            (label, args[1]) for label, name, args in refusal.buttons if name == "vote" and args[1:]
+        ]
         refusal.buttons = ()  # they would cast the secretary's own ballot
-        for label, key in offers:
+        for label, key in suggestions:
             values = {**ctx.raw_values, "vote": format_stamped_number(vote), "choice": key}
             refusal.offer(label, "ballot", *Args.from_names(values).to_button())
         raise
@@ -193,18 +214,21 @@ def _read_choice(ctx: Context, vote: Vote) -> str:
 
 
 def _store_ballot(
-    ctx: Context, vote: Vote, unit: Unit, choice: str, reference: str, notice: Notification
+    ctx: Context, vote: Vote, unit: Unit, choice: str, letter_reference: str, notice: Notification
 ) -> None:
+    """Stores and logs the ballot as that of the unit's delegate, and sends `notice` to the unit's voters."""
     tx = ctx.tx
-    recorded = Ballot(unit.id, Rank.DELEGATE, choice, NO_VOTER_ID, NO_VOTER_ID, tx.now, nonce=create_nonce())
-    tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded), CastOutcome.COUNTED)
-    tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, reference)
+    recorded_ballot = Ballot(
+        unit.id, Rank.DELEGATE, choice, NO_VOTER_ID, NO_VOTER_ID, tx.now, nonce=create_nonce()
+    )
+    tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded_ballot), CastOutcome.COUNTED)
+    tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, letter_reference)
     details = {"unit": unit.id}
-    if reference:
-        details["letter"] = ctx.quote_for_log(reference)
+    if letter_reference:
+        details["letter"] = ctx.quote_for_log(letter_reference)
     if vote.rule.secrecy is Secrecy.OPEN:
         details["choice"] = choice
-    tx.log.append("ballot-recorded", Key.VOTE.of(vote.id), details, ctx.member.id, recorded.nonce)
+    tx.log.append("ballot-recorded", Key.VOTE.of(vote.id), details, ctx.member.id, recorded_ballot.nonce)
     inform_members(tx, notice, _list_voters(ctx, vote, unit), unit.id, len(tx.vote_history.steps(vote.id)))
 
 
@@ -213,20 +237,24 @@ def _list_voters(ctx: Context, vote: Vote, unit: Unit) -> list[Member]:
 
 
 def _render_choice(ctx: Context, vote: Vote, choice: str) -> Text | None:
-    """Replies are stored, so this one must not contain a secret choice."""
+    """Renders the recorded choice. None in a secret vote, because replies are stored."""
     if vote.rule.secrecy is not Secrecy.OPEN:
         return None
     return ctx.l10n.text("Recorded choice: {choice}", choice=name_choice(vote.rule, choice, ctx.l10n))
 
 
 def _find_unit(ctx: Context, vote: Vote) -> Unit:
+    """Returns the unit that votes for the named organisation: itself, or its topmost parent.
+
+    Refuses if that unit cannot take part in the vote.
+    """
     organisation = expect(ctx.organisation())
-    top = find_voting_unit(ctx.tx, organisation.id)
-    unit = ctx.tx.rolls.get_unit(vote.id, top.id)
+    top_unit = find_voting_unit(ctx.tx, organisation.id)
+    unit = ctx.tx.rolls.get_unit(vote.id, top_unit.id)
     if unit is None:
         raise Refusal(
             "{organisation} is not eligible to take part in vote {number}.",
-            organisation=top.name,
+            organisation=top_unit.name,
             number=vote.id,
         )
     if unit.id in ctx.tx.ballots.list_recused_units(vote.id):

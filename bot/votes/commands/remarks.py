@@ -1,4 +1,8 @@
-"""Commands to write and read comments and reasons. `bot.groups.commands.remark_changes` changes them."""
+"""Commands to write and read the remarks on a vote.
+
+A remark is a comment, a note that the question is unclear, or the reason that a voter gives for their ballot.
+The commands that change a remark are in `bot.groups.commands.remark_changes`.
+"""
 
 from __future__ import annotations
 
@@ -22,27 +26,29 @@ from bot.views import Form, Style
 from bot.votes import remarks as remark_steps
 from bot.votes.cards import questions, remark_forms
 from bot.votes.cards import remarks as cards
-from bot.votes.casting import refuse_not_open, refuse_reason
-from bot.votes.choosers import choose_vote
-from bot.votes.eligibility import refuse_call
-from bot.votes.lookup import find_visible_vote, find_vote
+from bot.votes.casting import check_reason_allowed, require_open_vote
+from bot.votes.eligibility import refuse_consensus_call
+from bot.votes.lookup import require_visible_vote, require_vote
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
-LATEST = 10
+MAX_REMARKS_IN_CHAT = 10
 """Maximum number of remarks in a chat message. The web page shows all."""
 
-TEXT = Param(
+REMARK_TEXT_PARAM = Param(
     "text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=MAX_REMARK_LENGTH[RemarkKind.COMMENT]
 )
-DISCUSSED = choose_vote(*LIVE_STATES, VoteState.CLOSED)
+DISCUSSED_VOTE_PARAM = build_vote_param(*LIVE_STATES, VoteState.CLOSED)
 
 
 def _build_remark_form(kind: RemarkKind, ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("vote"):  # the text stays while the writer chooses the vote
-        vote, text = ctx.command.params
-        return build_form(ctx, replace(ctx.command, params=(replace(vote, key=False), text)), values)
-    return remark_forms.build_remark_form(find_visible_vote(ctx), kind, ctx.l10n, values.get("text", ""))
+        vote_param, text_param = ctx.command.params
+        return build_form(
+            ctx, replace(ctx.command, params=(replace(vote_param, key=False), text_param)), values
+        )
+    return remark_forms.build_remark_form(require_visible_vote(ctx), kind, ctx.l10n, values.get("text", ""))
 
 
 def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
@@ -62,8 +68,8 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
 
 
 def _require_open_discussion(ctx: Context) -> None:
-    vote = find_visible_vote(ctx)
-    ctx.authorise(Action.COMMENT, remark_steps.find_who_may_comment(ctx.tx, vote, ctx.member))
+    vote = require_visible_vote(ctx)
+    ctx.authorise(Action.COMMENT, remark_steps.build_comment_target(ctx.tx, vote, ctx.member))
     if not accepts_comments(vote):
         raise Refusal(
             "Vote {number} has ended, so comments are closed.",
@@ -77,7 +83,7 @@ def _require_open_discussion(ctx: Context) -> None:
     Action.COMMENT,
     summary="Post a comment for everyone who can see the vote",
     example="comment 12 Who pays for the fuel?",
-    params=(DISCUSSED, TEXT),
+    params=(DISCUSSED_VOTE_PARAM, REMARK_TEXT_PARAM),
     title="Comment",
     submit="Post comment",
     form=partial(_build_remark_form, RemarkKind.COMMENT),
@@ -94,7 +100,7 @@ def comment(ctx: Context) -> Reply:
     Action.COMMENT,
     summary="Flag a vote’s question as unclear and notify its author",
     example="unclear 12 Which budget is meant?",
-    params=(DISCUSSED, replace(TEXT, limit=MAX_REMARK_LENGTH[RemarkKind.UNCLEAR])),
+    params=(DISCUSSED_VOTE_PARAM, replace(REMARK_TEXT_PARAM, limit=MAX_REMARK_LENGTH[RemarkKind.UNCLEAR])),
     title="Flag as unclear",
     submit="Ask the author",
     form=partial(_build_remark_form, RemarkKind.UNCLEAR),
@@ -106,7 +112,7 @@ def unclear(ctx: Context) -> Reply:
 
 
 def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     if not ctx.text("text"):
         return _open_remark_form(ctx, vote)
     text = ctx.text("text")
@@ -114,7 +120,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     l10n = ctx.l10n
     ctx.propose(
         l10n.words("Post this comment on vote {number}?", number=vote.id),
-        l10n.paragraph(*questions.say_question(vote.rule, l10n), style=Style.MUTED),
+        l10n.paragraph(*questions.describe_question(vote.rule, l10n), style=Style.MUTED),
         l10n.prose(text),
         yes=l10n.words("Post comment"),
     )
@@ -138,18 +144,20 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     effect=Effect.READS,
     summary="Read the comments on a vote",
     example="comments 12",
-    params=(replace(DISCUSSED, key=False),),
+    params=(replace(DISCUSSED_VOTE_PARAM, key=False),),
     title="Read comments",
 )
 def comments(ctx: Context) -> Reply:
-    vote = find_visible_vote(ctx)
-    discussion = cards.render_discussion(ctx.tx, vote, ctx.l10n, ctx.actor, LATEST if ctx.has_pages else None)
-    none = ctx.l10n.text("No one has commented yet.")
-    everything = ctx.muted("Read the full discussion: {url}", url=ctx.page_link(f"/votes/{vote.id}"))
+    vote = require_visible_vote(ctx)
+    discussion = cards.render_discussion(
+        ctx.tx, vote, ctx.l10n, ctx.actor, MAX_REMARKS_IN_CHAT if ctx.has_pages else None
+    )
+    empty_notice = ctx.l10n.text("No one has commented yet.")
+    page_link = ctx.muted("Read the full discussion: {url}", url=ctx.page_link(f"/votes/{vote.id}"))
     body = (
         questions.quote_question(vote, ctx.l10n),
         *(part for line in discussion for part in line),
-        everything if discussion else none,
+        page_link if discussion else empty_notice,
     )
     return ctx.show(
         questions.name_vote_with_group(ctx.tx, vote, ctx.l10n),
@@ -159,14 +167,14 @@ def comments(ctx: Context) -> Reply:
     )
 
 
-def _find_ballot(ctx: Context, vote: Vote) -> Ballot:
-    """The reader's ballot, if they may give a reason for it now."""
-    acting = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if acting else frozenset()))
-    refuse_call(vote)
-    refuse_not_open(vote, ctx.now)
-    refuse_reason(vote)
-    ballot = find_own_ballot(ctx.tx, vote, *expect(acting))
+def _require_ballot_for_reason(ctx: Context, vote: Vote) -> Ballot:
+    """Returns the sender's ballot. Refuses if they have none, or may not give a reason for it now."""
+    unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if unit_and_rank else frozenset()))
+    refuse_consensus_call(vote)
+    require_open_vote(vote, ctx.now)
+    check_reason_allowed(vote)
+    ballot = find_own_ballot(ctx.tx, vote, *expect(unit_and_rank))
     if ballot is None:
         raise Refusal(
             "You have not voted yet.", remedy="You need to vote before you can give a reason."
@@ -175,26 +183,31 @@ def _find_ballot(ctx: Context, vote: Vote) -> Ballot:
 
 
 def _read_reason(ctx: Context) -> StoredValues:
-    """A reason that is not shown, or was given for another choice, counts again if it is sent untouched.
+    """Returns the stored reason as the form's initial value.
 
-    Only its author gets back one that was withdrawn or hidden.
+    If it is withdrawn or hidden, or was given for another choice, it is marked as a draft, so that submitting
+    it unchanged makes it count again. Only its author gets back a reason that was withdrawn or hidden.
     """
-    vote = find_vote(ctx)
-    ballot = _find_ballot(ctx, vote)
-    before = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
-    if before is None or not (before.is_visible or before.member_id == ctx.member.id):
+    vote = require_vote(ctx)
+    ballot = _require_ballot_for_reason(ctx, vote)
+    stored_reason = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
+    if stored_reason is None or not (stored_reason.is_visible or stored_reason.member_id == ctx.member.id):
         return StoredValues({"text": ""})
-    is_current = before.is_visible and expect(before.given).choice == ballot.choice
-    return describe_saved(ctx, before, is_draft=not is_current)
+    is_current = stored_reason.is_visible and expect(stored_reason.given).choice == ballot.choice
+    return build_saved_remark(ctx, stored_reason, is_draft=not is_current)
 
 
-def describe_saved(ctx: Context, remark: Remark, *, is_draft: bool) -> StoredValues:
+def build_saved_remark(ctx: Context, remark: Remark, *, is_draft: bool) -> StoredValues:
+    """Returns a remark as the initial value of the form that edits it.
+
+    With `is_draft`, submitting the form unchanged still counts as a change.
+    """
     author = ctx.tx.people.member(remark.member_id)
     return StoredValues({"text": remark.markdown}, author.name, remark.edited_at or remark.at, is_draft)
 
 
 def _require_own_ballot(ctx: Context) -> None:
-    _find_ballot(ctx, find_vote(ctx))
+    _require_ballot_for_reason(ctx, require_vote(ctx))
 
 
 @router.command(
@@ -202,7 +215,10 @@ def _require_own_ballot(ctx: Context) -> None:
     Action.CAST,
     summary="Give a reason for your vote",
     example="reason 12 We have the trucks.",
-    params=(choose_vote(VoteState.OPEN), replace(TEXT, limit=MAX_REMARK_LENGTH[RemarkKind.REASON])),
+    params=(
+        build_vote_param(VoteState.OPEN),
+        replace(REMARK_TEXT_PARAM, limit=MAX_REMARK_LENGTH[RemarkKind.REASON]),
+    ),
     title="Your reason",
     submit="Save reason",
     stored=_read_reason,
@@ -211,18 +227,20 @@ def _require_own_ballot(ctx: Context) -> None:
     requires=_require_own_ballot,
 )
 def reason(ctx: Context) -> Reply:
-    vote = find_vote(ctx)
-    ballot = _find_ballot(ctx, vote)
+    vote = require_vote(ctx)
+    ballot = _require_ballot_for_reason(ctx, vote)
     if not ctx.text("text"):
         return _open_remark_form(ctx, vote)
-    remark = remark_steps.give_reason(ctx.tx, vote, ballot, ctx.member, ctx.text("text"))
+    remark = remark_steps.store_ballot_reason(ctx.tx, vote, ballot, ctx.member, ctx.text("text"))
     return show_remark(ctx, ctx.l10n.words("Your reason is shown next to your vote"), remark)
 
 
 def show_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     vote = read_vote(ctx.tx, expect(remark.vote_id))
     card = cards.render_remark(ctx.tx, remark, ctx.l10n)
-    who = ctx.l10n.paragraph(card.title, style=Style.MUTED)
+    byline = ctx.l10n.paragraph(card.title, style=Style.MUTED)
     button = ctx.button("Read comments", "comments", str(vote.id))
-    quotes = Key.REMARK.of(remark.id) if remark.is_visible else ""
-    return ctx.show(title, questions.quote_question(vote, ctx.l10n), *card.body, who, button, quotes=quotes)
+    quoted_key = Key.REMARK.of(remark.id) if remark.is_visible else ""
+    return ctx.show(
+        title, questions.quote_question(vote, ctx.l10n), *card.body, byline, button, quotes=quoted_key
+    )

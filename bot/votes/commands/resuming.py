@@ -1,4 +1,4 @@
-"""The command that lets a paused vote go on after a backup was restored."""
+"""The command that resumes a vote that was paused when Plenary was restored from a backup."""
 
 from __future__ import annotations
 
@@ -14,18 +14,18 @@ from bot.facts.votes import read_vote
 from bot.requests import Reply
 from bot.votes.cards.notices import VoteResumed
 from bot.votes.cards.votes import render_vote
-from bot.votes.choosers import choose_vote
-from bot.votes.lookup import find_vote, lock_as_opener
+from bot.votes.lookup import lock_vote_as_opener, require_vote
 from bot.votes.notifying import inform_members
-from bot.votes.objections import plan_call
+from bot.votes.objections import update_call_timers
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
-_RUN_AGAIN = phrase("Cancel the vote and give a reason, then rerun it.")
+_RERUN_REMEDY = phrase("Cancel the vote and give a reason, then rerun it.")
 
 
 def _require_paused(ctx: Context) -> None:
-    vote = lock_as_opener(ctx)
+    vote = lock_vote_as_opener(ctx)
     if vote.state is not VoteState.SUSPENDED:
         raise Refusal("Vote {number} is not paused.", number=vote.id)
     if not can_be_resumed(vote, ctx.now):
@@ -34,7 +34,7 @@ def _require_paused(ctx: Context) -> None:
             "Vote {number} was due to close on {at}.",
             number=vote.id,
             at=vote.closes_at,
-            remedy=_RUN_AGAIN,
+            remedy=_RERUN_REMEDY,
         ).offer("Cancel a vote", "void", str(vote.id))
 
 
@@ -43,32 +43,40 @@ def _require_paused(ctx: Context) -> None:
     *OPEN_VOTE_ACTIONS,
     summary="Resume a vote that was paused when Plenary was restored from a backup",
     example="resume 12",
-    params=(choose_vote(VoteState.SUSPENDED, rights=OPEN_ACTION_BY_BODY, key=False),),
+    params=(build_vote_param(VoteState.SUSPENDED, rights=OPEN_ACTION_BY_BODY, key=False),),
     title="Resume a vote",
     submit="Resume vote",
     never_asks=True,
     requires=_require_paused,
 )
 def resume(ctx: Context) -> Reply:
-    vote = find_vote(ctx)
-    _require_key(ctx, vote)
+    vote = require_vote(ctx)
+    _require_decryption_key(ctx, vote)
     tx = ctx.tx
     tx.votes.set_state(vote.id, VoteState.OPEN)
-    plan_call(tx, vote)
+    # Sets the timer that closes the vote.
+    update_call_timers(tx, vote)
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
-    voters = {m for unit in tx.rolls.of_vote(vote.id) for m, _ in tx.voters.of_unit(vote, unit.id)}
-    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voters), tx.epochs.get_current().number)
+    voter_ids = {
+        member_id for unit in tx.rolls.of_vote(vote.id) for member_id, _ in tx.voters.of_unit(vote, unit.id)
+    }
+    # The epoch's number becomes part of the message's key, so voters are notified after each restore.
+    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voter_ids), tx.epochs.get_current().number)
     card = render_vote(tx, read_vote(tx, vote.id), ctx.l10n, ctx.url)
-    facts = card.drop_buttons(card.buttons).body  # the reader may have no vote
-    return ctx.show(card.title, *facts, ctx.button("Details", "vote", str(vote.id)))
+    body = card.drop_buttons(card.buttons).body  # the sender may not be a voter
+    return ctx.show(card.title, *body, ctx.button("Details", "vote", str(vote.id)))
 
 
-def _require_key(ctx: Context, vote: Vote) -> None:
-    """This is not in `requires`, because no message is redrawn when an operator brings a key back."""
+def _require_decryption_key(ctx: Context, vote: Vote) -> None:
+    """Refuses a vote with encrypted ballots whose key is missing.
+
+    This is not in `requires`, which also hides buttons: no message is redrawn when an operator brings a key
+    back.
+    """
     if vote.rule.secrecy is Secrecy.SEALED and vote.id not in ctx.seals.list_votes():
         raise Refusal(
             "The encrypted ballots in vote {number} cannot be counted because the key is missing.",
             number=vote.id,
-            remedy=_RUN_AGAIN,
+            remedy=_RERUN_REMEDY,
         ).offer("Cancel a vote", "void", str(vote.id))

@@ -1,4 +1,4 @@
-"""Commands for the chair of a closed vote: break a tie, enter a number for a lot."""
+"""Commands with which the chair settles a tie: by a casting vote, or by a random draw (a “lot”)."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ from bot.facts.votes import lock_vote
 from bot.requests import Reply
 from bot.votes import officers
 from bot.votes.cards.questions import quote_question
-from bot.votes.choosers import choose_vote
-from bot.votes.closing import break_tie, draw_lot, is_too_late
+from bot.votes.closing import break_tie, draw_lot, is_past_chair_deadline
 from bot.votes.commands.votes import show_outcome
-from bot.votes.lookup import find_vote
+from bot.votes.lookup import require_vote
+from bot.votes.vote_parameter import build_vote_param
 
 router = Router()
 
-LARGEST_NUMBER = 10**9
-_CLOSED = choose_vote(VoteState.CLOSED)
+MAX_DRAW_NUMBER = 10**9
+_CLOSED_VOTE_PARAM = build_vote_param(VoteState.CLOSED)
 
 
 def _require_tie(ctx: Context) -> None:
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     ctx.authorise(Action.BREAK_TIE, Target(group_id=vote.group_id))
     vote = lock_vote(ctx.tx, vote.id)
-    if not awaits_chair(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
+    if not awaits_chair(vote) or is_past_chair_deadline(ctx.tx, vote, ctx.member.id):
         raise Refusal("Vote {number} has no tie to break.", number=vote.id).offer("See votes", "votes")
 
 
@@ -40,7 +40,7 @@ def _require_tie(ctx: Context) -> None:
     summary="Use your casting vote as chair to break a tie",
     example="tiebreak 12 yes",
     params=(
-        _CLOSED,
+        _CLOSED_VOTE_PARAM,
         Param("choice", Takes.WORD, "Decision", options=build_translated_options("choice", (YES, NO))),
     ),
     title="Break a tie",
@@ -48,8 +48,8 @@ def _require_tie(ctx: Context) -> None:
     requires=_require_tie,
 )
 def tiebreak(ctx: Context) -> Reply:
-    """The chair's decision on a tie. It does not count as a ballot."""
-    vote = find_vote(ctx)
+    """Records the chair's decision on a tie. It does not count as a ballot."""
+    vote = require_vote(ctx)
     choice = ctx.find_choice("choice", (YES, NO), ctx.text("choice"))
     if choice is None:
         raise Refusal(
@@ -71,14 +71,14 @@ def tiebreak(ctx: Context) -> Reply:
     return show_outcome(ctx, vote)
 
 
-def _require_pending_lot(ctx: Context) -> None:
-    vote = find_vote(ctx)
+def _require_pending_draw(ctx: Context) -> None:
+    vote = require_vote(ctx)
     if officers.list_chairs(ctx.tx, vote.group_id):
         ctx.authorise(Action.DRAW_LOT, Target(group_id=vote.group_id))
     else:
         ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
     vote = lock_vote(ctx.tx, vote.id)
-    if not awaits_random_draw(vote) or is_too_late(ctx.tx, vote, ctx.member.id):
+    if not awaits_random_draw(vote) or is_past_chair_deadline(ctx.tx, vote, ctx.member.id):
         raise Refusal("Vote {number} does not need a random draw.", number=vote.id).offer(
             "See votes", "votes"
         )
@@ -90,23 +90,24 @@ def _require_pending_lot(ctx: Context) -> None:
     Action.DRAW_LOT_AS_CHAIR,
     summary="As chair, enter a number for the random draw that breaks a tie",
     example="lot 12 48151623",
-    params=(_CLOSED, Param("number", Takes.WORD, "Number", hint="Enter any whole number")),
+    params=(_CLOSED_VOTE_PARAM, Param("number", Takes.WORD, "Number", hint="Enter any whole number")),
     title="Number for random draw",
     submit="Run random draw",
-    requires=_require_pending_lot,
+    requires=_require_pending_draw,
 )
 def lot(ctx: Context) -> Reply:
-    """Draws a lot from the chair's number and the committed one (RFC 3797)."""
-    vote = find_vote(ctx)
+    """Runs the random draw (RFC 3797) with the chair's number and the number that was committed earlier."""
+    vote = require_vote(ctx)
     word = ctx.text("number").strip()
-    number = int(word) if word.isascii() and word.isdecimal() and len(word) < 11 else LARGEST_NUMBER + 1
-    if number > LARGEST_NUMBER:
+    # Anything but a number of up to ten digits counts as too large, and is refused with the same message.
+    number = int(word) if word.isascii() and word.isdecimal() and len(word) < 11 else MAX_DRAW_NUMBER + 1
+    if number > MAX_DRAW_NUMBER:
         raise Refusal(
             "“{word}” is not a valid number for the random draw.",
             word=word,
-            remedy=phrase("Enter a whole number between 0 and {most}.", most=LARGEST_NUMBER),
+            remedy=phrase("Enter a whole number between 0 and {most}.", most=MAX_DRAW_NUMBER),
         )
-    # The question comes before the draw. Otherwise the chair could try numbers and read who would win.
+    # Ask for confirmation before the draw. Otherwise the chair could try numbers and see who would win.
     ctx.confirm(
         ctx.l10n.words("Run the random draw for vote {number}?", number=vote.id),
         quote_question(vote, ctx.l10n),

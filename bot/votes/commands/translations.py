@@ -1,4 +1,8 @@
-"""The command to translate a vote before it opens."""
+"""The command to translate a vote's question and options before it opens.
+
+`rule.question` and each option's `names` are (language, text) pairs. The first pair is the original, so
+`rule.question[0][0]` is the language in which the draft was written.
+"""
 
 from __future__ import annotations
 
@@ -24,16 +28,22 @@ from bot.views import Form, Text
 from bot.votes.cards import questions
 from bot.votes.commands import motions
 from bot.votes.drafting import offer_opening
-from bot.votes.lookup import authorise_vote, find_visible_vote, find_vote, is_private, is_visible
+from bot.votes.lookup import (
+    authorise_vote,
+    is_private_draft,
+    is_vote_visible,
+    require_visible_vote,
+    require_vote,
+)
 from bot.votes.options import read_option_names
 
 router = Router()
 
 
 def _list_other_languages(ctx: Context) -> list[tuple[str, str]]:
-    """The community's languages, without the draft's own once the draft is known."""
-    original = _find_translatable(ctx).rule.question[0][0] if ctx.text("vote") else ""
-    return [(code, name) for code, name in list_language_options(ctx) if code != original]
+    """Returns the community's languages, without the draft's own if the request names a draft."""
+    original_language = _find_translatable(ctx).rule.question[0][0] if ctx.text("vote") else ""
+    return [(code, name) for code, name in list_language_options(ctx) if code != original_language]
 
 
 def _read_translation(ctx: Context) -> StoredValues:
@@ -48,10 +58,13 @@ def _read_translation(ctx: Context) -> StoredValues:
 
 
 def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Names the language in its title, and asks for options only if the draft has its own."""
+    """Builds the form. Once the draft and the language are known, its title names the language.
+
+    It then asks for options only if the draft has options of its own.
+    """
     if not (ctx.text("vote") or ctx.text("language")):  # the choice of languages depends on the draft
-        others = tuple(param for param in ctx.command.params if param.name != "language")
-        return build_form(ctx, replace(ctx.command, params=others), values)
+        other_params = tuple(param for param in ctx.command.params if param.name != "language")
+        return build_form(ctx, replace(ctx.command, params=other_params), values)
     if not (ctx.text("vote") and ctx.text("language")):
         return build_form(ctx, ctx.command, values)
     vote = _find_translatable(ctx)
@@ -63,10 +76,10 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 
 def _find_translatable(ctx: Context) -> Vote:
-    vote = find_vote(ctx)
+    vote = require_vote(ctx)
     authorise_vote(ctx, DRAFT_ACTION_BY_BODY, vote)
-    if is_private(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
-        find_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
+    if is_private_draft(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
+        require_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
     if vote.state not in UNOPENED_STATES:
         raise Refusal("Vote {number} is no longer a draft, so its text cannot be changed.", number=vote.id)
     return vote
@@ -84,7 +97,7 @@ def _require_translatable(ctx: Context) -> None:
     summary="Add a translation of a draft vote’s question",
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(
-        replace(motions.DRAFT, key=True),
+        replace(motions.DRAFT_PARAM, key=True),
         Param("language", Takes.WORD, "Language", options=_list_other_languages, key=True),
         Param("question", Takes.LINE, "Question"),
         Param(
@@ -102,12 +115,15 @@ def _require_translatable(ctx: Context) -> None:
     requires=_require_translatable,
 )
 def translate(ctx: Context) -> Reply:
-    """Adds or replaces a translation. The original prevails, and the code covers all languages."""
-    vote = find_vote(ctx)
+    """Adds or replaces a translation.
+
+    The original prevails, and the vote's verification code covers all languages.
+    """
+    vote = require_vote(ctx)
     rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
     ctx.tx.votes.set_rule(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
-    lines = (Text(questions.say_question(rule, ctx.localizers(code)), code) for code, _ in rule.question)
+    lines = (Text(questions.describe_question(rule, ctx.localizers(code)), code) for code, _ in rule.question)
     return ctx.done(
         "Translated",
         *lines,
@@ -115,33 +131,35 @@ def translate(ctx: Context) -> Reply:
             "If a translation differs from the original, the original text applies. "
             "The vote’s verification code covers all language versions."
         ),
-        ctx.button("Details", "vote", str(vote.id)) if is_visible(ctx, vote) else None,
+        ctx.button("Details", "vote", str(vote.id)) if is_vote_visible(ctx, vote) else None,
         offer_opening(ctx, vote),
     )
 
 
 def _has_own_options(rule: Rule) -> bool:
+    """Whether the vote has options that its author wrote, unlike the fixed ones of a yes/no vote."""
     return rule.kind is not Kind.MOTION and bool(rule.options)
 
 
 def _read_language(ctx: Context, vote: Vote) -> str:
-    original = vote.rule.question[0][0]
-    others = [code for code in ctx.tx.community.languages if code != original]
-    if (wanted := find_language(ctx, ctx.text("language"))) in others:
-        return wanted
+    """Returns the code of the target language. Refuses the original's, and one that the community lacks."""
+    original_language = vote.rule.question[0][0]
+    other_languages = [code for code in ctx.tx.community.languages if code != original_language]
+    if (language := find_language(ctx, ctx.text("language"))) in other_languages:
+        return language
     raise Refusal(
         "This draft cannot be translated into “{language}”.",
         language=ctx.text("language"),
-        remedy=phrase("Choose one of: {codes}.", codes=", ".join(others) or "—"),
+        remedy=phrase("Choose one of: {codes}.", codes=", ".join(other_languages) or "—"),
     )
 
 
 def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
     question = _set_text(rule.question, language, motions.check_question(ctx))
-    names = read_option_names(ctx)
+    option_names = read_option_names(ctx)
     if not _has_own_options(rule):
         return replace(rule, question=question)
-    if len(names) != len(rule.options) or any(len(name) > MAX_OPTION_LENGTH for name in names):
+    if len(option_names) != len(rule.options) or any(len(name) > MAX_OPTION_LENGTH for name in option_names):
         raise Refusal(
             "Translate all {number} options in the same order, using no more than {limit} "
             "characters for each.",
@@ -153,7 +171,7 @@ def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
         )
     options = (
         Option(option.key, _set_text(option.names, language, name))
-        for option, name in zip(rule.options, names, strict=True)
+        for option, name in zip(rule.options, option_names, strict=True)
     )
     return replace(rule, question=question, options=tuple(options))
 

@@ -1,4 +1,9 @@
-"""Commands to switch a vote to a newer version, or to keep the earlier one."""
+"""Commands to switch an endorsement vote to a newer version of its document, or to keep the earlier one.
+
+The subject of an endorsement vote is one version of a group's output or mandate. If a newer version appears
+before the vote opens, the group's leads or the secretariat choose between the two. For a private draft, the
+member who proposes it chooses.
+"""
 
 from __future__ import annotations
 
@@ -21,39 +26,51 @@ from bot.facts.votes import lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Button
 from bot.votes.cards.questions import name_question, quote_question
-from bot.votes.cards.version_choice import KEEP, SWITCH, may_choose, name_choice
-from bot.votes.cards.version_files import warn_of_public_file
-from bot.votes.lookup import find_visible_vote, find_vote, is_private, offer_vote
+from bot.votes.cards.version_choice import (
+    KEEP_VERSION_COMMAND,
+    SWITCH_VERSION_COMMAND,
+    build_version_choice_title,
+    may_choose_version,
+)
+from bot.votes.cards.version_files import render_public_file_warning
+from bot.votes.lookup import add_vote_button, is_private_draft, require_visible_vote, require_vote
 from bot.votes.switching import find_switch_obstacle, switch_item_title, switch_rule
-from bot.votes.version_requests import MOST_UNOPENED
+from bot.votes.version_requests import MAX_UNOPENED_VOTES
 
 router = Router()
 
-CHOOSING = (Action.RUN_GROUP, Action.DRAFT_PLENARY_MOTION)
+VERSION_CHOICE_ACTIONS = (Action.RUN_GROUP, Action.DRAFT_PLENARY_MOTION)
 
 
 def _list_switchable(ctx: Context) -> list[tuple[str, str]]:
-    unopened = ctx.tx.votes.list_in_state(states=UNOPENED_STATES, limit=MOST_UNOPENED, latest=True)
-    votes = (v for v in unopened if find_newer_version(ctx.tx, v) and may_choose(ctx.tx, ctx.actor, v))
+    unopened = ctx.tx.votes.list_in_state(states=UNOPENED_STATES, limit=MAX_UNOPENED_VOTES, latest=True)
+    votes = (
+        v for v in unopened if find_newer_version(ctx.tx, v) and may_choose_version(ctx.tx, ctx.actor, v)
+    )
     return [(str(vote.id), name_question(vote.rule, ctx.l10n)) for vote in votes]
 
 
-PARAMS = (
+VERSION_CHOICE_PARAMS = (
     replace(VOTE_PARAM, options=_list_switchable, comes_from="agenda"),
     Param("newest", Takes.NUMBER, "Latest version", optional=True, typed_only=True),
 )
+"""`newest` is the version that was the latest when a button was rendered. An outdated one is refused."""
 
 
 def _lock_superseded(ctx: Context) -> Vote:
-    """The named vote, locked, if the sender may choose between its version and a newer one."""
-    vote = lock_vote(ctx.tx, find_vote(ctx).id)
-    is_own = is_private(ctx.tx, vote)
-    if is_own or not vote.rule.subject:
-        find_visible_vote(ctx)
+    """Locks and returns the vote that the request names.
+
+    Refuses unless the sender can choose between the vote's version and a newer one.
+    """
+    vote = lock_vote(ctx.tx, require_vote(ctx).id)
+    is_own_draft = is_private_draft(ctx.tx, vote)
+    if is_own_draft or not vote.rule.subject:
+        # Refuses a draft that the sender may not see.
+        require_visible_vote(ctx)
     if not vote.rule.subject:
-        raise offer_vote(ctx, Refusal("Vote {number} is not an endorsement vote.", number=vote.id), vote)
+        raise add_vote_button(ctx, Refusal("Vote {number} is not an endorsement vote.", number=vote.id), vote)
     subject = EndorsementSubject.parse(vote.rule.subject)
-    right = Action.DRAFT_PLENARY_MOTION if is_own else Action.RUN_GROUP
+    right = Action.DRAFT_PLENARY_MOTION if is_own_draft else Action.RUN_GROUP
     ctx.authorise(right, Target(group_id=find_subject_group(ctx.tx, subject).id))
     _require_unopened(ctx, vote, subject)
     _require_newer_version(ctx, vote, subject)
@@ -84,8 +101,12 @@ def _require_newer_version(ctx: Context, vote: Vote, subject: EndorsementSubject
     if ctx.text("newest") and ctx.number("newest") != newer.version:
         args = (str(vote.id), str(newer.version))
         refusal = Refusal("The latest version is now version {version}.", version=newer.version)
-        refusal.offer(phrase("Vote on version {version}", version=newer.version), SWITCH, *args)
-        raise refusal.offer(phrase("Keep version {version}", version=subject.version), KEEP, *args)
+        refusal.offer(
+            phrase("Vote on version {version}", version=newer.version), SWITCH_VERSION_COMMAND, *args
+        )
+        raise refusal.offer(
+            phrase("Keep version {version}", version=subject.version), KEEP_VERSION_COMMAND, *args
+        )
 
 
 def _require_switchable(ctx: Context) -> None:
@@ -94,60 +115,60 @@ def _require_switchable(ctx: Context) -> None:
 
 
 @router.command(
-    SWITCH,
-    *CHOOSING,
+    SWITCH_VERSION_COMMAND,
+    *VERSION_CHOICE_ACTIONS,
     summary="Switch a planned endorsement vote to the latest version of the document",
     example="switch-version 12",
-    params=PARAMS,
+    params=VERSION_CHOICE_PARAMS,
     title="Vote on a new version",
     submit="Switch version",
     requires=_require_switchable,
     is_offered=uses_mandates,
 )
 def switch_version(ctx: Context) -> Reply:
-    """The vote keeps its number, its background and its place on the agenda."""
-    vote = find_vote(ctx)
+    """Switches the vote to the latest version. It keeps its number, its background and its agenda item."""
+    vote = require_vote(ctx)
     newer = expect(find_newer_version(ctx.tx, vote))
     ctx.pinned_values["newest"] = str(newer.version)
     rule = switch_rule(ctx.tx, vote.rule, newer, ctx.localizers)
     ctx.tx.votes.switch_subject(vote.id, rule)
     switch_item_title(ctx.tx, vote, newer, ctx.localizers)
     ctx.log("version-switched", Key.VOTE.of(vote.id), version=newer.version, code=rule.code())
-    switched = read_vote(ctx.tx, vote.id)
+    switched_vote = read_vote(ctx.tx, vote.id)
     return ctx.show(
-        name_choice(ctx.tx, switched, ctx.l10n),
-        quote_question(switched, ctx.l10n),
-        *(warn_of_public_file(ctx.tx, switched, ctx.l10n) if ctx.has_public_board else ()),
-        _offer_place(ctx, switched),
+        build_version_choice_title(ctx.tx, switched_vote, ctx.l10n),
+        quote_question(switched_vote, ctx.l10n),
+        *(render_public_file_warning(ctx.tx, switched_vote, ctx.l10n) if ctx.has_public_board else ()),
+        _agenda_or_draft_button(ctx, switched_vote),
     )
 
 
 @router.command(
-    KEEP,
-    *CHOOSING,
+    KEEP_VERSION_COMMAND,
+    *VERSION_CHOICE_ACTIONS,
     summary="Keep the earlier version of the document for a planned endorsement vote",
     example="keep-version 12",
-    params=PARAMS,
+    params=VERSION_CHOICE_PARAMS,
     title="Keep earlier version",
     submit="Keep earlier version",
     requires=_lock_superseded,
     is_offered=uses_mandates,
 )
 def keep_version(ctx: Context) -> Reply:
-    """Ends the question until another version appears."""
-    vote = find_vote(ctx)
+    """Keeps the vote's version. The choice is not requested again until another version appears."""
+    vote = require_vote(ctx)
     newer = expect(find_newer_version(ctx.tx, vote))
     ctx.pinned_values["newest"] = str(newer.version)
     ctx.tx.votes.decline_newer_version(vote.id, newer.version)
     ctx.log("version-kept", Key.VOTE.of(vote.id), over=newer.version)
     return ctx.show(
-        name_choice(ctx.tx, vote, ctx.l10n),
+        build_version_choice_title(ctx.tx, vote, ctx.l10n),
         ctx.l10n.text("Voters will be told that version {version} is also available.", version=newer.version),
-        _offer_place(ctx, vote),
+        _agenda_or_draft_button(ctx, vote),
     )
 
 
-def _offer_place(ctx: Context, vote: Vote) -> Button:
+def _agenda_or_draft_button(ctx: Context, vote: Vote) -> Button:
     if was_on_agenda(ctx.tx, vote):
         return ctx.button("Agenda", "agenda", str(vote.meeting_id))
     return ctx.button("View draft", "drafts", str(vote.id))

@@ -1,1 +1,1 @@
-"""Reads ballots and the ends of votes in plain words."""
+"""Parses plain words about votes and polls: ballots, new questions and deadlines."""

@@ -1,4 +1,12 @@
-"""Reads ballots in plain words: “put us down as a yes for 12”."""
+"""Parses ballots in plain words: “put us down as a yes for 12”.
+
+`read_ballot` is strict, and needs every word to make sense. `guess_vote` is the fallback, and uses the
+classifier's *intention* for the line, such as "ballot" or "result". `offer_ballots` asks the sender to
+confirm a choice.
+
+`format_stamped_number` returns a vote's number with a stamp, which tells it from an earlier vote with the
+same number.
+"""
 
 from __future__ import annotations
 
@@ -18,22 +26,25 @@ from bot.requests import Args
 from bot.votes.choices import build_ballot_reader, build_motion_reader, guess_choice
 from bot.votes.reading.replies import (
     find_answered_vote,
-    find_matching,
-    is_awaited,
+    is_ballot_pending,
+    list_matching_choices,
     offer_ballots,
     read_lone_choice,
 )
 
-_LONGEST_CHOICE = 10
-"""In words. A longer sentence may turn its choice round, and gets the vote with all its buttons."""
-_NO_WISH = ("", "other", "news")
+_MAX_CHOICE_WORDS = 10
+"""A longer sentence may reverse its choice, so the sender gets the vote with all its buttons instead."""
+_NEUTRAL_INTENTIONS = ("", "other", "news")
 """The intentions of lines that ask for nothing in particular."""
-_NEXT_TO_NOUN = range(-2, 4)
-"""Where a vote's topic is, counted from its noun: “the work plan vote”, “the vote on the budget”."""
+_TOPIC_OFFSETS = range(-2, 4)
+"""Where a vote's topic is, in words from the noun: “the work plan vote”, “the vote on the budget”."""
 
 
 def read_ballot(line: Line) -> ParseResult | None:
-    """A ballot, if its vote is clear and every other word belongs to one choice."""
+    """Parses a ballot whose vote is clear, and whose other words all belong to one choice.
+
+    It is only cast at once if the line has the vote's number and is addressed to Plenary.
+    """
     if line.is_question_or_remark or line.has_non_decimal_number or "?" in line.text or _begins_a_text(line):
         return None
     if line.vote_number and not line.folded_words[line.vote_number.indexes.start].isdecimal():
@@ -55,7 +66,7 @@ def read_ballot(line: Line) -> ParseResult | None:
 
 
 def _begins_a_text(line: Line) -> bool:
-    """Whether it begins like a command with a text for others: “decide “We approve 12””."""
+    """Whether the line begins like a command with a text for other people: `decide "We approve 12"`."""
     attempt = line.attempt
     if (
         attempt is None
@@ -68,24 +79,38 @@ def _begins_a_text(line: Line) -> bool:
     )
 
 
-def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> ParseResult | None:
-    """Asks if the line is clearly a choice. Otherwise shows the vote that it is about."""
-    named = find_likely_vote(line, may_be_only=intention == "ballot")
-    if intention == "result" and line.is_question and not (named or line.numbers):
+def guess_vote(line: Line, intention: str, *, may_be_update: bool) -> ParseResult | None:
+    """Proposes a ballot if the line is clearly a choice, or else shows the vote that it is about.
+
+    Returns None if it seems to be about no vote.
+    """
+    likely_vote = find_likely_vote(line, default_to_only_open=intention == "ballot")
+    if intention == "result" and line.is_question and not (likely_vote or line.numbers):
         return _read_only_result(line)
-    may_choose = intention in (*_NO_WISH, "ballot", "vote", "votes")
-    has_options = may_choose and bool(line.vote_number and named and named.rule.kind is not Kind.MOTION)
-    is_own = len(line.organisations) == len(line.own_organisation_spans)  # not “Harbour Aid says yes”
-    is_plain = len(line.text.partition(". ")[0].split()) <= _LONGEST_CHOICE or line.has_word_class("because")
-    choices = _guess_choices(line, loosely=is_own and (has_options or (intention == "ballot" and is_plain)))
+    may_choose = intention in (*_NEUTRAL_INTENTIONS, "ballot", "vote", "votes")
+    has_options = may_choose and bool(
+        line.vote_number and likely_vote and likely_vote.rule.kind is not Kind.MOTION
+    )
+    is_for_own_organisation = len(line.organisations) == len(
+        line.own_organisation_spans
+    )  # not “Harbour Aid says yes”
+    is_plain = len(line.text.partition(". ")[0].split()) <= _MAX_CHOICE_WORDS or line.has_word_class(
+        "because"
+    )
+    choices = _guess_choices(
+        line,
+        allow_extra_words=is_for_own_organisation and (has_options or (intention == "ballot" and is_plain)),
+    )
     if line.before_reason and not choices:
         choices = _find_stated_choices(line.before_reason)
     if choices and not (line.is_question_or_remark or line.has_non_decimal_number):
         return offer_ballots(choices, line.ctx, line.text if line.before_reason else "")
-    is_short = line.vote_number and len(line.words) < 5 and intention in _NO_WISH and not line.attempt
-    is_choice = intention == "vote" or (intention == "ballot" and is_own)
-    if named and (is_choice or (not may_be_news and (intention == "votes" or is_short))):
-        return Intent("vote", Args.from_button(format_stamped_number(named)))
+    is_short = (
+        line.vote_number and len(line.words) < 5 and intention in _NEUTRAL_INTENTIONS and not line.attempt
+    )
+    is_choice = intention == "vote" or (intention == "ballot" and is_for_own_organisation)
+    if likely_vote and (is_choice or (not may_be_update and (intention == "votes" or is_short))):
+        return Intent("vote", Args.from_button(format_stamped_number(likely_vote)))
     return (
         Intent("vote", Args.from_button(line.vote_number.value))
         if line.vote_number and line.mentions_voting and is_choice
@@ -93,41 +118,54 @@ def guess_vote(line: Line, intention: str, *, may_be_news: bool) -> ParseResult 
     )
 
 
-def _find_stated_choices(wish: Line) -> list[tuple[Vote, str]]:
-    """“I vote no” is a choice, whatever the reason after it seems to be about."""
-    is_ballot = read_ballot(wish) is not None
-    return _guess_choices(wish, loosely=is_ballot) if wish.mentions_voting else []
+def _find_stated_choices(before_reason: Line) -> list[tuple[Vote, str]]:
+    """Returns the choices in the part of a line before “because”.
+
+    “I vote no” is a choice, whatever the reason after it seems to be about.
+    """
+    is_ballot = read_ballot(before_reason) is not None
+    return _guess_choices(before_reason, allow_extra_words=is_ballot) if before_reason.mentions_voting else []
 
 
-def _guess_choices(line: Line, *, loosely: bool) -> list[tuple[Vote, str]]:
-    """The open votes in which the line is a choice. `loosely`, it may say more than that."""
+def _guess_choices(line: Line, *, allow_extra_words: bool) -> list[tuple[Vote, str]]:
+    """Returns the open votes in which the line is a choice, each with that choice.
+
+    With `allow_extra_words`, the line may say more than the choice.
+    """
     numbers = {number.value for number in line.numbers}
-    asked = None if numbers else _find_by_question(line)
-    opened = list_open_votes(line.ctx.tx)
-    every = [asked] if asked and asked in opened else opened
-    loosely &= asked is None or asked in opened  # a sentence about a closed vote is no choice in another
-    votes = [vote for vote in every if not numbers or str(vote.id) in numbers]
-    exact = [] if numbers else find_matching(votes, line.ballot_text, line.ctx)
-    guesses = ((vote, guess_choice(line.ctx, vote.rule, line.ballot_text)) for vote in votes if loosely)
-    return exact or [(vote, choice) for vote, choice in guesses if choice]
+    named_vote = None if numbers else _find_by_question(line)
+    open_votes = list_open_votes(line.ctx.tx)
+    candidates = [named_vote] if named_vote and named_vote in open_votes else open_votes
+    allow_extra_words &= (
+        named_vote is None or named_vote in open_votes
+    )  # a sentence about a closed vote is no choice in another
+    votes = [vote for vote in candidates if not numbers or str(vote.id) in numbers]
+    exact_choices = [] if numbers else list_matching_choices(votes, line.ballot_text, line.ctx)
+    guesses = (
+        (vote, guess_choice(line.ctx, vote.rule, line.ballot_text)) for vote in votes if allow_extra_words
+    )
+    return exact_choices or [(vote, choice) for vote, choice in guesses if choice]
 
 
-def find_likely_vote(line: Line, *, may_be_only: bool = True) -> Vote | None:
-    """The vote that the line names, also a closed one. If it names none, the only open one."""
-    unnamed = () if line.numbers or not may_be_only else list_open_votes(line.ctx.tx)
-    votes = _list_named(line) or unnamed
-    numbered = _find_numbered(line)
-    if numbered and (
-        line.mentions_voting or not votes or numbered in votes
+def find_likely_vote(line: Line, *, default_to_only_open: bool = True) -> Vote | None:
+    """Returns the vote that the line names by number or topic, even a closed one, or None.
+
+    With `default_to_only_open`, a line that names none means the only open vote.
+    """
+    default_votes = () if line.numbers or not default_to_only_open else list_open_votes(line.ctx.tx)
+    votes = _list_named(line) or default_votes
+    numbered_vote = _find_numbered(line)
+    if numbered_vote and (
+        line.mentions_voting or not votes or numbered_vote in votes
     ):  # not “the charter, without article 4”
-        return numbered
+        return numbered_vote
     return votes[0] if len(votes) == 1 else None
 
 
 def _read_only_result(line: Line) -> Intent:
-    """“Did it pass?” may mean an open or a closed vote. If there are several, the reader chooses."""
-    searched = _list_searched(line)
-    votes = _match_questions(line, line.folded_words, searched) or searched
+    """Answers “Did it pass?”, which may mean an open or a closed vote. If several fit, it lists the votes."""
+    candidates = _list_recent_votes(line)
+    votes = _match_questions(line, line.folded_words, candidates) or candidates
     if len(votes) == 1:
         return Intent("result", Args.from_button(format_stamped_number(votes[0])))
     return Intent("votes", Args.from_button())
@@ -144,60 +182,65 @@ def _find_by_question(line: Line) -> Vote | None:
 
 
 def _list_named(line: Line) -> list[Vote]:
-    """The votes that the line names: “where do I vote on the pilot module”. Open ones win over closed ones.
+    """Returns the votes that the line names by topic: “where do I vote on the pilot module”.
 
-    Closed votes are many, so an everyday word names one only next to a word such as “vote”.
+    Open votes win over closed ones. There are many closed votes, so an everyday word only names one next to a
+    word such as “vote”.
     """
-    known = line.vocabulary
-    nouns = [at for at, word in enumerate(line.folded_words) if word in known.words("vote")]
-    telling = [
+    vocabulary = line.vocabulary
+    noun_indexes = [index for index, word in enumerate(line.folded_words) if word in vocabulary.words("vote")]
+    topic_words = [
         word
-        for at, word in enumerate(line.folded_words)
-        if not known.is_ordinary_word(word) or any(at - noun in _NEXT_TO_NOUN for noun in nouns)
+        for index, word in enumerate(line.folded_words)
+        if not vocabulary.is_ordinary_word(word)
+        or any(index - noun_index in _TOPIC_OFFSETS for noun_index in noun_indexes)
     ]
-    named = _match_questions(line, telling, _list_searched(line))
-    if named and all(vote.state is not VoteState.OPEN for vote in named):
-        return named
+    named_votes = _match_questions(line, topic_words, _list_recent_votes(line))
+    if named_votes and all(vote.state is not VoteState.OPEN for vote in named_votes):
+        return named_votes
     return _match_questions(line, line.folded_words, list_open_votes(line.ctx.tx))
 
 
 def _match_questions(line: Line, words: Sequence[str], votes: Sequence[Vote]) -> list[Vote]:
-    """The votes whose questions have these words. A word that fits only one of them outweighs the others."""
+    """Returns the votes whose questions have these words. A word that fits only one outweighs the others."""
     questions = {str(vote.id): [text for _, text in vote.rule.question] for vote in votes}
     mentions = build_name_index(questions, line.vocabulary.known_words).find_mentions(words)
-    clear = [mention for mention in mentions if len(mention.keys) == 1] or mentions
-    return [vote for vote in votes if any(str(vote.id) in mention.keys for mention in clear)]
+    best_mentions = [mention for mention in mentions if len(mention.keys) == 1] or mentions
+    return [vote for vote in votes if any(str(vote.id) in mention.keys for mention in best_mentions)]
 
 
-def _list_searched(line: Line) -> list[Vote]:
-    """The open votes and the latest closed ones."""
+def _list_recent_votes(line: Line) -> list[Vote]:
+    """Returns the open votes and the latest closed ones."""
     tx = line.ctx.tx
     return [*list_open_votes(tx), *tx.votes.list_in_state(states=COUNTED_STATES, latest=True)]
 
 
 def _read_unnumbered(line: Line) -> ParseResult | None:
-    """The only open vote with this choice, if the line says that it votes or replies to that vote."""
-    ctx, answered = line.ctx, find_answered_vote(line.ctx)
-    every = [answered] if answered else list_open_votes(line.ctx.tx)
-    mine = [vote for vote in every if ctx.tx.voters.find_unit_of(vote, ctx.member.id)] or every
-    likely = [vote for vote in mine if vote.rule.kind is Kind.MOTION or line.mentions_voting]
-    is_named = answered or _find_by_question(line) in every
-    words = line.answer_text if ctx.request.conversation.personal else line.ballot_text
-    choices = find_matching(likely, words, ctx, plain=not is_named, mended=False)
+    """Proposes a ballot without a vote number, if only one open vote has this choice.
+
+    The line must also reply to that vote, name its topic, have a word such as “vote”, or abstain.
+    """
+    ctx, answered_vote = line.ctx, find_answered_vote(line.ctx)
+    candidates = [answered_vote] if answered_vote else list_open_votes(line.ctx.tx)
+    own_votes = [vote for vote in candidates if ctx.tx.voters.find_unit_of(vote, ctx.member.id)] or candidates
+    likely_votes = [vote for vote in own_votes if vote.rule.kind is Kind.MOTION or line.mentions_voting]
+    is_named = answered_vote or _find_by_question(line) in candidates
+    text = line.answer_text if ctx.request.conversation.personal else line.ballot_text
+    choices = list_matching_choices(likely_votes, text, ctx, plain=not is_named, correct_spelling=False)
     if len(choices) == 1 and (is_named or line.mentions_voting or choices[0][1] == ABSTAIN):
         return offer_ballots(choices, ctx)
     return None
 
 
 def find_asked_vote(ctx: Context) -> Vote | None:
-    """The open vote that the conversation has just asked about."""
-    asked = ctx.last_question.vote
-    vote = find_open_vote(ctx.tx, parse_vote_number(asked)) if asked else None
-    return vote if vote and asked == format_stamped_number(vote) else None
+    """Returns the open vote that Plenary's last private message asks about, or None."""
+    stamped_number = ctx.last_question.vote
+    vote = find_open_vote(ctx.tx, parse_vote_number(stamped_number)) if stamped_number else None
+    return vote if vote and stamped_number == format_stamped_number(vote) else None
 
 
 def read_asked_ballot(line: Line) -> ParseResult | None:
-    """A choice in that vote."""
+    """Proposes the line as a choice in the vote that Plenary's last private message asks about."""
     vote = find_asked_vote(line.ctx)
     if vote is None or line.is_question_or_remark or "?" in line.text:
         return None
@@ -208,8 +251,11 @@ def read_asked_ballot(line: Line) -> ParseResult | None:
 
 
 def list_lone_choices(line: Line) -> list[tuple[Vote, str]]:
-    """The reader's open votes in which the line is a choice, first those that still wait for them."""
+    """Returns the sender's open votes in which the line is a choice, each with that choice.
+
+    Those in which they have not voted yet come first.
+    """
     ctx = line.ctx
-    own = [vote for vote in list_open_votes(ctx.tx) if ctx.tx.voters.find_unit_of(vote, ctx.member.id)]
-    own.sort(key=lambda vote: not is_awaited(vote, ctx))
-    return find_matching(own, line.answer_text, ctx, plain=True, mended=False)
+    own_votes = [vote for vote in list_open_votes(ctx.tx) if ctx.tx.voters.find_unit_of(vote, ctx.member.id)]
+    own_votes.sort(key=lambda vote: not is_ballot_pending(vote, ctx))
+    return list_matching_choices(own_votes, line.answer_text, ctx, plain=True, correct_spelling=False)

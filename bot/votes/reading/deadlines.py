@@ -1,4 +1,9 @@
-"""Finds where a line says when a vote ends."""
+"""Rewrites the deadline in a line that starts a vote or a poll, so that it fits the command.
+
+“start a vote until Friday: Buy a saw?” becomes “start a vote: Buy a saw? closes Friday”. This happens before
+the parsers see the line. Strings such as "deadline" (“until”, “closes”) and "lasting" (“for”) name word
+classes in `bot/locales/*.toml`.
+"""
 
 from __future__ import annotations
 
@@ -10,80 +15,109 @@ from bot.domain.instants import is_exact_time
 from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.reading.wishes import match_wishes
 
-_ASKED = re.compile(r"[?”»\"]")
-"""What ends a question or an option."""
-_ASKING = ("motion", "poll")
+_QUESTION_OR_OPTION_END = re.compile(r"[?”»\"]")
+_VOTE_COMMANDS = ("motion", "poll")
 
 
 def put_deadline_last(line: Line) -> Line:
-    """The line with the end of a vote as in a command, if it says one: “start a vote until Friday: …”."""
+    """Returns the line with its deadline at the end as “closes …”, or unchanged if it has none."""
     if (
         len(line.text) > MAX_PARSED_LENGTH
         or not line.has_word_class("deadline", "lasting")
         or not _starts_vote(line)
     ):
         return line
-    for settings in _list_settings(line):
-        for at in settings[1:]:
-            ends, when = _find_deadline_word(line, at), range(at, settings.stop)
-            if _is_deadline(line, ends, when):
-                first = _find_sentence(line, settings.start, ends)
-                before, rest = line.text_before(first), line.text[line.words[when[-1]].end :]
+    for settings in _list_setting_spans(line):
+        for date_start in settings[1:]:
+            keyword_index, date_indexes = (
+                _find_deadline_word(line, date_start),
+                range(date_start, settings.stop),
+            )
+            if _is_deadline(line, keyword_index, date_indexes):
+                cut_index = _find_cut_start(line, settings.start, keyword_index)
+                before, rest = line.text_before(cut_index), line.text[line.words[date_indexes[-1]].end :]
                 text = f"{before.rstrip(' ,(')}{rest}".rstrip(" .!)")
-                return Line(f"{text} closes {line.text_between(when)}", line.fitter)
+                return Line(f"{text} closes {line.text_between(date_indexes)}", line.fitter)
     return line
 
 
 def _starts_vote(line: Line) -> bool:
-    """Whether it asks for a vote or a poll. An endorsement has an “until” of its own."""
-    if line.attempt and line.attempt.command.name in (*_ASKING, "update"):
-        return line.attempt.command.name in _ASKING and "on" not in line.attempt.values
-    wished = match_wishes(line, line.vocabulary.text_command_patterns)
-    starts = [min(places) for name in _ASKING for places in wished.get(name, ())]
-    opening = next((at for at in range(1, len(line.words)) if line.has_separator_before(at)), len(line.words))
-    return any(start < opening for start in starts)  # “tell Training: the poll is open” does not
-
-
-def _list_settings(line: Line) -> Iterator[range]:
-    """Where a line can say when a vote ends: before the colon, and after the question and its options."""
-    marks = [mark.start() for mark in _ASKED.finditer(line.text)] or [len(line.text)]
-    first, last = (sum(word.start < mark for word in line.words) for mark in (marks[0], marks[-1]))
-    parted = (
-        at
-        for at in range(1, first)
-        if line.has_separator_before(at) and not line.folded_words[at].isdecimal()
+    """Whether the line asks for a vote or a poll. An endorsement does not count: it has its own “until”."""
+    if line.attempt and line.attempt.command.name in (*_VOTE_COMMANDS, "update"):
+        return line.attempt.command.name in _VOTE_COMMANDS and "on" not in line.attempt.values
+    matches = match_wishes(line, line.vocabulary.text_command_patterns)
+    starts = [min(indexes) for name in _VOTE_COMMANDS for indexes in matches.get(name, ())]
+    opening_end = next(
+        (index for index in range(1, len(line.words)) if line.has_separator_before(index)), len(line.words)
     )
-    yield range(next(parted, 0))
+    return any(start < opening_end for start in starts)  # “tell Training: the poll is open” does not
+
+
+def _list_setting_spans(line: Line) -> Iterator[range]:
+    """Yields the word indexes where a deadline can be: before the colon, and after the question and
+    options.
+    """
+    marks = [mark.start() for mark in _QUESTION_OR_OPTION_END.finditer(line.text)] or [len(line.text)]
+    first, last = (sum(word.start < mark for word in line.words) for mark in (marks[0], marks[-1]))
+    separator_indexes = (
+        index
+        for index in range(1, first)
+        if line.has_separator_before(index) and not line.folded_words[index].isdecimal()
+    )
+    yield range(next(separator_indexes, 0))
     yield range(last, len(line.words))
 
 
-def _find_sentence(line: Line, start: int, at: int) -> int:
-    """Where the words before a deadline begin: “It ends on Friday”, but not “as choice closes on Friday”."""
-    words, own = line.folded_words[start:at], line.vocabulary.words("small", "it", "vote", "deadline")
+def _find_cut_start(line: Line, start: int, keyword_index: int) -> int:
+    """Returns the index from which the words before a deadline are cut out with it.
+
+    In “It ends on Friday” that is `start`. In “as choice closes on Friday” the first words are a setting and
+    must stay, so it is `keyword_index`.
+    """
+    words, filler_words = (
+        line.folded_words[start:keyword_index],
+        line.vocabulary.words("small", "it", "vote", "deadline"),
+    )
     has_rules = any(line.fitter.registry.keywords.get(word) == "as" for word in words)
-    return start if own.issuperset(words) and not has_rules else at
+    return start if filler_words.issuperset(words) and not has_rules else keyword_index
 
 
-def _find_deadline_word(line: Line, at: int) -> int:
-    """The place of “deadline” in “the deadline is Friday”, or of the word before the date."""
-    known, at = line.vocabulary, at - 1
-    ends = known.words("deadline", "lasting")
+def _find_deadline_word(line: Line, index: int) -> int:
+    """Returns the index of “deadline” in “the deadline is Friday”, or else of the word before the date.
+
+    `index` is that of the date's first word.
+    """
+    vocabulary, index = line.vocabulary, index - 1
+    deadline_words = vocabulary.words("deadline", "lasting")
     while (
-        at > 1 and line.folded_words[at] not in ends and line.folded_words[at] in known.words("small", "it")
+        index > 1
+        and line.folded_words[index] not in deadline_words
+        and line.folded_words[index] in vocabulary.words("small", "it")
     ):
-        at -= 1
-    return at
+        index -= 1
+    return index
 
 
-def _is_deadline(line: Line, at: int, places: range) -> bool:
-    """Whether words say when a vote ends: “until Friday”, “for 3 days”. After a comma they are an option."""
-    known, when, before = line.vocabulary, line.text_between(places), line.text_before(at).rstrip()
-    if line.text_before(places.start).endswith(("-", "−")):
+def _is_deadline(line: Line, keyword_index: int, date_indexes: range) -> bool:
+    """Whether the words say when a vote ends: “until Friday”, “for 3 days”.
+
+    After the question, words that follow a comma, “or” or “and” are an option instead.
+    """
+    vocabulary, date_text, before = (
+        line.vocabulary,
+        line.text_between(date_indexes),
+        line.text_before(keyword_index).rstrip(),
+    )
+    if line.text_before(date_indexes.start).endswith(("-", "−")):
         return False  # “in -3 days”
-    if line.folded_words[at] in known.words("lasting") and "?" not in before:
-        return is_exact_time(shorten_units(when, known))
-    if "?" in before and (before.endswith(",") or line.folded_words[at - 1] in known.words("or", "and")):
+    if line.folded_words[keyword_index] in vocabulary.words("lasting") and "?" not in before:
+        return is_exact_time(shorten_units(date_text, vocabulary))
+    if "?" in before and (
+        before.endswith(",") or line.folded_words[keyword_index - 1] in vocabulary.words("or", "and")
+    ):
         return False
-    ends = known.words("deadline")
-    single = line.folded_words[at] in ends and ends.isdisjoint(line.folded_words[places.start : places.stop])
-    return single and line.fitter.is_date(when)
+    deadline_words = vocabulary.words("deadline")
+    has_one_keyword = line.folded_words[keyword_index] in deadline_words and deadline_words.isdisjoint(
+        line.folded_words[date_indexes.start : date_indexes.stop]
+    )
+    return has_one_keyword and line.fitter.is_date(date_text)

@@ -1,4 +1,8 @@
-"""Reads a line such as `poll "Happy?" "Yes" "No" anonymous`: its settings, and whether it needs a preview."""
+"""Parses a line such as `poll "Happy?" "Yes" "No" anonymous`, and decides whether it needs a preview.
+
+A *setting* is a bare word such as “anonymous” or “limit 2”. Outside quotation marks it could also be part of
+the question, as in “secret Santa”, so a doubtful line opens the poll's form.
+"""
 
 from __future__ import annotations
 
@@ -18,15 +22,18 @@ from bot.reading.wishes import read_introduced_text
 from bot.requests import Args
 from bot.votes.poll_wording import is_unmistakable, split_question
 
-SETTINGS = ("anonymous", "several", "limit")
-"""Parameters of `poll`. The catalogues have their words, under “poll setting”."""
-_SET_OFF = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
+POLL_SETTINGS = ("anonymous", "several", "limit")
+"""Parameters of `poll`. The translation catalogues have their words, under “poll setting”."""
+_DELIMITED_WORD = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
 """A word in brackets, after a dash or before a colon."""
-_AROUND_SETTING = "()[]{}*_,;.:!?¿"
+_SETTING_PUNCTUATION = "()[]{}*_,;.:!?¿"
 
 
 def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
-    """Turns a new poll into a proposal, unless its line can mean nothing else."""
+    """Makes a new poll need confirmation, unless its line can mean nothing else.
+
+    Other meanings pass through.
+    """
     if not isinstance(meaning, Intent) or meaning.command not in ("poll", "askgroup"):
         return meaning
     if not meaning.is_certain or meaning.ends_proposal or meaning.args.pressed:
@@ -44,97 +51,120 @@ def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
 
 
 def _list_quoted(line: Line) -> set[str]:
-    """The passages in matched quotation marks. A word keeps a mark that is not matched."""
+    """Returns the passages in matched quotation marks.
+
+    A token keeps a mark that is not matched, so it equals what was typed and is left out.
+    """
     args = Args.from_text(line.text)
-    marked = (at for at in range(len(args.tokens)) if args.is_quoted(at))
-    return {args.tokens[at] for at in marked if args.tokens[at] != args.raw_token(at).strip()}
+    quoted_indexes = (index for index in range(len(args.tokens)) if args.is_quoted(index))
+    return {
+        args.tokens[index] for index in quoted_indexes if args.tokens[index] != args.raw_token(index).strip()
+    }
 
 
 def read_poll_line(line: Line) -> Intent | None:
-    """`read_poll` for a line that begins with the command, or with a few opening words: “new poll: …”."""
+    """Calls `read_poll` if the line begins with the command, or with a few opening words: “new poll: …”."""
     attempt = line.attempt or read_command(line)
     is_poll = attempt is not None and attempt.command.name == "poll"
     if attempt and attempt.fits and not is_poll:
         return None
-    opened = None if is_poll and line.has_quotes else read_introduced_text(line)
-    if opened and opened.command == "poll":
+    text_intent = None if is_poll and line.has_quotes else read_introduced_text(line)
+    if text_intent and text_intent.command == "poll":
         _, text = line.split_off_text()
-        return read_poll(Args.from_text(f"{opened.args.named.get('group', '')} {text}".strip()), line)
+        return read_poll(Args.from_text(f"{text_intent.args.named.get('group', '')} {text}".strip()), line)
     return read_poll(attempt.args, line) if attempt and is_poll else None
 
 
 def read_poll(args: Args, line: Line) -> Intent | None:
-    """The poll with its settings, or its form if a word is doubtful. None if the line has neither."""
+    """Returns the poll with its settings, or its form if a word is doubtful.
+
+    Returns None if the line has no setting and nothing doubtful, so that the usual parser handles it.
+    """
     if len(args.source) > MAX_OPTIONS_LENGTH:
         return None
     command = line.ctx.commands["poll"]
-    settings, places = _find_settings(args, line)
-    flags = set(list_unknown_flags(command, args, line.fitter.registry.keywords)) - places
-    rest = args.select((at for at in range(len(args.tokens)) if at not in places and at not in flags), {})
+    settings, setting_indexes = _find_settings(args, line)
+    flags = set(list_unknown_flags(command, args, line.fitter.registry.keywords)) - setting_indexes
+    rest = args.select(
+        (index for index in range(len(args.tokens)) if index not in setting_indexes and index not in flags),
+        {},
+    )
     values, leftover = line.fitter.assign_words(command, rest)
 
-    quoted = {word for at, word in enumerate(rest.tokens) if rest.is_quoted(at)}
+    quoted = {word for index, word in enumerate(rest.tokens) if rest.is_quoted(index)}
     options = values.get("options", "").splitlines()
+    # No option is quoted. If there are no options, the question is not quoted.
     if quoted.isdisjoint(options or [values.get("question")]):
         if not (settings or flags):
             return None
-        is_set_off = not flags and _are_set_off(args, places, settings)
-        whole, _ = line.fitter.assign_words(command, args)  # “secret Santa” may be no setting
-        return _open_form((values if is_set_off else whole) | settings, line)
+        is_set_off = not flags and _are_settings_delimited(args, setting_indexes, settings)
+        values_with_settings, _ = line.fitter.assign_words(command, args)  # “secret Santa” may be no setting
+        return _open_form((values if is_set_off else values_with_settings) | settings, line)
 
-    strays = [option for option in options if option not in quoted]
-    is_doubtful = strays or flags or leftover or not all(settings.values())
+    unquoted_options = [option for option in options if option not in quoted]
+    is_doubtful = unquoted_options or flags or leftover or not all(settings.values())
     if _lacks_question(values, quoted):
         question, *options = (option for option in options if option in quoted)
         return _open_form(values | settings | {"question": question, "options": "\n".join(options)}, line)
-    if _is_in_question(args, places, values, quoted):
+    if _is_in_question(args, setting_indexes, values, quoted):
         question = line.fitter.assign_words(command, args)[0].get("question", "")
         return _open_form(values | settings | {"question": question}, line)
     if is_doubtful:
-        kept = "\n".join(option for option in options if option in quoted)
-        return _open_form(values | settings | {"options": kept}, line)
+        quoted_options = "\n".join(option for option in options if option in quoted)
+        return _open_form(values | settings | {"options": quoted_options}, line)
     return Intent("poll", Args.from_names(values | settings), is_certain=True) if settings else None
 
 
 def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
-    """The settings outside quotation marks, and the places of their words. A limit may lack its number."""
+    """Returns the settings outside quotation marks, and the indexes of their words.
+
+    A setting's value is "" if it needs the form, such as a limit without its number.
+    """
     settings = {}
-    places = set()
-    for at, word in enumerate(args.tokens):
+    setting_indexes = set()
+    for index, word in enumerate(args.tokens):
         is_declared_flag = word.startswith("--") and fold_text(word) in line.fitter.registry.keywords
-        bare, _, number = FLAG_PREFIX.sub("", word).strip(_AROUND_SETTING).replace(":", "=").partition("=")
-        name = None if args.is_quoted(at) or is_declared_flag else _name_setting(bare, line.ctx)
+        bare, _, number = (
+            FLAG_PREFIX.sub("", word).strip(_SETTING_PUNCTUATION).replace(":", "=").partition("=")
+        )
+        name = None if args.is_quoted(index) or is_declared_flag else _find_setting_name(bare, line.ctx)
         if name is None:
             continue
-        places.add(at)
+        setting_indexes.add(index)
         if name != "limit":
             settings[name] = "" if number else f"--{name}"  # “anonymous=no” needs the form
             continue
-        following = "".join(args.tokens[at + 1 : at + 2]).strip(_AROUND_SETTING)
-        if not number and following.isdecimal() and not args.is_quoted(at + 1):
+        following = "".join(args.tokens[index + 1 : index + 2]).strip(_SETTING_PUNCTUATION)
+        if not number and following.isdecimal() and not args.is_quoted(index + 1):
             number = following
-            places.add(at + 1)
+            setting_indexes.add(index + 1)
         settings[name] = number
-    return settings, places
+    return settings, setting_indexes
 
 
-def _are_set_off(args: Args, places: set[int], settings: Mapping[str, str]) -> bool:
-    """Whether the settings' words are no part of the question or an option. A final “limit 2” is none."""
+def _are_settings_delimited(args: Args, setting_indexes: set[int], settings: Mapping[str, str]) -> bool:
+    """Whether punctuation separates each setting from the question and options.
+
+    A final “limit 2” needs none.
+    """
     last = len(args.tokens) - 1
     if settings.get("limit") == args.tokens[last]:
-        places = places - {last - 1, last}
-    return all(_SET_OFF.fullmatch(args.tokens[at]) for at in places)
+        setting_indexes = setting_indexes - {last - 1, last}
+    return all(_DELIMITED_WORD.fullmatch(args.tokens[index]) for index in setting_indexes)
 
 
-def _name_setting(word: str, ctx: Context) -> str | None:
-    """People who know other poll bots type the English words in every language."""
+def _find_setting_name(word: str, ctx: Context) -> str | None:
+    """Returns the setting that a word means, or None.
+
+    English always counts, because people who know other poll bots type the English words in every language.
+    """
     localizers = map(ctx.localizers, ("en", *ctx.tx.community.languages))
-    spelled = ((name, l10n.names("poll setting", name)) for l10n in localizers for name in SETTINGS)
-    return next((name for name, words in spelled if fold_text(word) in map(fold_text, words)), None)
+    spellings = ((name, l10n.names("poll setting", name)) for l10n in localizers for name in POLL_SETTINGS)
+    return next((name for name, words in spellings if fold_text(word) in map(fold_text, words)), None)
 
 
 def _lacks_question(values: Mapping[str, str], quoted: set[str]) -> bool:
-    """Whether an unknown word has taken the question's place: `poll quick "Lunch?" "Pizza" "Curry"`."""
+    """Whether an unknown word was taken for the question: `poll quick "Lunch?" "Pizza" "Curry"`."""
     question = values.get("question", "")
     if question in quoted or question.endswith("?"):
         return False
@@ -142,11 +172,13 @@ def _lacks_question(values: Mapping[str, str], quoted: set[str]) -> bool:
     return first_option.endswith("?") or (question.islower() and " " not in question)
 
 
-def _is_in_question(args: Args, places: set[int], values: Mapping[str, str], quoted: set[str]) -> bool:
+def _is_in_question(
+    args: Args, setting_indexes: set[int], values: Mapping[str, str], quoted: set[str]
+) -> bool:
     """Whether a setting's word may belong to an unquoted question: `poll Secret Santa? "Yes" "No"`."""
-    first_quoted = next(at for at in range(len(args.tokens)) if args.is_quoted(at))
-    before = [at for at in places if at < first_quoted]
-    is_asked = any("?" in args.tokens[at] for at in before)
+    first_quoted = next(index for index in range(len(args.tokens)) if args.is_quoted(index))
+    before = [index for index in setting_indexes if index < first_quoted]
+    is_asked = any("?" in args.tokens[index] for index in before)
     return is_asked or (bool(before) and values.get("question") not in quoted)
 
 

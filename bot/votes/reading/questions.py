@@ -1,4 +1,8 @@
-"""Reads the question for a new vote: “vote Buy a bandsaw?”."""
+"""Parses the question for a new vote: “vote Buy a bandsaw?”.
+
+The command `vote` casts a ballot, and `motion` starts a vote. If a question follows “vote”, the sender gets
+the form of `motion`.
+"""
 
 from __future__ import annotations
 
@@ -14,28 +18,30 @@ from bot.reading.wishes import match_wishes, read_introduced_text
 from bot.requests import Args, split_command
 from bot.views import NO_OPINION
 from bot.votes.choices import build_motion_reader
-from bot.votes.new_votes import list_offers
+from bot.votes.new_votes import list_vote_offers
 from bot.votes.reading.ballots import read_ballot
 
-_ASKS = re.compile(r"\S\s?\?")
+_QUESTION_MARK_AFTER_TEXT = re.compile(r"\S\s?\?")
 
 
 def read_new_question(line: Line) -> Intent | None:
-    """The form of a new vote, unless the line is a ballot or only names a vote."""
+    """Opens the form of a new vote. Returns None if the line is a ballot or only asks about a vote."""
     word, args = split_command(line.text)
-    if not _ASKS.search(args.source) or not _is_vote(word, line):
+    if not _QUESTION_MARK_AFTER_TEXT.search(args.source) or not _is_vote_command(word, line):
         return None
     is_marked = args.follows_colon and args.source[:1].isalpha()
-    if not is_marked and (_is_ballot(args, line) or _asks_plenary(args, line)):
+    if not is_marked and (_is_ballot(args, line) or _asks_about_vote(args, line)):
         return None
     return read_motion(args, line)
 
 
 def read_motion(args: Args, line: Line) -> Intent:
-    """The form of a new vote, with the group, the question and the settings in `args`."""
-    count = line.fitter.names[Takes.GROUP].count_name_words(args.tokens) if args.tokens[0].islower() else 0
-    values = _read_values(args.raw_text(range(count, len(args.tokens))), line)
-    group = " ".join(args.tokens[:count]) or values.get("group") or _find_everybody(line)
+    """Opens the form of a new vote, with the group, the question and the settings in `args`."""
+    group_word_count = (
+        line.fitter.names[Takes.GROUP].count_name_words(args.tokens) if args.tokens[0].islower() else 0
+    )
+    values = _read_values(args.raw_text(range(group_word_count, len(args.tokens))), line)
+    group = " ".join(args.tokens[:group_word_count]) or values.get("group") or _find_default_group(line)
     if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
         choices = read_flag_values(line.ctx.commands["motion"], args, line)
         return read_as_form("motion", {**values, "group": group, **choices}, line.text)
@@ -45,21 +51,26 @@ def read_motion(args: Args, line: Line) -> Intent:
 
 
 def _read_values(text: str, line: Line) -> dict[str, str]:
-    wish = read_introduced_text(line)
-    if wish and "secret" in wish.args.named:
-        return dict(wish.args.named)
-    # Some group has to come first, because the name of another may begin the question.
+    """Returns the values for `motion` in a text that does not begin with the group."""
+    text_intent = read_introduced_text(line)
+    if text_intent and "secret" in text_intent.args.named:
+        return dict(text_intent.args.named)
+    # The plenary fills the group parameter, so that a group's name at the beginning of the question stays
+    # part of the question.
     args = Args.from_text(f"{line.ctx.tx.groups.plenary.slug} {text}")
     return {**line.fitter.assign_words(line.ctx.commands["motion"], args)[0], "group": ""}
 
 
-def _is_vote(word: str, line: Line) -> bool:
+def _is_vote_command(word: str, line: Line) -> bool:
     command = line.fitter.registry.resolve(word, Args())[0]
     return command is not None and command.name == "vote"
 
 
 def _is_ballot(args: Args, line: Line) -> bool:
-    """Whether it is a vote's number, a choice, or both. A ranking or a reason may have a question mark."""
+    """Whether the arguments are a vote's number, a choice, or both.
+
+    A ballot may have a question mark in its ranking or its reason.
+    """
     words = split_normalised(args.source)
     if len(words) < 2 and not "".join(words).isalpha():
         return True
@@ -72,22 +83,25 @@ def _is_ballot(args: Args, line: Line) -> bool:
     return read_ballot(Line(choice.text.replace("?", "").replace("¿", ""), line.fitter)) is not None
 
 
-def _asks_plenary(args: Args, line: Line) -> bool:
-    """Whether it only asks how a vote is going: “vote 12 still open?”."""
+def _asks_about_vote(args: Args, line: Line) -> bool:
+    """Whether the line only asks how a vote is going: “vote 12 still open?”."""
     words = split_normalised(args.source)
-    own = line.vocabulary.words("asking", "small", "it", "vote", "deadline", "acknowledging")
-    wished = match_wishes(line, line.vocabulary.command_patterns)
-    asking = {
-        line.folded_words[at]
+    filler_words = line.vocabulary.words("asking", "small", "it", "vote", "deadline", "acknowledging")
+    matches = match_wishes(line, line.vocabulary.command_patterns)
+    keywords = {
+        line.folded_words[index]
         for name in ("vote", "votes", "result")
-        for one in wished.get(name, ())
-        for at in one
+        for indexes in matches.get(name, ())
+        for index in indexes
     }
-    return all(word.isdecimal() or word in own or word in asking for word in words)
+    return all(word.isdecimal() or word in filler_words or word in keywords for word in words)
 
 
-def _find_everybody(line: Line) -> str:
-    """Outside the channel of a group, a question is for everybody where everybody votes."""
+def _find_default_group(line: Line) -> str:
+    """Returns the slug of the group for a vote among everybody, if the sender can start one, or else "".
+
+    In a channel that follows a group, it is always "".
+    """
     ctx = line.ctx
-    offers = () if ctx.followed_group() else list_offers(ctx.tx, ctx.actor)
+    offers = () if ctx.followed_group() else list_vote_offers(ctx.tx, ctx.actor)
     return next((offer.group.slug for offer in offers if offer.is_for_everybody), "")

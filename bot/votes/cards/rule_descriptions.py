@@ -1,4 +1,9 @@
-"""The rule of a vote in words, for members who are about to vote."""
+"""Explains the rule of a vote to the members who are about to vote.
+
+The rule says how ballots are counted, which quorum and majority are needed, and what is secret. A motion is a
+yes/no vote, a straw poll decides nothing, and a consensus call is agreed unless somebody objects. A unit is
+one voter: an organisation, a seat or a person.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.views import Spans, Strong, join_sentences
 
 
-def say_cap(cap: int, l10n: Localizer) -> Spans:
+def describe_seat_cap(cap: int, l10n: Localizer) -> Spans:
     return l10n.count(
         "An organisation can hold at most {count} elected seat on this body. "
         "If it wins more, each extra seat goes to the next-ranked candidate.",
@@ -24,8 +29,8 @@ def say_cap(cap: int, l10n: Localizer) -> Spans:
     )
 
 
-def _say_how_to_fill(rule: Rule, l10n: Localizer) -> Spans:
-    """How to fill in a ballot; empty if yes and no are buttons, or if there are no ballots."""
+def _describe_how_to_fill(rule: Rule, l10n: Localizer) -> Spans:
+    """Explains how to fill in a ballot. Empty for a motion and for a consensus call."""
     match rule.kind:
         case _ if rule.kind is Kind.PLURALITY or rule.is_choice_of_two:
             return l10n.say("Choose one option.")
@@ -42,7 +47,7 @@ def _say_how_to_fill(rule: Rule, l10n: Localizer) -> Spans:
             return ()
 
 
-def _say_who_wins(rule: Rule, l10n: Localizer) -> Spans:
+def _describe_who_wins(rule: Rule, l10n: Localizer) -> Spans:
     match rule.kind:
         case Kind.PLURALITY | Kind.APPROVAL if rule.seats > 1:
             return l10n.say(
@@ -75,10 +80,10 @@ def _say_who_wins(rule: Rule, l10n: Localizer) -> Spans:
                 "either directly or through a chain of comparisons (Schulze method)."
             )
         case _:
-            return _say_transferable(rule, l10n)
+            return _describe_transferable_vote(rule, l10n)
 
 
-def _say_transferable(rule: Rule, l10n: Localizer) -> Spans:
+def _describe_transferable_vote(rule: Rule, l10n: Localizer) -> Spans:
     method = l10n.count(
         "{count} candidate is elected by single transferable vote.",
         "{count} candidates are elected by single transferable vote.",
@@ -90,7 +95,7 @@ def _say_transferable(rule: Rule, l10n: Localizer) -> Spans:
         "and all their votes are transferred. "
         "Ties are broken using the totals from an earlier stage or, failing that, by a random draw."
     )
-    how = (
+    precision = (
         l10n.say("Votes are counted to five decimal places under the Scottish STV rules (SSI 2007/42).")
         if rule.kind is Kind.STV_SCOTTISH
         else l10n.say(
@@ -98,18 +103,18 @@ def _say_transferable(rule: Rule, l10n: Localizer) -> Spans:
             "If you rank candidates equally, your vote is split between them."
         )
     )
-    return join_sentences(method, steps, how)
+    return join_sentences(method, steps, precision)
 
 
-BASES = {
+THRESHOLD_BASE_PHRASES = {
     Base.DECIDED: phrase("the votes for and against"),
     Base.CAST: phrase("all votes cast (including abstentions)"),
     Base.PRESENT: phrase("those present at the meeting"),
     Base.ELIGIBLE: phrase("all eligible voters"),
 }
-"""What a threshold is a share of."""
+"""The totals of which a required majority can be a share, as in “2/3 of all eligible voters”."""
 
-_SECRECY = {
+_SECRECY_EXPLANATIONS = {
     Secrecy.OPEN: gettext_noop(
         "This vote is public. After it closes, everyone will be able to see how each person voted. "
         "Until then, the secretariat can see who has voted."
@@ -125,45 +130,55 @@ _SECRECY = {
 }
 
 
-def say_short_secrecy(rule: Rule, l10n: Localizer) -> Spans:
-    """Who can see a choice, in one short sentence. `say_secrecy` has the details."""
+def describe_secrecy_briefly(rule: Rule, l10n: Localizer) -> Spans:
+    """Says in one short sentence who can see a choice. `describe_secrecy` has the details."""
     if rule.secrecy is Secrecy.OPEN:
         return l10n.say("Everyone will see how you voted once voting closes.")
     return l10n.say("Other members cannot see how you voted.")
 
 
-def say_secrecy(rule: Rule, l10n: Localizer) -> Spans:
+def describe_secrecy(rule: Rule, l10n: Localizer) -> Spans:
     if rule.kind is Kind.CONSENSUS:
         return l10n.say("Objections are not secret. All eligible voters can see who objected and why.")
-    return l10n.say(_SECRECY[rule.secrecy])
+    return l10n.say(_SECRECY_EXPLANATIONS[rule.secrecy])
 
 
 def name_share(share: Share) -> Phrase:
-    """A share in words: “more than 1/2”, “at least 2/3”."""
-    of = write_fraction(share.of)
-    return phrase("at least {share}", share=of) if share.at_least else phrase("more than {share}", share=of)
+    """Returns a share as a phrase, such as “more than 1/2” or “at least 2/3”."""
+    fraction = format_fraction(share.of)
+    return (
+        phrase("at least {share}", share=fraction)
+        if share.at_least
+        else phrase("more than {share}", share=fraction)
+    )
 
 
-def write_fraction(of: Fraction) -> str:
-    return f"{of.numerator}/{of.denominator}"
+def format_fraction(fraction: Fraction) -> str:
+    return f"{fraction.numerator}/{fraction.denominator}"
 
 
-def say_rule(rule: Rule, eligible: int, l10n: Localizer) -> Spans:
-    """The whole rule in a few sentences, for a roll of `eligible` units."""
-    parts = [_say_how_to_fill(rule, l10n)]
+def describe_rule(rule: Rule, eligible: int, l10n: Localizer) -> Spans:
+    """Explains the whole rule in a few sentences. `eligible` is the number of units that can vote."""
+    parts = [_describe_how_to_fill(rule, l10n)]
     if rule.straw:
-        parts += say_straw(rule, l10n)
+        parts += describe_straw_poll(rule, l10n)
     elif rule.kind is Kind.CONSENSUS:
-        parts.append(_say_consensus(l10n))
+        parts.append(_describe_consensus(l10n))
     else:
-        passes = _say_threshold(rule, l10n) if rule.kind is Kind.MOTION else [_say_who_wins(rule, l10n)]
+        majority = (
+            _describe_threshold(rule, l10n) if rule.kind is Kind.MOTION else [_describe_who_wins(rule, l10n)]
+        )
         quorum = l10n.phrase(describe_quorum(rule.quorum, eligible))
-        parts += [*passes, quorum, *_say_procedure(rule, l10n)]
+        parts += [*majority, quorum, *_describe_procedure(rule, l10n)]
     return join_sentences(*parts)
 
 
-def say_effect(rule: Rule, group: Group, l10n: Localizer) -> Spans:
-    """What happens if the vote passes, unless an endorsement or `say_straw` explains it."""
+def describe_effect(rule: Rule, group: Group, l10n: Localizer) -> Spans:
+    """Says whose decision the result will be.
+
+    Empty for an endorsement, a straw poll and a consensus call, which have their own explanations, and for a
+    choice between options unless a group votes on it.
+    """
     if rule.subject or rule.straw or rule.kind is Kind.CONSENSUS:
         return ()
     if rule.kind is not Kind.MOTION:
@@ -179,8 +194,8 @@ def say_effect(rule: Rule, group: Group, l10n: Localizer) -> Spans:
     )
 
 
-def say_straw(rule: Rule, l10n: Localizer) -> list[Spans]:
-    """Explains that a straw poll decides nothing; empty for other votes."""
+def describe_straw_poll(rule: Rule, l10n: Localizer) -> list[Spans]:
+    """Explains that a straw poll decides nothing. Empty for other votes."""
     if not rule.straw:
         return []
     if rule.shows_tally:
@@ -193,7 +208,7 @@ def say_straw(rule: Rule, l10n: Localizer) -> list[Spans]:
     return [l10n.say("This is a straw poll, so the result is not binding.")]
 
 
-def _say_consensus(l10n: Localizer) -> Spans:
+def _describe_consensus(l10n: Localizer) -> Spans:
     return l10n.say(
         "The proposal will be agreed at the deadline unless an eligible voter objects and gives a reason. "
         "An objection pauses the countdown. If the objection is withdrawn within 7 days, there will be at "
@@ -202,9 +217,9 @@ def _say_consensus(l10n: Localizer) -> Spans:
     )
 
 
-def _say_threshold(rule: Rule, l10n: Localizer) -> list[Spans]:
+def _describe_threshold(rule: Rule, l10n: Localizer) -> list[Spans]:
     threshold = rule.threshold
-    base = BASES[threshold.base]
+    base = THRESHOLD_BASE_PHRASES[threshold.base]
     parts = [
         l10n.say("The proposal passes only if support is unanimous, based on {base}.", base=base)
         if threshold.unanimous
@@ -214,17 +229,17 @@ def _say_threshold(rule: Rule, l10n: Localizer) -> list[Spans]:
             base=base,
         )
     ]
-    parts += say_conditions(threshold, l10n)
+    parts += describe_conditions(threshold, l10n)
     if rule.tie_break:
         parts.append(l10n.say("If there is a tie, the chair has 72 hours to break it."))
     return parts
 
 
-def say_conditions(threshold: Threshold, l10n: Localizer) -> list[Spans]:
-    """What a motion needs besides its share of the votes."""
+def describe_conditions(threshold: Threshold, l10n: Localizer) -> list[Spans]:
+    """Lists what a motion needs besides its share of the votes."""
     parts: list[Spans] = []
     if threshold.at_most_against is not None:
-        limit = write_fraction(threshold.at_most_against.of)
+        limit = format_fraction(threshold.at_most_against.of)
         parts.append(
             l10n.say(
                 "The proposal fails if more than {limit} of all eligible voters vote against it.", limit=limit
@@ -239,14 +254,14 @@ def say_conditions(threshold: Threshold, l10n: Localizer) -> list[Spans]:
     return parts
 
 
-def say_room_end(rule: Rule, l10n: Localizer) -> Spans:
+def describe_closing_in_meeting(rule: Rule, l10n: Localizer) -> Spans:
     return l10n.say(
         "This vote can be closed during the meeting once it has been open for {minutes} minutes.",
         minutes=rule.room_minutes,
     )
 
 
-def _say_procedure(rule: Rule, l10n: Localizer) -> list[Spans]:
+def _describe_procedure(rule: Rule, l10n: Localizer) -> list[Spans]:
     parts: list[Spans] = []
     if rule.recorded:
         parts.append(l10n.say("The secretariat may record votes that organisations send in writing."))
@@ -264,7 +279,7 @@ def _say_procedure(rule: Rule, l10n: Localizer) -> list[Spans]:
             )
         )
     if rule.room_minutes:
-        parts.append(say_room_end(rule, l10n))
+        parts.append(describe_closing_in_meeting(rule, l10n))
     if rule.early_close:
         parts.append(
             l10n.say(
@@ -283,13 +298,14 @@ def _say_procedure(rule: Rule, l10n: Localizer) -> list[Spans]:
             else l10n.say("The result will be made final after voting closes.")
         )
     if rule.cap:
-        parts.append(say_cap(rule.cap, l10n))
+        parts.append(describe_seat_cap(rule.cap, l10n))
     if rule.endorses:
         parts.append(l10n.say("Once the result is final, it counts as an endorsement."))
     return parts
 
 
 def describe_quorum(quorum: Quorum, eligible: int) -> Phrase:
+    """Describes a quorum for `eligible` units. Their number is left out if it is 0 or below the quorum."""
     if quorum.of is QuorumOf.NONE:
         return phrase("No quorum needed.")
     needed = count_needed(quorum, eligible)
@@ -326,7 +342,7 @@ def describe_quorum(quorum: Quorum, eligible: int) -> Phrase:
             )
 
 
-_UNITS: dict[str, str] = {
+_UNIT_KIND_NAMES: dict[str, str] = {
     Body.PLENARY: gettext_noop("Organisation"),
     Body.GROUP: gettext_noop("Organisation"),
     Body.SEATS: gettext_noop("Seat"),
@@ -335,16 +351,16 @@ _UNITS: dict[str, str] = {
 
 
 def name_unit_kind(rule: Rule, l10n: Localizer) -> str:
-    return l10n.words(_UNITS[rule.body])
+    return l10n.words(_UNIT_KIND_NAMES[rule.body])
 
 
-def say_voting_for(rule: Rule, unit: Unit, l10n: Localizer) -> Spans:
+def describe_voting_for(rule: Rule, unit: Unit, l10n: Localizer) -> Spans:
     if rule.personal:
         return l10n.say("You are voting on your own behalf.")
     return l10n.say("You vote on behalf of {organisation}.", organisation=Strong(unit.name))
 
 
-def say_one_vote(rule: Rule, l10n: Localizer) -> Spans:
+def describe_one_vote_each(rule: Rule, l10n: Localizer) -> Spans:
     match Body(rule.body):
         case Body.PERSONS:
             return l10n.say("One person, one vote.")

@@ -1,4 +1,8 @@
-"""Refuses the ballots that a club's secretary cannot enter in the room."""
+"""Checks whether a club's secretary may enter a ballot for a member who is present at a meeting.
+
+So that secretaries cannot decide a vote alone, the entered ballots and their own must be fewer than half of
+the members present. `EntryLimit` calculates that. A `Unit` is a voter, here a member of the club.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +14,8 @@ from bot.facts.entered_ballots import EntryLimit, read_entry_limit
 from bot.facts.meetings import find_current_meeting
 
 
-def build_rule_refusal(vote: Vote) -> Refusal:
-    """For a vote whose rule lets no secretary record or enter a ballot."""
+def build_entry_forbidden_refusal(vote: Vote) -> Refusal:
+    """Returns the refusal for a vote whose rule does not let a secretary record or enter ballots."""
     refusal = Refusal(
         "The secretariat cannot record ballots for other people in vote {number}.", number=vote.id
     )
@@ -41,8 +45,11 @@ def require_entry_limit(ctx: Context, vote: Vote) -> EntryLimit:
 
 
 @blame_parameter("organisation")
-def check_entry(ctx: Context, vote: Vote, unit: Unit) -> None:
-    """The caller holds the vote's lock, so that two entries cannot both take the last place."""
+def check_ballot_entry(ctx: Context, vote: Vote, unit: Unit) -> None:
+    """Refuses unless the sender can enter a ballot for this member now.
+
+    The caller holds the vote's lock, so that two entries cannot exceed the limit together.
+    """
     limit = require_entry_limit(ctx, vote)
     if unit.id in limit.secretaries:
         raise Refusal("A secretary who enters ballots for others must cast their own vote in the usual way.")
@@ -58,17 +65,17 @@ def check_entry(ctx: Context, vote: Vote, unit: Unit) -> None:
 
 def _build_limit_refusal(vote: Vote, limit: EntryLimit) -> Refusal:
     if limit.headcount < len(limit.present):
-        counted = phrase(
+        remedy = phrase(
             "Members counted as present: {count}. "
             "Anyone you marked as present after the vote opened will be counted once they check in or vote.",
             count=limit.headcount,
         )
     else:
-        counted = phrase("Members counted as present: {count}.", count=limit.headcount)
+        remedy = phrase("Members counted as present: {count}.", count=limit.headcount)
     return Refusal(
         "You cannot enter any more ballots in vote {number}. Ballots entered for others must total less "
         "than half the number of members present. "
         "If a secretary enters ballots, their own ballot also counts towards this limit.",
         number=vote.id,
-        remedy=counted,
+        remedy=remedy,
     )

@@ -1,4 +1,4 @@
-"""Parameters with which people choose a vote by its question instead of its number."""
+"""Builds the `vote` parameter, with which people choose a vote by its question instead of its number."""
 
 from __future__ import annotations
 
@@ -12,28 +12,31 @@ from bot.domain.policy import Action
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import VoteState
 from bot.views import plain
-from bot.votes.cards.questions import say_question
-from bot.votes.lookup import has_right
+from bot.votes.cards.questions import describe_question
+from bot.votes.lookup import has_vote_right
 
 
-def choose_vote(
+def build_vote_param(
     *states: VoteState,
     rights: Mapping[Body, Action] | None = None,
     kind: Kind | None = None,
     key: bool = True,
 ) -> Param:
-    """Offers the latest votes in these states for which the reader has the right. Others can be typed.
+    """Returns a parameter that offers the latest votes in these states. Other numbers can still be typed.
 
-    The only vote on offer is taken for a missing `key`. So it is no key where that would act at once.
+    `rights` limits the list to the votes for which the sender has that right, and `kind` to one kind of vote.
+
+    `key` becomes `Param.key`. If it is true, the number is missing and only one vote is on offer, that vote
+    is taken. So pass False if the command would then act at once.
     """
 
     def list_votes(ctx: Context) -> list[tuple[str, str]]:
         if not ctx.is_allowed(Action.SEE):
             return []
         return [
-            (str(vote.id), f"{vote.id}: {plain(say_question(vote.rule, ctx.l10n))}")
+            (str(vote.id), f"{vote.id}: {plain(describe_question(vote.rule, ctx.l10n))}")
             for vote in ctx.tx.votes.list_in_state(states=states, latest=True)
-            if (rights is None or has_right(ctx.actor, rights, vote))
+            if (rights is None or has_vote_right(ctx.actor, rights, vote))
             and kind in (None, vote.rule.kind)
             and (vote.opened_at or vote.state is VoteState.SCHEDULED)
         ]

@@ -1,4 +1,8 @@
-"""Opens a vote at its time: one that is scheduled, or on an agenda in a community that runs itself."""
+"""Opens a vote automatically: at its scheduled time, or when its meeting reaches its agenda item.
+
+The second way needs `runs_itself` in the community file, with which Plenary takes the routine steps of a
+meeting. If a vote cannot be opened, the members who may open it get a message.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +23,11 @@ from bot.votes.officers import list_openers
 from bot.votes.opening import open_vote
 
 
-def leave_to_item(tx: Transaction, vote: Vote) -> bool:
-    """Accepts a draft for the agenda if the community runs itself. Returns whether its item will open it."""
+def schedule_for_agenda_item(tx: Transaction, vote: Vote) -> bool:
+    """Puts a draft on the agenda as an accepted item, if the community runs itself.
+
+    Returns whether Plenary will open the vote when the meeting reaches that item.
+    """
     if not tx.community.runs_itself or tx.elections.of_vote(vote.id):
         return False
     put_on_agenda(tx, vote)
@@ -32,7 +39,10 @@ def leave_to_item(tx: Transaction, vote: Vote) -> bool:
 
 
 def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:
-    """Opens a draft. If it has missed its item or the rules refuse, it is left to those who can open it."""
+    """Opens a draft whose agenda item is due.
+
+    If it has missed its item or the rules refuse, it is left to the members who can open it.
+    """
     if has_missed_item(tx, vote, read_meeting(tx, expect(vote.meeting_id))):
         _leave_to_openers(tx, vote)
         return
@@ -59,5 +69,6 @@ def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
 
 
 def _leave_to_openers(tx: Transaction, vote: Vote) -> None:
+    """Stops Plenary from opening the vote automatically, and asks the members who can open it."""
     tx.routine.hold(Routine.OPEN, vote.id)
     notifying.ask_officers(tx, vote, VoteNotOpened, list_openers(tx, vote), tx.now.isoformat())
