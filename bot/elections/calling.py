@@ -1,4 +1,9 @@
-"""Calls an election: stores it, starts its nominations and tells the voters."""
+"""Calls an election: stores it, opens its nominations and notifies the voters.
+
+The commands `call-election` and `elect` share this code. An election fills seats of a body, such as a board,
+or an office of a club, such as Treasurer. A `Profile` is a set of voting rules from the community file; those
+with `profile.election` are for elections. Its roll says who may vote.
+"""
 
 from __future__ import annotations
 
@@ -16,11 +21,11 @@ from bot.domain.profiles import Body, Profile, Roll
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text
 from bot.elections.cards import candidates
-from bot.elections.cards.elections import name_election, render_overview
+from bot.elections.cards.elections import name_election, render_election_overview
 from bot.elections.cards.notices import ElectionCalled
 from bot.elections.cards.seats import summarise_seats
-from bot.elections.stages import say_in_each
-from bot.elections.timing import plan_close
+from bot.elections.stages import render_in_each_language
+from bot.elections.timing import schedule_nomination_deadline
 from bot.facts.agenda import add_automatic_items
 from bot.facts.elections import find_voting_group
 from bot.notifications.audience import list_group_member_ids
@@ -28,15 +33,19 @@ from bot.phrases import Localizer
 from bot.requests import Reply
 from bot.views import Spans
 
-MOST_NAMED = 10
-"""A question lists up to this many seats; for more, it only gives their number."""
+MAX_SEATS_IN_QUESTION = 10
+"""The election's question lists up to this many seats. For more, it only gives their number."""
 
 
-def read_profile(ctx: Context) -> Profile:
-    wanted = fold_text(ctx.text("profile"))
+def read_election_profile(ctx: Context) -> Profile:
+    """Returns the election rules that the argument “profile” names, by default the first.
+
+    Refuses if none match.
+    """
+    name = fold_text(ctx.text("profile"))
     profiles = [p for p in ctx.tx.community.profiles if p.election]
     for profile in profiles:
-        if not wanted or profile.has_name(wanted):
+        if not name or profile.has_name(name):
             return profile
     raise Refusal(
         "No matching election rules were found in the community’s configuration file.",
@@ -45,11 +54,12 @@ def read_profile(ctx: Context) -> Profile:
 
 
 def _needs_meeting(profile: Profile) -> bool:
+    """Whether a vote of the plenary depends on a meeting, either for who may vote or for when it opens."""
     return profile.body is Body.PLENARY and (profile.roll is not Roll.EVERYBODY or profile.from_meeting)
 
 
-def require_meeting(ctx: Context) -> None:
-    """Refuses if all rules for elections need a meeting, and none is planned."""
+def require_meeting_for_election(ctx: Context) -> None:
+    """Refuses if every election profile needs a meeting, and none is planned."""
     profiles = [profile for profile in ctx.tx.community.profiles if profile.election]
     if profiles and all(map(_needs_meeting, profiles)) and not ctx.tx.meetings.upcoming():
         refusal = Refusal("This vote requires a meeting, but none is scheduled.")
@@ -57,7 +67,10 @@ def require_meeting(ctx: Context) -> None:
 
 
 def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> Meeting | None:
-    """The first meeting that ends after nominations close, if the vote or its voters depend on one."""
+    """Returns the first meeting that ends after nominations close, or None if the profile needs no meeting.
+
+    Refuses if it needs one and there is none.
+    """
     if not _needs_meeting(profile):
         return None
     meeting = next((m for m in ctx.tx.meetings.upcoming() if m.ends_at > closes_at), None)
@@ -71,8 +84,10 @@ def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> 
     return meeting
 
 
-def add_item(ctx: Context, meeting: Meeting, office: str) -> Item:
-    add_automatic_items(ctx.tx, meeting.id)  # an agenda that begins with a typed item gets no usual ones
+def add_election_item(ctx: Context, meeting: Meeting, office: str) -> Item:
+    """Adds an accepted item for the election to the meeting's agenda, and returns it."""
+    # Add the usual items first, because an agenda that begins with a custom item does not get them.
+    add_automatic_items(ctx.tx, meeting.id)
     title = ctx.localizers(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
     minutes = DEFAULT_ITEM_MINUTES[SourceKind.VOTE]
     item = ctx.tx.agenda.propose(meeting.id, title, ItemKind.DECISION, ctx.member.id, minutes=minutes)
@@ -90,14 +105,21 @@ def start_election(
     office: str | None = None,
     item: Item | None = None,
 ) -> Reply:
-    def ask(l10n: Localizer) -> Spans:
+    """Stores and announces a new election, sets the timer that closes its nominations, and returns the reply.
+
+    `group` is the body that has the seats, and `seats` are their slugs. `closes_at` is when nominations
+    close. `office` is the name of a club's office, and `item` the agenda item under which the election is
+    held.
+    """
+
+    def write_question(l10n: Localizer) -> Spans:
         if office:
             return l10n.say("Who should be elected as {office}?", office=office)
         body = group.name_in(l10n.language)
         names = summarise_seats(ctx.tx, seats, l10n)
         if len(seats) == 1:
             return l10n.say("Who should fill the seat “{seat}” on {body}?", body=body, seat=names)
-        if len(seats) > MOST_NAMED:
+        if len(seats) > MAX_SEATS_IN_QUESTION:
             return l10n.say("Who should fill these {number} seats on {body}?", number=len(seats), body=body)
         return l10n.say(
             "Who should fill these {number} seats on {body} ({seats})?",
@@ -111,21 +133,21 @@ def start_election(
         seats,
         profile.slug,
         expect(profile.election),
-        say_in_each(ctx.tx.community.languages, ctx.localizers, ask),
+        render_in_each_language(ctx.tx.community.languages, ctx.localizers, write_question),
         ctx.member.id,
         closes_at,
         meeting.id if meeting else None,
         office=office,
         item_id=item.id if item else None,
     )
-    plan_close(ctx.tx, election)
+    schedule_nomination_deadline(ctx.tx, election)
     _announce(ctx, election)
     ctx.log("election-called", Key.ELECTION.of(election.id), seats=",".join(seats), profile=profile.slug)
-    closes = ctx.l10n.text("Nominations close {at}.", at=closes_at)
+    deadline_text = ctx.l10n.text("Nominations close {at}.", at=closes_at)
     ctx.propose(
         ctx.l10n.words("Call an election?"),
-        ctx.l10n.paragraph(*ask(ctx.l10n)),
-        *(render_overview(ctx.tx, election, ctx.l10n) if office else [closes]),
+        ctx.l10n.paragraph(*write_question(ctx.l10n)),
+        *(render_election_overview(ctx.tx, election, ctx.l10n) if office else [deadline_text]),
         yes=ctx.l10n.words("Call the election"),
     )
     return ctx.show(
@@ -136,18 +158,21 @@ def start_election(
             "The election has been called. Any confirmed member can nominate a candidate until {at}.",
             at=closes_at,
         ),
-        *candidates.render_sheet(ctx.tx, election, ctx.member, ctx.l10n),
+        *candidates.render_election_details(ctx.tx, election, ctx.member, ctx.l10n),
     )
 
 
 def _announce(ctx: Context, election: Election) -> None:
+    """Shows the election in the channels of its body and of the voting group, and notifies their people."""
     key = Key.ELECTION.of(election.id)
     group_ids = (election.group_id, find_voting_group(ctx.tx, election).id)
-    for conversation in {
+    for conversation_id in {
         c.id for group_id in group_ids for c in ctx.tx.conversations.list_followers(group_id)
     }:
-        ctx.tx.slots.show(key, conversation)
-    people = {one for group_id in group_ids for one in list_group_member_ids(ctx.tx, group_id)} - {
-        ctx.member.id
-    }
-    ElectionCalled(election.id).send(ctx.tx, people, key=join_key(key, "called"), deadline=election.closes_at)
+        ctx.tx.slots.show(key, conversation_id)
+    recipient_ids = {
+        member_id for group_id in group_ids for member_id in list_group_member_ids(ctx.tx, group_id)
+    } - {ctx.member.id}
+    ElectionCalled(election.id).send(
+        ctx.tx, recipient_ids, key=join_key(key, "called"), deadline=election.closes_at
+    )

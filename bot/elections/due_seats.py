@@ -1,4 +1,9 @@
-"""Finds the seats that need an election, and which of them one election can fill together."""
+"""Groups the seats that one election can fill together.
+
+Seats are equal, or of the same kind, if they differ only in their number, as “Trustee 1” and “Trustee 2” do.
+A `SeatEntry` is a seat's definition, and a `Seat` is its current state. A seat is contested while an election
+for it is under way.
+"""
 
 from __future__ import annotations
 
@@ -13,42 +18,50 @@ from bot.ports import Transaction
 
 
 def group_equal_seats(tx: Transaction) -> list[list[Seat]]:
-    """The elected seats by their kind, without those that are being filled already."""
+    """Returns the seats that are filled by election, in one list for each kind.
+
+    It leaves out seats that are contested, won by somebody whose term has not begun, or offered to a
+    runner-up.
+    """
     entries = {entry.slug: entry for entry in tx.seats.list_entries() if is_elected_seat(entry)}
     seats = [seat for seat in tx.seats.all() if seat.slug in entries]
     if not seats:
         return []
     contested = list_contested_seats(tx)
-    busy = contested | _list_promised_seats(tx, seats)
+    busy_slugs = contested | _list_promised_seats(tx, seats)
     # An office has one election at a time, even if that fills only some of its seats.
     busy_offices = {entries[slug].office for slug in contested if slug in entries} - {""}
-    kinds: dict[tuple[object, ...], list[Seat]] = {}
+    seats_by_kind: dict[tuple[object, ...], list[Seat]] = {}
     for seat in seats:
         entry = entries[seat.slug]
-        if seat.slug not in busy and entry.office not in busy_offices:
+        if seat.slug not in busy_slugs and entry.office not in busy_offices:
             name = name_office(entry, tx.community.languages[0])
             kind = (entry.body, entry.constituency, entry.kind, entry.term_limit, entry.office, name)
-            kinds.setdefault(kind, []).append(seat)
-    return list(kinds.values())
+            seats_by_kind.setdefault(kind, []).append(seat)
+    return list(seats_by_kind.values())
 
 
 def _list_promised_seats(tx: Transaction, seats: Sequence[Seat]) -> set[str]:
-    """The seats that a winner will take, or that a runner-up has been offered."""
+    """Returns the slugs of the seats that a winner is about to take, or that a runner-up has been offered."""
     elections = {election.id: election for seat in seats if (election := find_last_election(tx, seat))}
     promised: set[str] = set()
     for election in elections.values():
-        is_waiting = awaits_terms(tx, election)
+        are_terms_pending = awaits_terms(tx, election)
         candidates = tx.elections.list_candidates(election.id)
-        promised.update(one.seat for one in candidates if is_waiting or one.consent is Consent.ASKED)
+        promised.update(
+            candidate.seat
+            for candidate in candidates
+            if are_terms_pending or candidate.consent is Consent.ASKED
+        )
     return promised
 
 
 def find_equal_seats(tx: Transaction, seat: Seat) -> list[Seat]:
-    """The seats of the same kind, with this one; empty if no election can be called for it."""
-    return next((seats for seats in group_equal_seats(tx) if seat.id in [one.id for one in seats]), [])
+    """Returns the seats of the same kind, including this one; empty if no election can be called for it."""
+    return next((seats for seats in group_equal_seats(tx) if seat.id in [other.id for other in seats]), [])
 
 
-def find_ending_together(tx: Transaction, seat: Seat) -> list[Seat]:
-    """The seats of the same kind whose terms end with this one's, the earliest first. It is among them."""
+def list_seats_ending_with(tx: Transaction, seat: Seat) -> list[Seat]:
+    """Returns this seat and the equal seats whose terms end at about the same time, the earliest first."""
     groups = group_by_term_end(find_equal_seats(tx, seat))
     return next((seats for seats in groups if seat in seats), [seat])

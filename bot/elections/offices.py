@@ -1,4 +1,9 @@
-"""Finds a club's office by its name, or creates it, and chooses the seats that an election fills."""
+"""Finds or creates a club's office by its name, and chooses the seats that an election fills.
+
+A club is a community whose members are people. An office, such as Treasurer, has one seat for each holder.
+Its seats are either defined in the community file, or were created by an election for it. Only the latter
+have `SeatEntry.office` set, and only they can grow in number.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +26,7 @@ from bot.ports import Transaction
 
 
 def name_office(entry: SeatEntry, language: str) -> str:
-    """The name that equal seats share: “Trustee” for “Trustee 2”."""
+    """Returns the name that the seats of an office share: “Trustee” for “Trustee 2”."""
     return entry.office or _drop_number(dict(entry.names).get(language, entry.names[0][1]))
 
 
@@ -29,8 +34,8 @@ def _drop_number(name: str) -> str:
     return re.sub(r" \d+$", "", name)
 
 
-def find_office(tx: Transaction, name: str) -> list[SeatEntry]:
-    """The seats of the office with this name, whether the file or an election has created it."""
+def list_office_seats(tx: Transaction, name: str) -> list[SeatEntry]:
+    """Returns the seats of the office with this name in any language; empty if there is no such office."""
 
     def list_names(entry: SeatEntry) -> set[str]:
         return {fold_text(name_office(entry, language)) for language, _ in entry.names}
@@ -38,69 +43,84 @@ def find_office(tx: Transaction, name: str) -> list[SeatEntry]:
     return [entry for entry in tx.seats.list_entries() if fold_text(name) in list_names(entry)]
 
 
-def provide_seats(tx: Transaction, words: str, people: int) -> list[SeatEntry]:
-    """The seats for which `people` are elected. An office that is new or too small gets more."""
-    name = check_title(words, MAX_OFFICE_NAME_LENGTH, Refusal("Which office is the election for?"))
+def choose_or_create_seats(tx: Transaction, office_name: str, winner_count: int) -> list[SeatEntry]:
+    """Returns the seats to fill when `winner_count` people are elected to an office.
+
+    It creates seats if the office is new or too small, unless the community file defines it. Refuses if an
+    election for the office is under way.
+    """
+    name = check_title(office_name, MAX_OFFICE_NAME_LENGTH, Refusal("Which office is the election for?"))
     tx.groups.lock(tx.groups.plenary.id)
-    entries = find_office(tx, name)
+    entries = list_office_seats(tx, name)
     if list_contested_seats(tx) & {entry.slug for entry in entries}:
         refusal = Refusal("An election for {office} is already in progress.", office=name)
         raise refusal.offer("Elections", "election")
     if not all(entry.office for entry in entries):
-        return _choose_from_file(tx, name, entries, people)
-    for _ in range(len(entries), people):
+        return _choose_from_file(tx, name, entries, winner_count)
+    for _ in range(len(entries), winner_count):
         tx.seats.add_office_seat(
             _make_slug(tx, name), entries[0].office if entries else name, tx.groups.plenary.id
         )
-    return _choose_seats(tx, name, find_office(tx, name), people)
+    return _choose_seats(tx, name, list_office_seats(tx, name), winner_count)
 
 
 def _make_slug(tx: Transaction, name: str) -> str:
+    """Returns an unused slug for a new seat: "treasurer", then "treasurer-2", and so on."""
     stem = "-".join(re.findall("[a-z0-9]+", fold_text(name))) or "office"
     taken = {seat.slug for seat in tx.seats.all()}
     return next(slug for slug in chain([stem], (f"{stem}-{n}" for n in count(2))) if slug not in taken)
 
 
-def _choose_seats(tx: Transaction, name: str, entries: Sequence[SeatEntry], people: int) -> list[SeatEntry]:
-    """Vacant seats if there are enough, or those with the terms that end now.
+def _choose_seats(
+    tx: Transaction, name: str, entries: Sequence[SeatEntry], winner_count: int
+) -> list[SeatEntry]:
+    """Chooses `winner_count` of an office's seats.
 
-    Otherwise all holders are up for election, not some of them.
+    It takes vacant seats if there are enough. Next it takes the seats that are due (vacant or with an ending
+    term), if their number fits exactly. Otherwise all holders are up for election, never only some of them.
     """
     by_slug = {entry.slug: entry for entry in entries}
     seats = [seat for seat in tx.seats.all() if seat.slug in by_slug]
-    filled = {seat.slug for seat in seats if seat.holder_id is not None}
-    vacant = [entry for entry in entries if entry.slug not in filled]
-    held = [entry for entry in entries if entry.slug in filled]
-    if people <= len(vacant):
-        return vacant[:people]
-    due = list_due_seats(seats, tx.now)
-    if people == len(due):
-        return [by_slug[seat.slug] for seat in due]
-    if people < len(held):
+    occupied_slugs = {seat.slug for seat in seats if seat.holder_id is not None}
+    vacant = [entry for entry in entries if entry.slug not in occupied_slugs]
+    occupied = [entry for entry in entries if entry.slug in occupied_slugs]
+    if winner_count <= len(vacant):
+        return vacant[:winner_count]
+    due_seats = list_due_seats(seats, tx.now)
+    if winner_count == len(due_seats):
+        return [by_slug[seat.slug] for seat in due_seats]
+    if winner_count < len(occupied):
         raise Refusal(
             "{number} people currently hold the office of {office}.",
-            number=len(held),
+            number=len(occupied),
             office=name,
             remedy="To elect fewer people than currently hold the office, first mark a position as vacant.",
         ).offer("Mark as vacant", "vacate")
-    return [*held, *vacant][:people]
+    return [*occupied, *vacant][:winner_count]
 
 
 def _choose_from_file(
-    tx: Transaction, name: str, entries: Sequence[SeatEntry], people: int
+    tx: Transaction, name: str, entries: Sequence[SeatEntry], winner_count: int
 ) -> list[SeatEntry]:
-    """The file sets the number of its seats and their terms."""
-    up = {seat.slug for seat in tx.seats.all() if is_up_for_election(seat, tx.now)}
-    free = [entry for entry in entries if is_elected_seat(entry) and entry.slug in up and not entry.office]
-    if people > len(free):
+    """Chooses among seats of the community file, which fixes their number and their terms.
+
+    Refuses if too few of them are vacant or near the end of their term.
+    """
+    fillable_slugs = {seat.slug for seat in tx.seats.all() if is_up_for_election(seat, tx.now)}
+    fillable = [
+        entry
+        for entry in entries
+        if is_elected_seat(entry) and entry.slug in fillable_slugs and not entry.office
+    ]
+    if winner_count > len(fillable):
         raise Refusal(
             "The number of people you can elect as {office} is currently limited to {number} by the "
             "community’s configuration file.",
-            number=len(free),
+            number=len(fillable),
             office=name,
             remedy=(
                 "A seat can only be filled if it is vacant or its term is about to end, and no other "
                 "election for it is in progress."
             ),
         )
-    return _choose_seats(tx, name, free, people)
+    return _choose_seats(tx, name, fillable, winner_count)

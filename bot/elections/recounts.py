@@ -1,4 +1,12 @@
-"""Counts the ballots of an election without the candidates who have withdrawn (RULES §5)."""
+"""Counts the ballots of an election without the candidates who have withdrawn (RULES §5).
+
+The ballots themselves never change. A step in the vote's history lists the option keys of the withdrawn
+candidates, and `calculate_figures` then leaves them out. Before there are winners, this is called striking
+them. Afterwards it is a recount, which only happens if it affects a seat.
+
+`Contest` is the figures of a vote between candidates. The cap is the most seats that one organisation may
+hold.
+"""
 
 from __future__ import annotations
 
@@ -19,18 +27,19 @@ from bot.votes.notifying import send_result
 
 
 def strike_withdrawn(tx: Transaction, vote: Vote) -> bool:
-    """Takes withdrawn candidates out of a count that has no winners yet. Returns whether there were any."""
-    keys = _list_to_strike(tx, vote)
+    """Removes withdrawn candidates from a count that has no winners yet. Returns whether there were any."""
+    keys = _list_keys_to_strike(tx, vote)
     if keys:
         tx.vote_history.add_step(vote.id, StepKind.STRUCK, unit=",".join(keys))
         tx.log.append("candidates-struck", Key.VOTE.of(vote.id), {"without": ",".join(keys)})
     return bool(keys)
 
 
-def _list_to_strike(tx: Transaction, vote: Vote) -> list[str]:
-    """The withdrawn candidates who are still in the count.
+def _list_keys_to_strike(tx: Transaction, vote: Vote) -> list[str]:
+    """Returns the option keys of the withdrawn candidates who are still in the count.
 
-    Empty if nobody would be left, or if few secret ballots were cast: a second outcome could reveal them.
+    The list is empty if nobody would be left. It is also empty if only a few secret ballots were cast,
+    because a second outcome could reveal them.
     """
     withdrawn = list_withdrawn_option_keys(tx, vote)
     if not 0 < len(withdrawn) < len(vote.rule.options):
@@ -41,8 +50,8 @@ def _list_to_strike(tx: Transaction, vote: Vote) -> list[str]:
     return [key for key in withdrawn if key not in struck]
 
 
-def follow_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None:
-    """Updates the count of a vote that has closed and is not final."""
+def update_count_after_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None:
+    """Updates the count of a vote that has closed but is not final, after a candidate has withdrawn."""
     vote = facts.lock_vote(tx, vote_id)
     if not awaits_random_draw(vote):
         if not is_final(vote):
@@ -50,12 +59,13 @@ def follow_withdrawal(tx: Transaction, election: Election, vote_id: int) -> None
     elif strike_withdrawn(tx, vote):
         figures = facts.calculate_figures(tx, vote)
         if isinstance(figures, Contest) and not figures.needs_draw:
+            # The withdrawal has resolved the tie, so do not wait for the random draw.
             tx.timers.ensure_due_by(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
 
 
 def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
     """Counts an announced result again if a withdrawal affects a seat. Returns whether it did."""
-    keys = _list_to_strike(tx, vote) if has_ranked_candidates(vote) else []
+    keys = _list_keys_to_strike(tx, vote) if has_ranked_candidates(vote) else []
     if not keys or not _affects_seat(tx, election, vote, keys):
         return False
     tx.vote_history.add_step(vote.id, StepKind.RECOUNTED, unit=",".join(keys))
@@ -67,13 +77,15 @@ def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
 
 
 def _affects_seat(tx: Transaction, election: Election, vote: Vote, keys: Sequence[str]) -> bool:
-    """Whether one of these candidates has won, is tied for a seat, or would come in under the cap."""
+    """Whether one of these candidates has won, is tied for a seat, or gets one because the cap
+    skips others.
+    """
     figures = facts.calculate_figures(tx, vote)
     if not isinstance(figures, Contest):
         return False
     candidates = tx.elections.list_candidates(election.id)
-    seated = {candidate.key for candidate in candidates if candidate.seat}
-    places = [[key for key in place if key not in seated] for place in list_places(figures.count)]
-    left = len(list_unfilled_seats(election, candidates))
-    filling = fill_seats(places, left, build_cap(tx, election, candidates))
+    seated_keys = {candidate.key for candidate in candidates if candidate.seat}
+    places = [[key for key in place if key not in seated_keys] for place in list_places(figures.count)]
+    unfilled_count = len(list_unfilled_seats(election, candidates))
+    filling = fill_seats(places, unfilled_count, build_cap(tx, election, candidates))
     return not {*figures.count.winners, *filling.elected, *filling.tied}.isdisjoint(keys)

@@ -1,4 +1,11 @@
-"""Closes nominations, drafts the vote, and redrafts it after a withdrawal. Lists the timers."""
+"""Moves an election from nominations to voting, handles withdrawals, and lists the election timers.
+
+When nominations close, the candidates who stand (they have accepted, and have enough seconders) each get an
+option key for the ballot. If they cannot all get a seat, one vote ranks them. Otherwise they are declared
+elected, or each needs a vote of confirmation. The cap is the most seats that one organisation may hold.
+
+`seals` are the keys that encrypt secret ballots, which opening a vote needs.
+"""
 
 from __future__ import annotations
 
@@ -23,16 +30,21 @@ from bot.domain.votes.rule import Option, Rule, draft_rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.elections.cards.notices import CandidateNotSeconded, ElectionDrafted, NomineeAnswered
 from bot.elections.cards.seats import name_seats
-from bot.elections.recounts import follow_withdrawal
+from bot.elections.recounts import update_count_after_withdrawal
 from bot.elections.results import seat_winners
 from bot.elections.seating import (
-    check_terms,
-    give_seats,
+    assign_seats,
     has_finished_voting,
-    remind_of_term,
+    remind_of_ending_term,
     settle_election,
+    trigger_terms_timer,
 )
-from bot.elections.timing import close_with_meeting, find_close, list_elections_at_items, plan_close
+from bot.elections.timing import (
+    find_nomination_deadline,
+    list_elections_on_agenda,
+    schedule_nomination_deadline,
+    with_meeting_deadline,
+)
 from bot.facts import elections as facts
 from bot.facts.agenda import add_automatic_items
 from bot.facts.prompts import list_secretary_ids
@@ -45,96 +57,116 @@ from bot.votes.opening import open_vote, schedule_vote
 from bot.votes.options import build_yes_no_options
 
 
-def close_nominations(tx: Transaction, election_id: int, localizers: Localizers, seals: Seals) -> None:
-    """Closes nominations if their time is over, and otherwise waits for it."""
+def close_nominations_if_due(tx: Transaction, election_id: int, localizers: Localizers, seals: Seals) -> None:
+    """Closes nominations if their deadline has passed. Otherwise it sets the timer again."""
     election = tx.elections.lock(election_id)
     if election is None or election.state is not ElectionState.NOMINATING:
         return
-    if tx.now < find_close(tx, election):
-        plan_close(tx, election)
+    if tx.now < find_nomination_deadline(tx, election):
+        schedule_nomination_deadline(tx, election)
         return
-    opens = tx.community.runs_itself if election.item_id else election.office is not None
-    end_nominations(tx, election, localizers, seals, opens=opens)
+    # The vote on an agenda item opens at once if Plenary runs meetings automatically. Without an item, only
+    # the vote for a club's office does.
+    should_open = tx.community.runs_itself if election.item_id else election.office is not None
+    end_nominations(tx, election, localizers, seals, should_open=should_open)
 
 
-def hold_at_item(tx: Transaction, item: Item, localizers: Localizers, seals: Seals) -> None:
-    """Ends the nominations of the election whose item the room has just reached."""
-    for election in list_elections_at_items(tx, item.meeting_id):
+def close_nominations_at_item(tx: Transaction, item: Item, localizers: Localizers, seals: Seals) -> None:
+    """Closes the nominations of the election whose agenda item the meeting has just reached, if
+    there is one.
+    """
+    for election in list_elections_on_agenda(tx, item.meeting_id):
         if election.item_id == item.id:
             tx.elections.set_deadline(election.id, tx.now)
-            close_nominations(tx, election.id, localizers, seals)
+            close_nominations_if_due(tx, election.id, localizers, seals)
 
 
 def end_nominations(
-    tx: Transaction, election: Election, localizers: Localizers, seals: Seals, *, opens: bool
+    tx: Transaction, election: Election, localizers: Localizers, seals: Seals, *, should_open: bool
 ) -> None:
-    """Drafts the vote, perhaps `opens` it, and tells candidates with too few seconders."""
+    """Closes nominations now, drafts any votes, and notifies the candidates who have too few seconders.
+
+    With `should_open`, it also tries to open the votes.
+    """
     tx.elections.set_deadline(election.id, min(election.closes_at, tx.now))
     tx.elections.set_state(election.id, ElectionState.VOTING)
     key = Key.ELECTION.of(election.id)
-    standing_ids = continue_election(tx, election, localizers, scheduled=False)
+    standing_ids = draft_votes_or_settle(tx, election, localizers, should_schedule=False)
     for candidate in tx.elections.list_candidates(election.id):
         if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
             CandidateNotSeconded(candidate.id).send(
                 tx, [candidate.member_id], key=join_key(key, "not-standing")
             )
-    if not opens:
+    if not should_open:
         return
     for vote in facts.list_current_votes(tx, election):
-        with suppress(Refusal):  # it stays a draft, and the secretariat gets the message about that
-            open_vote(tx, close_with_meeting(tx, election, vote), seals, None)
+        # If opening is refused, the vote stays a draft. The secretariat gets the message about that draft.
+        with suppress(Refusal):
+            open_vote(tx, with_meeting_deadline(tx, election, vote), seals, None)
 
 
-def continue_election(
-    tx: Transaction, election: Election, localizers: Localizers, *, scheduled: bool
+def draft_votes_or_settle(
+    tx: Transaction, election: Election, localizers: Localizers, *, should_schedule: bool
 ) -> frozenset[int]:
-    """Declares the candidates elected or drafts their vote, and returns the ids of those who stand."""
-    standing = _assign_keys(tx, election)
+    """Drafts the election's votes, or settles it if no vote is needed.
+
+    Returns the ids of the candidates who stand. With `should_schedule`, a vote that begins with a later
+    meeting is scheduled to open then.
+    """
+    standing = _assign_option_keys(tx, election)
     candidates = tx.elections.list_candidates(election.id)
     cap = facts.build_cap(tx, election, candidates)
-    seated = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
-    match choose_seating_method(len(standing), len(seated), election.rules):
+    # Those who could all get a seat together, given the number of seats and the cap.
+    seatable = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
+    match choose_seating_method(len(standing), len(seatable), election.rules):
         case SeatingMethod.VACANT:
             settle_election(tx, election)
         case SeatingMethod.DECLARED:
-            give_seats(tx, election, standing)
+            assign_seats(tx, election, standing)
             settle_election(tx, election)
         case SeatingMethod.CONFIRMED:
             for candidate in standing:
                 _draft_vote(
                     tx,
                     election,
-                    _build_confirmation(tx, election, candidate, localizers),
-                    scheduled,
+                    _build_confirmation_rule(tx, election, candidate, localizers),
+                    should_schedule,
                     candidate.id,
                 )
         case SeatingMethod.VOTE:
-            _draft_vote(tx, election, _build_contest(tx, election, standing, len(seated)), scheduled)
+            _draft_vote(
+                tx, election, _build_contest_rule(tx, election, standing, len(seatable)), should_schedule
+            )
     return frozenset(c.id for c in standing)
 
 
-def _assign_keys(tx: Transaction, election: Election) -> list[Candidate]:
-    """The candidates who stand, sorted by name, each with an option key."""
+def _assign_option_keys(tx: Transaction, election: Election) -> list[Candidate]:
+    """Stores an option key for each candidate who stands, and clears the keys of the others.
+
+    Returns those who stand, sorted by name.
+    """
     candidates = tx.elections.list_candidates(election.id)
     standing = list_qualified_candidates(
         candidates, election.rules.seconders, facts.map_top_organisations(tx)
     )
     names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in standing}
-    keyed = [
-        replace(c, key=build_option_key(at))
-        for at, c in enumerate(sorted(standing, key=lambda c: (names[c.id], c.id)))
+    keyed_candidates = [
+        replace(c, key=build_option_key(index))
+        for index, c in enumerate(sorted(standing, key=lambda c: (names[c.id], c.id)))
     ]
-    keys = {candidate.id: candidate.key for candidate in keyed}
+    keys = {candidate.id: candidate.key for candidate in keyed_candidates}
     for candidate in candidates:
         tx.elections.change_candidate(candidate.id, key=keys.get(candidate.id, ""))
-    return keyed
+    return keyed_candidates
 
 
-def _build_contest(tx: Transaction, election: Election, standing: Sequence[Candidate], seats: int) -> Rule:
-    """The rule for a vote between candidates. Forms list them in a different order for each voter."""
+def _build_contest_rule(
+    tx: Transaction, election: Election, standing: Sequence[Candidate], seat_count: int
+) -> Rule:
+    """Returns the rule for a vote between candidates. Forms list them in a different order for each voter."""
     language = tx.community.languages[0]
     options = tuple(Option(c.key, ((language, _name_option(tx, c)),)) for c in standing)
-    rule = draft_rule(_read_profile(tx, election), election.question, options, seats)
+    rule = draft_rule(_read_profile(tx, election), election.question, options, seat_count)
     return replace(rule, cap=election.rules.cap)
 
 
@@ -143,11 +175,12 @@ def _name_option(tx: Transaction, candidate: Candidate) -> str:
     return label if len(label) <= MAX_OPTION_LENGTH else f"{label[: MAX_OPTION_LENGTH - 1]}…"
 
 
-def _build_confirmation(
+def _build_confirmation_rule(
     tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
 ) -> Rule:
+    """Returns the rule for a yes/no vote on an unopposed candidate."""
 
-    def ask(l10n: Localizer) -> Spans:
+    def write_question(l10n: Localizer) -> Spans:
         return l10n.say(
             "{candidate} is unopposed. Should they be elected to a seat on {body} ({seats})?",
             candidate=facts.name_candidate(tx, candidate),
@@ -155,14 +188,17 @@ def _build_confirmation(
             seats=name_seats(tx, election.seats, l10n),
         )
 
-    question = say_in_each(tx.community.languages, localizers, ask)
+    question = render_in_each_language(tx.community.languages, localizers, write_question)
     options = build_yes_no_options(tx.community.languages, localizers)
     return replace(draft_rule(_read_profile(tx, election), question, options, 1), kind=Kind.MOTION)
 
 
-def say_in_each(languages: Sequence[str], localizers: Localizers, say: Callable[[Localizer], Spans]) -> Names:
-    spoken = {l10n.language: l10n for l10n in map(localizers, languages)}
-    return tuple((language, plain(say(l10n))) for language, l10n in spoken.items())
+def render_in_each_language(
+    languages: Sequence[str], localizers: Localizers, render: Callable[[Localizer], Spans]
+) -> Names:
+    """Calls `render` for each language, and returns (language, plain text) pairs."""
+    localizer_by_language = {l10n.language: l10n for l10n in map(localizers, languages)}
+    return tuple((language, plain(render(l10n))) for language, l10n in localizer_by_language.items())
 
 
 def _read_profile(tx: Transaction, election: Election) -> Profile:
@@ -177,8 +213,12 @@ def _read_profile(tx: Transaction, election: Election) -> Profile:
 
 
 def _draft_vote(
-    tx: Transaction, election: Election, rule: Rule, scheduled: bool, candidate_id: int | None = None
+    tx: Transaction, election: Election, rule: Rule, should_schedule: bool, candidate_id: int | None = None
 ) -> None:
+    """Stores a draft vote for the election, and schedules it or asks the secretariat and chairs to open it.
+
+    `candidate_id` is the unopposed candidate whom the vote is to confirm, if any.
+    """
     profile = _read_profile(tx, election)
     meeting = facts.find_opening_meeting(tx, election)
     opens_at = meeting.starts_at if meeting and meeting.starts_at > tx.now else None
@@ -198,7 +238,7 @@ def _draft_vote(
     if election.meeting_id is not None:
         add_automatic_items(tx, election.meeting_id)
     tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
-    if scheduled and opens_at:
+    if should_schedule and opens_at:
         schedule_vote(tx, vote, None)
     else:
         chairs = [member.id for member in tx.people.list_with_role("chair")]
@@ -221,33 +261,43 @@ def void_draft(tx: Transaction, vote: Vote, actor_id: int, reason: str = "") -> 
 def withdraw_candidate(
     tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
 ) -> bool:
-    """Withdraws a candidate. Returns whether they leave the ballot, which is fixed once the vote opens."""
-    early = facts.can_candidates_still_change(tx, election)
-    key = {"key": ""} if early else {}
-    tx.elections.change_candidate(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key)
+    """Withdraws a candidate, and updates the election's drafts, counts or winners.
+
+    Returns whether their name is removed from the ballot, which is only possible until the vote opens.
+    """
+    can_leave_ballot = facts.can_candidates_still_change(tx, election)
+    key_change = {"key": ""} if can_leave_ballot else {}
+    tx.elections.change_candidate(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key_change)
     if election.state is ElectionState.VOTING:
         _redraft_without(tx, election, candidate, localizers)
         for vote in facts.list_current_votes(tx, election):
-            follow_withdrawal(tx, election, vote.id)
+            update_count_after_withdrawal(tx, election, vote.id)
     elif facts.awaits_terms(tx, election):
-        check_terms(tx, election)
-    report_answer(tx, election, candidate, Consent.WITHDRAWN)
-    return early
+        trigger_terms_timer(tx, election)
+    report_candidate_answer(tx, election, candidate, Consent.WITHDRAWN)
+    return can_leave_ballot
 
 
-def report_answer(tx: Transaction, election: Election, candidate: Candidate, consent: Consent) -> None:
-    """Logs a candidate's answer. Tells the nominator and, once nominations have closed, the secretariat."""
+def report_candidate_answer(
+    tx: Transaction, election: Election, candidate: Candidate, consent: Consent
+) -> None:
+    """Logs that a candidate has accepted, declined or withdrawn, and notifies the people concerned.
+
+    The nominator is notified unless the answer is about a seat that was won or offered. Once nominations have
+    closed, the secretariat is notified too.
+    """
     tx.log.append(
         consent.value, Key.ELECTION.of(election.id), {"candidate": candidate.id}, candidate.member_id
     )
-    readers = set() if candidate.seat else {candidate.nominator_id} - {candidate.member_id}
+    recipient_ids = set() if candidate.seat else {candidate.nominator_id} - {candidate.member_id}
     if election.state is not ElectionState.NOMINATING:
-        readers |= set(list_secretary_ids(tx))
+        recipient_ids |= set(list_secretary_ids(tx))
     key = join_key("answer", candidate.id, consent.value, tx.now)
-    NomineeAnswered(candidate.id, candidate.seat).send(tx, readers, key=key)
+    NomineeAnswered(candidate.id, candidate.seat).send(tx, recipient_ids, key=key)
 
 
-def leave_elections(tx: Transaction, member_id: int, localizers: Localizers) -> None:
+def withdraw_from_elections(tx: Transaction, member_id: int, localizers: Localizers) -> None:
+    """Withdraws a member who leaves their organisation from all elections whose terms have not begun."""
     for candidate in tx.elections.list_candidacies(member_id):
         election = tx.elections.lock(candidate.election_id)
         if election is None or candidate.consent not in ACTIVE_CONSENTS:
@@ -259,29 +309,34 @@ def leave_elections(tx: Transaction, member_id: int, localizers: Localizers) -> 
 def _redraft_without(
     tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
 ) -> None:
+    """Cancels the unopened votes that include a withdrawn candidate, and continues the election without them.
+
+    If the candidate has their own vote of confirmation, only that is cancelled.
+    """
     if facts.list_counted_votes(tx, election):
-        return  # a run-off keeps its options, also as a draft
+        return  # a run-off keeps its options, even while it is a draft
     votes = facts.list_current_votes(tx, election)
-    own = [
+    confirmation_votes = [
         v
         for v in votes
         if (confirmed := tx.elections.find_candidate_to_confirm(v.id)) and confirmed.id == candidate.id
     ]
-    drafts = [v for v in own or votes if v.state in UNOPENED_STATES]
+    drafts = [v for v in confirmation_votes or votes if v.state in UNOPENED_STATES]
     for vote in drafts:
         void_draft(tx, vote, candidate.member_id)
-    if own:
+    if confirmation_votes:
         if has_finished_voting(tx, election):
             settle_election(tx, election)
     elif drafts:
-        scheduled = any(vote.state is VoteState.SCHEDULED for vote in drafts)
-        continue_election(tx, election, localizers, scheduled=scheduled)
+        should_schedule = any(vote.state is VoteState.SCHEDULED for vote in drafts)
+        draft_votes_or_settle(tx, election, localizers, should_schedule=should_schedule)
 
 
 ELECTION_TIMERS: TimerHandlers = {
-    TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations(
+    TimerKind.NOMINATIONS_CLOSE: lambda due: close_nominations_if_due(
         due.tx, due.subject_id, due.localizers, due.seals
     ),
     TimerKind.TERMS_BEGIN: lambda due: seat_winners(due.tx, due.subject_id, due.seals),
-    TimerKind.TERM_ENDING: lambda due: remind_of_term(due.tx, due.subject_id),
+    TimerKind.TERM_ENDING: lambda due: remind_of_ending_term(due.tx, due.subject_id),
 }
+"""The handler for each kind of timer that elections set."""

@@ -1,4 +1,8 @@
-"""When nominations close: at a set time, or at the election's item of a meeting."""
+"""Decides when nominations close: at a set time, or when a meeting reaches the election's agenda item.
+
+If an election has an agenda item, `election.closes_at` is only the latest possible time. Its vote then
+usually closes at the end of that meeting.
+"""
 
 from __future__ import annotations
 
@@ -17,48 +21,65 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
 
-def find_close(tx: Transaction, election: Election) -> datetime:
-    """When nominations close, as far as that is known now. An agenda can change until its meeting."""
+def find_nomination_deadline(tx: Transaction, election: Election) -> datetime:
+    """Returns when nominations close, as far as that is known now. An agenda can change until its meeting."""
     meeting = find_item_meeting(tx, election)
     if meeting is None:
         return election.closes_at
     return min(election.closes_at, find_item_time(tx, meeting, election.item_id))
 
 
-def plan_close(tx: Transaction, election: Election) -> None:
-    """Sets the timer. For an item it first fires when the meeting begins, and then reads the agenda."""
+def schedule_nomination_deadline(tx: Transaction, election: Election) -> None:
+    """Sets the timer that closes nominations.
+
+    For an election with an agenda item, it first fires when the meeting begins, and is then set again from
+    the agenda.
+    """
     meeting = find_item_meeting(tx, election)
-    at = meeting.starts_at if meeting and tx.now < meeting.starts_at else find_close(tx, election)
+    at = (
+        meeting.starts_at
+        if meeting and tx.now < meeting.starts_at
+        else find_nomination_deadline(tx, election)
+    )
     tx.timers.set(Key.ELECTION.of(election.id, "nominations"), TimerKind.NOMINATIONS_CLOSE, election.id, at)
 
 
-def list_elections_at_items(tx: Transaction, meeting_id: int) -> list[Election]:
+def list_elections_on_agenda(tx: Transaction, meeting_id: int) -> list[Election]:
+    """Returns the elections that have an item on this meeting's agenda and still take nominations."""
     nominating = tx.elections.list_in_state(ElectionState.NOMINATING, limit=100)
-    return [one for one in nominating if one.item_id and one.meeting_id == meeting_id]
+    return [election for election in nominating if election.item_id and election.meeting_id == meeting_id]
 
 
-def move_nominations(tx: Transaction, meeting: Meeting) -> None:
-    """Lets the elections on an agenda follow the times of their meeting."""
-    for election in list_elections_at_items(tx, meeting.id):
-        plan_close(tx, tx.elections.set_deadline(election.id, find_latest_end(meeting)))
+def reschedule_nominations(tx: Transaction, meeting: Meeting) -> None:
+    """Adjusts the nomination deadlines of the elections on a meeting's agenda to the meeting's times."""
+    for election in list_elections_on_agenda(tx, meeting.id):
+        schedule_nomination_deadline(tx, tx.elections.set_deadline(election.id, find_latest_end(meeting)))
 
 
-def close_with_meeting(tx: Transaction, election: Election, vote: Vote) -> Vote:
-    """A vote at an item closes when its meeting is planned to end, if its rules allow so short a time."""
+def with_meeting_deadline(tx: Transaction, election: Election, vote: Vote) -> Vote:
+    """Returns a copy of the vote that closes at the planned end of the meeting on whose agenda the election
+    is.
+
+    The vote still gets the minimum time that its rules require. It is returned unchanged if the election has
+    no agenda item, if the rules do not allow so short a vote, or if the meeting is over.
+    """
     meeting = find_item_meeting(tx, election)
     profile = tx.community.find_profile(election.profile)
     if (
         meeting is None
         or profile is None
         or profile.shortest > MAX_SHOW_OF_HANDS_WINDOW
-        or _has_missed(tx, election, meeting)
+        or _has_missed_meeting(tx, election, meeting)
     ):
         return vote
     return replace(vote, closes_at=max(meeting.ends_at, tx.now + profile.shortest), chose_close=True)
 
 
-def _has_missed(tx: Transaction, election: Election, meeting: Meeting) -> bool:
-    """Whether the room has gone home. A meeting that overruns is still there if it has reached the item."""
+def _has_missed_meeting(tx: Transaction, election: Election, meeting: Meeting) -> bool:
+    """Whether the meeting is over for this election.
+
+    One that overruns still counts if it has reached the item.
+    """
     if tx.now < meeting.ends_at:
         return False
     item = tx.agenda.get(election.item_id or 0)

@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
-from bot.elections.timing import move_nominations
+from bot.elections.timing import reschedule_nominations
 from bot.facts.meeting_quorum import read_current_quorum_rule
 from bot.facts.routine import replan_routine_steps
 from bot.groups.standing import plan_standing
@@ -23,7 +23,7 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
     plan_agenda(tx, meeting)
     plan_minutes(tx, meeting)
     _plan_day(tx, meeting)
-    move_nominations(tx, meeting)
+    reschedule_nominations(tx, meeting)
     replan_routine_steps(tx)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, meeting.ends_at)
 

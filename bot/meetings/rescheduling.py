@@ -12,7 +12,7 @@ from bot.domain.meetings.attendance import list_coming
 from bot.domain.meetings.meetings import Meeting, MeetingMove
 from bot.domain.votes.meetings import move_with_meeting
 from bot.domain.votes.votes import Vote, VoteState
-from bot.elections.seating import move_terms
+from bot.elections.seating import reschedule_terms
 from bot.facts.meeting_changes import collect_meeting_facts
 from bot.facts.meetings import read_meeting
 from bot.meetings.agenda import keep_agenda_open
@@ -77,7 +77,7 @@ def move_dependants(tx: Transaction, move: MeetingMove, actor_id: int | None) ->
     if tx.agenda.get_freeze(meeting_id) is None:
         keep_agenda_open(tx, meeting)
     plan_meeting(tx, meeting)
-    move_terms(tx, meeting_id)
+    reschedule_terms(tx, meeting_id)
     times = {"from": move.was.isoformat(), "to": move.becomes.isoformat()}
     tx.log.append("meeting-moved", Key.MEETING.of(meeting_id), times, actor_id)
     heads = {m.id for role in ("chair", "secretary") for m in tx.people.list_with_role(role)}

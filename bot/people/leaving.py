@@ -10,7 +10,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.refusal import Refusal, phrase
 from bot.elections.cards.seats import SeatVacated
-from bot.elections.stages import leave_elections
+from bot.elections.stages import withdraw_from_elections
 from bot.facts.organisations import list_people_of
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_own_actions
@@ -55,7 +55,7 @@ def leave_organisation(
     readers = {person.id} if organisation.unlisted else _list_readers(tx, person, organisation)
     actions = list_own_actions(tx, person)
     # First, because it may wait for an election, and everything else should end at one instant.
-    leave_elections(tx, person.id, localizers)
+    withdraw_from_elections(tx, person.id, localizers)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
     if organisation.is_person:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from bot.commands.due_timers import AfterVote
 from bot.domain.votes.votes import Vote
 from bot.elections.recounts import strike_withdrawn
-from bot.elections.results import apply_result, handle_no_result, keep_winners
+from bot.elections.results import apply_election_result, handle_no_result, store_secret_winners
 from bot.facts.routine import replan_routine_steps
 from bot.groups.lifecycle import close_if_over
 from bot.minutes.versions import ask_next_step
@@ -29,8 +29,8 @@ def _on_result_final(tx: Transaction, vote: Vote, _: Seals) -> None:
 
 AFTER_VOTE_HOOKS = AfterVote(
     strike_withdrawn=strike_withdrawn,
-    keep_outcome=keep_winners,
+    keep_outcome=store_secret_winners,
     on_ended=_on_vote_ended,
     on_no_result=handle_no_result,
-    on_final=(apply_result, _on_result_final),
+    on_final=(apply_election_result, _on_result_final),
 )

@@ -51,6 +51,6 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
         "is_own": is_own,
         "is_wished": is_wished,
         "can_join": visit.member is not None and not (is_own or is_wished),
-        "seats": render_seats(tx, group, l10n, persons=visit.sees),
+        "seats": render_seats(tx, group, l10n, with_holders=visit.sees),
         "vacancies": render_vacancies(tx, group, l10n) if visit.runs else (),
     }

@@ -1,4 +1,9 @@
-"""Private messages about an election to candidates, nominators and the secretariat."""
+"""Private messages about an election to voters, candidates, nominators and the secretariat.
+
+Once a sent message no longer applies, its `render` returns None, and it shows the card of `render_expired`
+instead. A candidate's `consent` is their answer, either to the nomination or to the later offer of a vacant
+seat. Their `key` is set once they are on the ballot.
+"""
 
 from __future__ import annotations
 
@@ -18,12 +23,12 @@ from bot.domain.policy import Action
 from bot.domain.votes.votes import VoteState
 from bot.elections.cards.candidates import render_election
 from bot.elections.cards.elections import (
-    build_answer_buttons,
+    build_accept_decline_buttons,
     build_nomination_buttons,
-    build_see_button,
+    format_election_headline,
     name_election,
-    render_overview,
-    write_headline,
+    render_election_overview,
+    view_election_button,
 )
 from bot.elections.cards.seats import explain_missing_rights, name_seats
 from bot.facts import elections as facts
@@ -40,29 +45,39 @@ def _read_election(tx: Transaction, candidate: Candidate) -> Election:
     return expect(tx.elections.get(candidate.election_id))
 
 
-def _render_subject(tx: Transaction, election: Election, l10n: Localizer) -> Text:
+def _render_election_name(tx: Transaction, election: Election, l10n: Localizer) -> Text:
     return l10n.paragraph(name_election(tx, election, l10n), style=Style.MUTED)
 
 
-def _lead_with(
-    news: Text, tx: Transaction, election: Election, l10n: Localizer, *rest: Element | Button | None
+def _render_card_with_headline(
+    headline: Text, tx: Transaction, election: Election, l10n: Localizer, *parts: Element | Button | None
 ) -> Card:
-    """A card whose title is this sentence."""
-    return l10n.card(plain(news.spans).removesuffix("."), *rest, _render_subject(tx, election, l10n))
+    """Renders a card with this sentence as its title, and the election's name below the other parts."""
+    return l10n.card(
+        plain(headline.spans).removesuffix("."), *parts, _render_election_name(tx, election, l10n)
+    )
 
 
 def _list_urgent_readers(tx: Transaction, election_id: int) -> Collection[int]:
-    """An election that is held now, or whose item has come, cannot wait for the morning."""
+    """Returns the ids of the voting group's people if the election cannot wait for their working hours.
+
+    That applies to an election that is held straight away, and to one whose agenda item has been reached.
+    """
     election = expect(tx.elections.get(election_id))
-    is_now = election.office and election.closes_at <= election.called_at + IMMEDIATE_NOMINATION_PERIOD
-    has_come = election.item_id and election.closes_at <= tx.now
+    is_immediate = election.office and election.closes_at <= election.called_at + IMMEDIATE_NOMINATION_PERIOD
+    is_item_reached = election.item_id and election.closes_at <= tx.now
     return (
-        set(list_group_member_ids(tx, facts.find_voting_group(tx, election).id)) if is_now or has_come else ()
+        set(list_group_member_ids(tx, facts.find_voting_group(tx, election).id))
+        if is_immediate or is_item_reached
+        else ()
     )
 
 
 class ElectionNotice(Notification):
-    """A message that shows its election as a channel does, once it has nothing else to say."""
+    """The base of messages about an election.
+
+    Once they no longer apply, they show the election's public card.
+    """
 
     timing = Timing.IN_WORKING_HOURS
 
@@ -73,7 +88,10 @@ class ElectionNotice(Notification):
 
 
 class CandidateNotice(Notification):
-    """A message about a candidate that shows their election, once it has nothing else to say."""
+    """The base of messages about a candidate.
+
+    Once they no longer apply, they show the election's public card.
+    """
 
     candidate_id: int
 
@@ -94,18 +112,18 @@ class ElectionCalled(Notification):
     election_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """Lists no candidates, so that a nomination does not edit everybody's message."""
+        """Renders the call without any candidates, so that a nomination does not edit everybody's message."""
         tx = ctx.tx
         l10n = ctx.l10n
         election = tx.elections.get(self.election_id)
         if election is None or not is_nominating(election, tx.now):
             return None
-        stands = find_candidacy(tx.elections.list_candidates(election.id), ctx.reader.id) is not None
+        is_candidate = find_candidacy(tx.elections.list_candidates(election.id), ctx.reader.id) is not None
         return l10n.card(
-            write_headline(tx, election, l10n),
-            *render_overview(tx, election, l10n),
-            build_see_button(election, l10n),
-            *build_nomination_buttons(election, l10n, stands=stands),
+            format_election_headline(tx, election, l10n),
+            *render_election_overview(tx, election, l10n),
+            view_election_button(election, l10n),
+            *build_nomination_buttons(election, l10n, is_candidate=is_candidate),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -120,7 +138,9 @@ class ElectionCalled(Notification):
                 at=election.closes_at,
             )
         )
-        return l10n.card(write_headline(ctx.tx, election, l10n), ending, build_see_button(election, l10n))
+        return l10n.card(
+            format_election_headline(ctx.tx, election, l10n), ending, view_election_button(election, l10n)
+        )
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> tuple[int, ...]:
@@ -150,40 +170,55 @@ class CandidateNominated(Notification):
         nominator = tx.people.member(candidate.nominator_id)
         return l10n.card(
             l10n.words("{person} has nominated you", person=nominator.name),
-            _render_subject(tx, election, l10n),
-            *render_overview(tx, election, l10n),
+            _render_election_name(tx, election, l10n),
+            *render_election_overview(tx, election, l10n),
             l10n.text(
                 "To become a candidate, you must accept before nominations close. "
                 "You would represent {organisation}.",
                 organisation=tx.organisations.get(candidate.organisation_id).name,
             ),
-            *build_answer_buttons(election, l10n),
-            build_see_button(election, l10n),
+            *build_accept_decline_buttons(election, l10n),
+            view_election_button(election, l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        """Somebody on the ballot has accepted, whatever they answer to the later offer of a seat."""
+        """Shows the nominee's answer.
+
+        Somebody on the ballot has accepted the nomination, even if `consent` is their answer to the later
+        offer of a seat.
+        """
         candidate = ctx.tx.elections.get_candidate(self.candidate_id)
-        has_stood = candidate.key and candidate.consent is not Consent.WITHDRAWN
-        consent = Consent.ACCEPTED if has_stood else candidate.consent
-        return _render_ending(ctx.tx, candidate, ctx.l10n.text(_CONSENTS[consent]), ctx.l10n)
+        is_on_ballot = candidate.key and candidate.consent is not Consent.WITHDRAWN
+        consent = Consent.ACCEPTED if is_on_ballot else candidate.consent
+        return _render_ending(ctx.tx, candidate, ctx.l10n.text(_NOMINATION_ENDINGS[consent]), ctx.l10n)
 
 
-_CONSENTS = {
+_NOMINATION_ENDINGS = {
     Consent.ASKED: gettext_noop("The deadline to respond has passed."),
     Consent.ACCEPTED: gettext_noop("You have accepted."),
     Consent.DECLINED: gettext_noop("You have declined."),
     Consent.WITHDRAWN: gettext_noop("You have withdrawn."),
 }
-_OFFER_ENDINGS = {**_CONSENTS, Consent.DECLINED: gettext_noop("The seat is no longer available to you.")}
-"""A runner-up whom the secretariat has skipped is stored as having declined."""
+"""The text that replaces the question to a nominee, by their answer."""
+_OFFER_ENDINGS = {
+    **_NOMINATION_ENDINGS,
+    Consent.DECLINED: gettext_noop("The seat is no longer available to you."),
+}
+"""The same for the offer of a seat.
+
+The text for `DECLINED` is neutral, because a runner-up whom the secretariat has skipped is stored as having
+declined.
+"""
 
 
 def _render_ending(tx: Transaction, candidate: Candidate, ending: Text, l10n: Localizer) -> Card:
+    """Renders the card that replaces a question to a candidate: `ending`, or that the election is
+    cancelled.
+    """
     election = _read_election(tx, candidate)
     is_cancelled = election.state is ElectionState.CANCELLED
-    fate = l10n.text("This election has been cancelled.") if is_cancelled else ending
-    return _lead_with(fate, tx, election, l10n)
+    headline = l10n.text("This election has been cancelled.") if is_cancelled else ending
+    return _render_card_with_headline(headline, tx, election, l10n)
 
 
 class NomineeAnswered(CandidateNotice):
@@ -193,7 +228,7 @@ class NomineeAnswered(CandidateNotice):
     redraw = Redraw.BUTTONS_ONLY
 
     seat_slug: str
-    """the seat that they held or were offered, if any"""
+    """The seat that the candidate had won or was offered; empty if there is none."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -208,10 +243,10 @@ class NomineeAnswered(CandidateNotice):
         }.get(candidate.consent)
         if answer is None:
             return None
-        buttons = [build_see_button(election, l10n)]
+        buttons = [view_election_button(election, l10n)]
         if self.seat_slug and candidate.consent is Consent.DECLINED:
             buttons.insert(0, l10n.button("Ask next runner-up", "offer", self.seat_slug, style=Style.PRIMARY))
-        return _lead_with(answer, tx, election, l10n, *buttons)
+        return _render_card_with_headline(answer, tx, election, l10n, *buttons)
 
 
 class SeatOffered(Notification):
@@ -231,13 +266,13 @@ class SeatOffered(Notification):
         election = _read_election(tx, candidate)
         return l10n.card(
             l10n.words("You have been offered a seat"),
-            _render_subject(tx, election, l10n),
+            _render_election_name(tx, election, l10n),
             l10n.text(
                 "The seat “{seat}” has become vacant, and you are the next runner-up. "
                 "Do you want to accept it?",
                 seat=Strong(facts.name_seat(tx, candidate.seat, l10n)),
             ),
-            *build_answer_buttons(election, l10n),
+            *build_accept_decline_buttons(election, l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -268,8 +303,8 @@ class CandidateNotSeconded(Notification):
         return l10n.card(
             l10n.words("You do not have enough seconders"),
             headline,
-            _render_subject(tx, election, l10n),
-            build_see_button(election, l10n),
+            _render_election_name(tx, election, l10n),
+            view_election_button(election, l10n),
         )
 
 
@@ -285,25 +320,32 @@ class CandidateOutcome(CandidateNotice):
         election = _read_election(tx, candidate)
         if election.state is not ElectionState.SETTLED or candidate.consent is not Consent.ACCEPTED:
             return None
-        in_line = find_place_in_line(candidate, tx.elections.list_candidates(election.id))
+        runner_up_position = find_place_in_line(candidate, tx.elections.list_candidates(election.id))
         if candidate.seat:
             seat = Strong(facts.name_seat(tx, candidate.seat, l10n))
             outcome = l10n.text("You have been elected to the seat “{seat}”.", Style.NOTICE, seat=seat)
-            rights = explain_missing_rights(tx, tx.people.member(candidate.member_id), l10n)
-            return _lead_with(outcome, tx, election, l10n, rights, build_see_button(election, l10n))
-        chance = l10n.text(
+            permissions_note = explain_missing_rights(tx, tx.people.member(candidate.member_id), l10n)
+            return _render_card_with_headline(
+                outcome, tx, election, l10n, permissions_note, view_election_button(election, l10n)
+            )
+        runner_up_note = l10n.text(
             "You are runner-up no. {number}. "
             "If a seat becomes vacant within six months, it will be offered to the runners-up in order.",
-            number=in_line or 0,
+            number=runner_up_position or 0,
         )
         outcome = l10n.text("You were not elected.")
-        return _lead_with(
-            outcome, tx, election, l10n, chance if in_line else None, build_see_button(election, l10n)
+        return _render_card_with_headline(
+            outcome,
+            tx,
+            election,
+            l10n,
+            runner_up_note if runner_up_position else None,
+            view_election_button(election, l10n),
         )
 
 
 class ElectionDrafted(ElectionNotice):
-    """Tells those who can open the votes of an election that these are drafted."""
+    """Tells the secretariat and the chairs that an election's votes are drafted and can be opened."""
 
     name = "election-drafted"
 
@@ -318,14 +360,14 @@ class ElectionDrafted(ElectionNotice):
             return None
         return l10n.card(
             l10n.words("Voting in the election can now be opened"),
-            _render_subject(tx, election, l10n),
+            _render_election_name(tx, election, l10n),
             l10n.text("A vote has been drafted for this election. Review the draft, then open the vote.")
             if len(votes) == 1
             else l10n.text(
                 "{number} votes have been drafted for this election. Review the drafts, then open the votes.",
                 number=len(votes),
             ),
-            *render_overview(tx, election, l10n),
+            *render_election_overview(tx, election, l10n),
             l10n.button("View draft", "election", str(election.id), style=Style.PRIMARY),
         )
 
@@ -348,7 +390,9 @@ class ElectionCancelled(Notification):
         election = tx.elections.get(self.election_id)
         if election is None:
             return None
-        return l10n.card(write_headline(tx, election, l10n), *render_overview(tx, election, l10n))
+        return l10n.card(
+            format_election_headline(tx, election, l10n), *render_election_overview(tx, election, l10n)
+        )
 
 
 class ElectionSettled(ElectionNotice):
@@ -367,19 +411,25 @@ class ElectionSettled(ElectionNotice):
         body: list[Element] = [
             l10n.paragraph(*describe_seat_outcome(tx, c, l10n)) for c in candidates if c.seat
         ]
-        buttons = [build_see_button(election, l10n)]
-        if empty := list_unfilled_seats(election, candidates):
-            body.append(l10n.text("Still vacant: {seats}.", Style.NOTICE, seats=name_seats(tx, empty, l10n)))
+        buttons = [view_election_button(election, l10n)]
+        if unfilled_slugs := list_unfilled_seats(election, candidates):
+            body.append(
+                l10n.text("Still vacant: {seats}.", Style.NOTICE, seats=name_seats(tx, unfilled_slugs, l10n))
+            )
             if facts.has_secret_ranking(tx, election):
                 body.append(l10n.text(SECRET_RANKING_NOTE))
-        if callable_seats := _list_callable_seats(tx, election, empty):
+        if uncontested_slugs := _list_seats_for_new_election(tx, election, unfilled_slugs):
             group = tx.groups.get(election.group_id).slug
-            buttons.append(l10n.button("Call an election", "call-election", group, ",".join(callable_seats)))
-        return l10n.card(write_headline(tx, election, l10n), *body, *buttons)
+            buttons.append(
+                l10n.button("Call an election", "call-election", group, ",".join(uncontested_slugs))
+            )
+        return l10n.card(format_election_headline(tx, election, l10n), *body, *buttons)
 
 
-def _list_callable_seats(tx: Transaction, election: Election, empty: Collection[str]) -> list[str]:
-    """Those of the seats that an election has not filled, and that no later election is about."""
-    free = {*empty} - facts.list_contested_seats(tx)
-    seats = (seat for seat in tx.seats.all() if seat.slug in free)
+def _list_seats_for_new_election(
+    tx: Transaction, election: Election, unfilled_slugs: Collection[str]
+) -> list[str]:
+    """Returns those of the election's unfilled seats that no later election is about."""
+    uncontested_slugs = {*unfilled_slugs} - facts.list_contested_seats(tx)
+    seats = (seat for seat in tx.seats.all() if seat.slug in uncontested_slugs)
     return [seat.slug for seat in seats if facts.find_last_election(tx, seat) in (None, election)]

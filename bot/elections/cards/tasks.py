@@ -9,9 +9,9 @@ from bot.domain.expecting import expect
 from bot.domain.people.delegations import Seat
 from bot.domain.prompts.desk import TaskKind
 from bot.elections.cards.seats import (
-    build_call_buttons,
+    build_call_election_buttons,
     build_vacancy_buttons,
-    name_ending_terms,
+    format_ending_terms_title,
     summarise_seats,
 )
 from bot.elections.due_seats import group_equal_seats
@@ -21,20 +21,38 @@ from bot.ports import Transaction
 
 
 def list_seat_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Terms that end, and new vacancies. An older vacancy is no task, because it may be intended."""
-    kinds = [due for seats in group_equal_seats(tx) if (due := list_due_seats(seats, tx.now))]
-    vacated = _list_recently_vacated(tx, [seat for due in kinds for seat in due if seat.holder_id is None])
-    for due in kinds:
-        about = (tx.groups.get(due[0].group_id).title_in(l10n.language),)
-        if held := [seat for seat in due if seat.holder_id is not None]:
-            until = min(expect(seat.until) for seat in held)
-            buttons = build_call_buttons(tx, due, l10n.words("Call an election"))
-            yield Task(TaskKind.ROLES, name_ending_terms(tx, held, l10n), about, until, buttons)
-        elif any(seat.slug in vacated for seat in due):
-            title = l10n.words("Vacant: {seat}", seat=summarise_seats(tx, [seat.slug for seat in due], l10n))
-            yield Task(TaskKind.ROLES, title, about, buttons=build_vacancy_buttons(tx, due[0], due, l10n))
+    """Yields a task for each kind of seat with terms that end soon, or with a recent vacancy.
+
+    An older vacancy is not a task, because it may be intended.
+    """
+    # One list for each kind of seat, with those that are vacant or whose term is about to end.
+    due_groups = [
+        due_seats for seats in group_equal_seats(tx) if (due_seats := list_due_seats(seats, tx.now))
+    ]
+    vacated_slugs = _list_recently_vacated(
+        tx, [seat for due_seats in due_groups for seat in due_seats if seat.holder_id is None]
+    )
+    for due_seats in due_groups:
+        body_title = (tx.groups.get(due_seats[0].group_id).title_in(l10n.language),)
+        if occupied := [seat for seat in due_seats if seat.holder_id is not None]:
+            until = min(expect(seat.until) for seat in occupied)
+            buttons = build_call_election_buttons(tx, due_seats, l10n.words("Call an election"))
+            yield Task(
+                TaskKind.ROLES, format_ending_terms_title(tx, occupied, l10n), body_title, until, buttons
+            )
+        elif any(seat.slug in vacated_slugs for seat in due_seats):
+            title = l10n.words(
+                "Vacant: {seat}", seat=summarise_seats(tx, [seat.slug for seat in due_seats], l10n)
+            )
+            yield Task(
+                TaskKind.ROLES,
+                title,
+                body_title,
+                buttons=build_vacancy_buttons(tx, due_seats[0], due_seats, l10n),
+            )
 
 
 def _list_recently_vacated(tx: Transaction, seats: Sequence[Seat]) -> set[str]:
+    """Returns the slugs of the seats in these seats' groups on which a term has ended recently."""
     terms = (term for group_id in {seat.group_id for seat in seats} for term in tx.seats.terms(group_id))
     return {term.seat for term in terms if term.ended_at and tx.now < term.ended_at + TERM_END_MARGIN}

@@ -1,4 +1,9 @@
-"""Commands with which a club elects somebody to an office, now or at a meeting."""
+"""Commands with which a club elects somebody to an office, now or at a meeting.
+
+A club is a community whose members are people, not organisations (`is_club`). Its offices, such as
+Treasurer, need not be in the community file: `elect` creates their seats. Other communities use
+`call-election`.
+"""
 
 from __future__ import annotations
 
@@ -21,11 +26,16 @@ from bot.domain.policy import Action
 from bot.domain.profiles import Secrecy
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.spelling import fold_text
-from bot.elections.calling import add_item, find_needed_meeting, read_profile, start_election
-from bot.elections.cards.candidates import render_sheet
+from bot.elections.calling import (
+    add_election_item,
+    find_needed_meeting,
+    read_election_profile,
+    start_election,
+)
+from bot.elections.cards.candidates import render_election_details
 from bot.elections.cards.elections import name_election
-from bot.elections.commands.elections import ELECTION_KEY, find_election
-from bot.elections.offices import name_office, provide_seats
+from bot.elections.commands.elections import ELECTION_KEY_PARAM, require_election
+from bot.elections.offices import choose_or_create_seats, name_office
 from bot.elections.stages import end_nominations
 from bot.facts.elections import name_candidate
 from bot.facts.meetings import find_current_meeting
@@ -35,33 +45,44 @@ from bot.views import Form
 
 router = Router()
 
-NOW = "now"
+NOW_OPTION = "now"
+"""The value of the parameter “when” for an election that is held straight away.
+
+Other values are meeting ids.
+"""
 
 
 def _list_times(ctx: Context) -> list[tuple[str, str]]:
-    def name(meeting: Meeting) -> str:
+    def format_label(meeting: Meeting) -> str:
         day = ctx.l10n.weekday(to_local(meeting.starts_at, ctx.member.zone).date())
         return ctx.l10n.words("At the meeting on {day}", day=day)
 
-    meetings = ((str(meeting.id), name(meeting)) for meeting in ctx.tx.meetings.upcoming())
-    return [(NOW, ctx.l10n.words("Now (nominations stay open for one hour)")), *meetings]
+    meetings = ((str(meeting.id), format_label(meeting)) for meeting in ctx.tx.meetings.upcoming())
+    return [(NOW_OPTION, ctx.l10n.words("Now (nominations stay open for one hour)")), *meetings]
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds the form of `elect`. Outside a club, it opens the form of `call-election` instead.
+
+    The next meeting is preselected, unless a meeting is under way.
+    """
     if not ctx.tx.community.is_club:
         return open_other_form(ctx, "call-election", {"seats": values.get("office", "")})
     meeting = None if find_current_meeting(ctx.tx) else ctx.tx.meetings.current_or_next()
-    profile = next((one for one in ctx.tx.community.profiles if one.election), None)
+    profile = next(
+        (candidate_profile for candidate_profile in ctx.tx.community.profiles if candidate_profile.election),
+        None,
+    )
     is_secret = profile and profile.secrecy is not Secrecy.OPEN
     hint = (
         gettext_noop("Anyone can stand or nominate someone until voting starts. The vote is secret.")
         if is_secret
         else gettext_noop("Anyone can stand or nominate someone until voting starts.")
     )
-    office, people, when = ctx.command.params
-    params = (office, replace(people, optional=False), replace(when, hint=hint))
-    usual = {"people": "1", "when": str(meeting.id) if meeting else NOW}
-    form = build_form(ctx, replace(ctx.command, params=params), {**usual, **values})
+    office_param, people_param, when_param = ctx.command.params
+    params = (office_param, replace(people_param, optional=False), replace(when_param, hint=hint))
+    defaults = {"people": "1", "when": str(meeting.id) if meeting else NOW_OPTION}
+    form = build_form(ctx, replace(ctx.command, params=params), {**defaults, **values})
     return replace(form, title=ctx.l10n.words("Call an election"), submit=ctx.l10n.words("Call the election"))
 
 
@@ -85,14 +106,15 @@ def elect(ctx: Context) -> Reply:
         raise Refusal("This feature is not available in this community.").offer(
             "Call an election", "call-election"
         )
-    profile = read_profile(ctx)
-    people = _read_people(ctx)
+    profile = read_election_profile(ctx)
+    winner_count = _read_winner_count(ctx)
     meeting = _read_meeting(ctx)
     with blame_parameter("office"):
-        entries = provide_seats(ctx.tx, _read_office(ctx), people)
+        entries = choose_or_create_seats(ctx.tx, _read_office(ctx), winner_count)
     office = name_office(entries[0], ctx.tx.community.languages[0])
     group = next(group for group in ctx.tx.groups.all() if group.slug == entries[0].body)
-    item = add_item(ctx, meeting, office) if meeting else None
+    item = add_election_item(ctx, meeting, office) if meeting else None
+    # With an agenda item, this is only the latest time: nominations close when the meeting reaches the item.
     closes_at = find_latest_end(meeting) if meeting else ctx.now + IMMEDIATE_NOMINATION_PERIOD
     meeting = meeting or find_current_meeting(ctx.tx) or find_needed_meeting(ctx, profile, closes_at)
     seats = [entry.slug for entry in entries]
@@ -100,36 +122,40 @@ def elect(ctx: Context) -> Reply:
 
 
 def _read_office(ctx: Context) -> str:
-    """“A treasurer” and “the treasurer” are the office “Treasurer”."""
+    """Returns the office's name, capitalised and without an article: “the treasurer” becomes “Treasurer”."""
     first, _, rest = ctx.text("office").strip().partition(" ")
+    # These two entries of the vocabulary have the articles, such as “a” and “the”.
     has_article = rest and fold_text(first) in ctx.l10n.vocabulary.words("single", "it")
     name = rest.strip() if has_article else f"{first} {rest}".strip()
     return f"{name[:1].upper()}{name[1:]}"
 
 
 @blame_parameter("people")
-def _read_people(ctx: Context) -> int:
-    people = ctx.number("people") if ctx.text("people") else 1
-    if not 1 <= people <= MAX_OFFICE_HOLDERS:
+def _read_winner_count(ctx: Context) -> int:
+    count = ctx.number("people") if ctx.text("people") else 1
+    if not 1 <= count <= MAX_OFFICE_HOLDERS:
         raise Refusal("The number of people to elect must be between 1 and {most}.", most=MAX_OFFICE_HOLDERS)
-    return people
+    return count
 
 
 @blame_parameter("when")
 def _read_meeting(ctx: Context) -> Meeting | None:
-    """The meeting on whose agenda the election is; None if it is held now."""
-    if ctx.find_choice("item step", (NOW,), ctx.text("when")):
+    """Returns the meeting at which the election is held, or None if it is held now."""
+    if ctx.find_choice("item step", (NOW_OPTION,), ctx.text("when")):
         return None
-    meeting = next((one for one in ctx.tx.meetings.upcoming() if one.id == ctx.number("when")), None)
+    meeting = next(
+        (upcoming for upcoming in ctx.tx.meetings.upcoming() if upcoming.id == ctx.number("when")), None
+    )
     if meeting is None:
-        rest = Args.from_names({name: words for name, words in ctx.raw_values.items() if name != "when"})
+        other_args = Args.from_names({name: text for name, text in ctx.raw_values.items() if name != "when"})
         refusal = Refusal("Choose an upcoming meeting, or hold the election now.")
-        raise refusal.offer("Elect somebody", "elect", *rest.to_button())
+        raise refusal.offer("Elect somebody", "elect", *other_args.to_button())
     return meeting
 
 
-def _require_early_end(ctx: Context) -> None:
-    election = find_election(ctx, lock=True)
+def _require_can_close_early(ctx: Context) -> None:
+    """Refuses to close nominations early, unless the election is for a club's office."""
+    election = require_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING and not election.office:
         raise Refusal(
             "Nominations for this election cannot be closed early.",
@@ -143,31 +169,38 @@ def _require_early_end(ctx: Context) -> None:
     hidden=True,
     summary="Close nominations and start the vote",
     example="close-nominations 3",
-    params=(ELECTION_KEY,),
+    params=(ELECTION_KEY_PARAM,),
     title="Close nominations",
-    requires=_require_early_end,
+    requires=_require_can_close_early,
 )
 def close_nominations(ctx: Context) -> Reply:
-    election = find_election(ctx, lock=True)
+    """Closes nominations now and opens the vote. If they are already closed, it only shows the election.
+
+    It asks first if there are no candidates, or if some nominees have not answered.
+    """
+    election = require_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING:
         candidates = ctx.tx.elections.list_candidates(election.id)
-        end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, opens=True)
+        end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, should_open=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
         title = ctx.l10n.words("Close nominations now?")
-        yes = ctx.l10n.words("Close nominations")
+        confirm_label = ctx.l10n.words("Close nominations")
         if not any(candidate.consent is Consent.ACCEPTED for candidate in candidates):
-            ctx.confirm(title, ctx.l10n.text("There are no candidates yet."), yes=yes)
-        if silent := [name_candidate(ctx.tx, one) for one in candidates if one.consent is Consent.ASKED]:
+            ctx.confirm(title, ctx.l10n.text("There are no candidates yet."), yes=confirm_label)
+        if unanswered_names := [
+            name_candidate(ctx.tx, nominee) for nominee in candidates if nominee.consent is Consent.ASKED
+        ]:
             ctx.confirm(
                 title,
                 ctx.l10n.text(
                     "These nominees have not accepted yet, so they cannot be elected: {names}.",
-                    names=", ".join(silent),
+                    names=", ".join(unanswered_names),
                 ),
-                yes=yes,
+                yes=confirm_label,
             )
-        ctx.propose(title, yes=yes)
-        election = find_election(ctx)
+        ctx.propose(title, yes=confirm_label)
+        election = require_election(ctx)
     return ctx.show(
-        name_election(ctx.tx, election, ctx.l10n), *render_sheet(ctx.tx, election, ctx.member, ctx.l10n)
+        name_election(ctx.tx, election, ctx.l10n),
+        *render_election_details(ctx.tx, election, ctx.member, ctx.l10n),
     )

@@ -91,7 +91,7 @@ def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
     return ctx.show(
         group.title_in(ctx.language),
         *about,
-        *seats.render_seats(ctx.tx, group, ctx.l10n, persons=False),
+        *seats.render_seats(ctx.tx, group, ctx.l10n, with_holders=False),
         ctx.muted("You can read this group’s updates once your membership has been confirmed."),
         _offer_way_in(ctx, group),
         ctx.button("Details", "show", group.slug, "everything") if ctx.is_brief else None,
@@ -106,7 +106,7 @@ def _offer_way_in(ctx: Context, group: Group) -> Button | None:
 
 def _render_seats(ctx: Context, group: Group) -> list[Element]:
     vacancies = seats.render_vacancies(ctx.tx, group, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
-    return [*seats.render_seats(ctx.tx, group, ctx.l10n, persons=True), *vacancies]
+    return [*seats.render_seats(ctx.tx, group, ctx.l10n, with_holders=True), *vacancies]
 
 
 def _describe_briefly(ctx: Context, group: Group) -> list[Element]:

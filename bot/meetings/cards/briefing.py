@@ -20,7 +20,7 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.profiles import Kind
 from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.elections.cards.elections import say_close
+from bot.elections.cards.elections import describe_nomination_deadline
 from bot.facts import briefing as facts
 from bot.facts.agenda import build_timetable, read_background
 from bot.facts.briefing import list_announced_votes, list_nominating_elections
@@ -198,7 +198,7 @@ def _build_election(tx: Transaction, election: Election, l10n: Localizer) -> Top
         f"election-{election.id}",
         choose_name(election.question, l10n.language),
         label=l10n.words("Election"),
-        byline=l10n.say("Nominations close {at}", at=say_close(tx, election, l10n)),
+        byline=l10n.say("Nominations close {at}", at=describe_nomination_deadline(tx, election, l10n)),
     )
 
 

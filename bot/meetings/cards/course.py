@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from bot.domain.meetings.agenda import Item, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Actor, is_allowed
-from bot.elections.timing import list_elections_at_items
+from bot.elections.timing import list_elections_on_agenda
 from bot.facts.hall import find_show_of_hands_profile
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import opens_with_item
@@ -24,7 +24,7 @@ LONGEST_NAME = 45
 
 
 def _will_hold_election(tx: Transaction, item: Item) -> bool:
-    has_election = any(one.item_id == item.id for one in list_elections_at_items(tx, item.meeting_id))
+    has_election = any(one.item_id == item.id for one in list_elections_on_agenda(tx, item.meeting_id))
     return has_election and tx.community.runs_itself
 
 

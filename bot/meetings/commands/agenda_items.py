@@ -16,7 +16,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, blame_parameter
-from bot.elections.stages import hold_at_item
+from bot.elections.stages import close_nominations_at_item
 from bot.facts.agenda import can_edit_agenda, find_series, list_agenda_items
 from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
@@ -208,7 +208,7 @@ def _go_to_item(ctx: Context, step: str) -> Reply:
     replan_routine_steps(ctx.tx)
     ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
     open_at_item(ctx.tx, item, ctx.seals)
-    hold_at_item(ctx.tx, item, ctx.localizers, ctx.seals)
+    close_nominations_at_item(ctx.tx, item, ctx.localizers, ctx.seals)
     return show_progress(ctx, meeting)
 
 

@@ -17,7 +17,7 @@ from bot.domain.profiles import Body, Kind, Profile
 from bot.domain.refusal import Refusal
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import draft_rule
-from bot.elections.stages import say_in_each
+from bot.elections.stages import render_in_each_language
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import (
     are_minutes_unsent,
@@ -318,7 +318,7 @@ def _render_window(ctx: Context) -> Text:
 
 def _open_call(ctx: Context, draft: Minutes) -> Minutes:
     profile = _find_profile(ctx)
-    question = say_in_each(
+    question = render_in_each_language(
         ctx.tx.community.languages, ctx.localizers, lambda l10n: cards.write_question(ctx.tx, draft, l10n)
     )
     call = ctx.tx.votes.add_draft(
